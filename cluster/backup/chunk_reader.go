@@ -75,36 +75,39 @@ func (r *chunkReader) verify(ctx context.Context, read func(int64)) (*Verified, 
 	for _, p := range slices.Concat(r.m.Gone, r.m.Missing) {
 		absent[p] = true
 	}
-	for shard := range uint16(len(r.m.Shards)) {
-		var c journal.SnapshotSummary
-		err := r.snapshot(ctx, shard, read, func(stream io.Reader) (err error) {
-			if c, err = journal.CheckSnapshot(shard, stream); err != nil {
+	err = each(ctx, len(r.m.Shards), func(ctx context.Context, i int) error {
+		shard := uint16(i)
+		return r.snapshot(ctx, shard, read, func(stream io.Reader) error {
+			c, err := journal.CheckSnapshot(shard, stream)
+			if err != nil {
 				return r.damaged("%v", err)
 			}
 			if want := r.contents.Shards[shard].Rows; c.Rows != want {
 				return r.damaged("shard %d has %d rows, not %d", shard, c.Rows, want)
 			}
+			if shard == 0 {
+				v.Key = c.Key
+			}
+			v.Named[shard] = slices.DeleteFunc(c.Files, func(f journal.FileRef) bool { return absent[filePath(shard, f.Conv, f.Hash)] })
 			return nil
 		})
-		if err != nil {
-			return nil, err
-		}
-		if shard == 0 {
-			v.Key = c.Key
-		}
-		v.Named[shard] = slices.DeleteFunc(c.Files, func(f journal.FileRef) bool { return absent[filePath(shard, f.Conv, f.Hash)] })
-		if err := r.attachments(ctx, v.Named[shard], read, func(journal.FileRef, []byte) error { return nil }); err != nil {
-			return nil, err
-		}
+	})
+	if err != nil {
+		return nil, err
 	}
 	if v.Key == [32]byte{} {
 		return nil, r.damaged("the cluster's key is missing in shard 0")
 	}
-	v.install = func(s *journal.Store, shard uint16, keep keepFile) error {
-		if err := r.snapshot(ctx, shard, read, func(stream io.Reader) error { return s.RestoreShard(shard, stream) }); err != nil {
-			return err
+	for _, files := range v.Named { // one shard at a time, because each attachment passes through memory as a whole
+		if err := r.attachments(ctx, files, read, func(journal.FileRef, []byte) error { return nil }); err != nil {
+			return nil, err
 		}
-		return r.attachments(ctx, v.Named[shard], read, func(f journal.FileRef, data []byte) error { return keep(f, bytes.NewReader(data)) })
+	}
+	v.install = func(ctx context.Context, s *journal.Store, shard uint16, read func(int64)) error {
+		return r.snapshot(ctx, shard, read, func(stream io.Reader) error { return s.RestoreShard(shard, stream) })
+	}
+	v.copyFiles = func(ctx context.Context, _ uint16, files []journal.FileRef, keep keepFile) error {
+		return r.attachments(ctx, files, nil, func(f journal.FileRef, data []byte) error { return keep(f, bytes.NewReader(data)) })
 	}
 	return v, nil
 }

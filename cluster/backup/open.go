@@ -8,6 +8,7 @@ import (
 // Backup is a backup of any format that can be verified and restored.
 type Backup struct {
 	*Manifest
+	name   string
 	verify func(ctx context.Context, read func(int64)) (*Verified, error)
 	keys   map[string][]byte
 }
@@ -25,13 +26,13 @@ func Open(ctx context.Context, d Destination, name string, keys Identities) (*Ba
 		if err != nil {
 			return nil, err
 		}
-		return &Backup{m, r.verify, r.contents.Keys}, nil
+		return &Backup{m, name, r.verify, r.contents.Keys}, nil
 	}
 	f, ok := d.(Folder)
 	if !ok {
 		return nil, fmt.Errorf("backup: %s was made in a folder, and can be read only from one: download it first", Location(d, name))
 	}
-	return &Backup{Manifest: m, verify: func(ctx context.Context, read func(int64)) (*Verified, error) {
+	return &Backup{Manifest: m, name: name, verify: func(ctx context.Context, read func(int64)) (*Verified, error) {
 		return Verify(WithContext(ctx, f.FS), f.path(name), read)
 	}}, nil
 }

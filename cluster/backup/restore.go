@@ -1,20 +1,17 @@
 package backup
 
 import (
-	"bytes"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
-	"sync"
+	"slices"
 	"time"
 
 	"github.com/cockroachdb/errors/oserror"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"parley/cluster/filestore"
 	"parley/cluster/journal"
 	"parley/cluster/rebalancer"
 	"parley/engine/id"
@@ -37,12 +34,12 @@ type Target struct {
 	FS       vfs.FS
 	Dir      string         // data folder: missing or empty
 	Cluster  id.ID          // of the new cluster; zero: random
-	Erasures []*era.Erasure // the node repeats them before it serves
+	Erasures []*era.Erasure // the node repeats those whose data it may have before it serves
 	Resume   bool           // as in Note
 	Now      func() time.Time
 	Rand     io.Reader
 	Logger   *slog.Logger // nil: discarded
-	Read     func(int64)  // called with the number of bytes read since the last call; each byte of the backup is read twice. nil: nothing is called
+	Progress Progress
 
 	// Attachments is the bucket that gets the attachments; nil: the data folder. It needs a backup of a cluster that has
 	// journal.ObjectsSince, and is not used for others.
@@ -53,7 +50,13 @@ type Target struct {
 type Restored struct {
 	Cluster, Node id.ID
 	Manifest      *Manifest
-	Store         string // location of the attachments; empty: they are in the data folder
+	Store         string    // location of the attachments; empty: they are in the data folder
+	Backup        string    // name of the backup
+	At            time.Time // the moment whose state the node has
+	Segments      int       // of the log that were replayed
+	Erasures      int       // that the node repeats
+	Missing       []string  // paths of the attachments that messages reference, and that no node had
+	Warnings      []string  // for the operator, such as a damaged backup that was passed over
 }
 
 // Restore creates the data folder of the only node of a new cluster with the contents of the backup. It has its own cluster
@@ -65,6 +68,11 @@ func (b *Backup) Restore(ctx context.Context, t Target) (*Restored, error) {
 	if err := t.empty(); err != nil {
 		return nil, err
 	}
+	return b.restore(ctx, t, &logReader{at: b.Began})
+}
+
+// restore restores the backup and replays a log, which may have no segments.
+func (b *Backup) restore(ctx context.Context, t Target, log *logReader) (*Restored, error) {
 	if t.Cluster.IsZero() {
 		if _, err := io.ReadFull(t.Rand, t.Cluster[:]); err != nil {
 			return nil, fmt.Errorf("backup: random bytes: %w", err)
@@ -74,18 +82,21 @@ func (b *Backup) Restore(ctx context.Context, t Target) (*Restored, error) {
 	if m.Cluster == t.Cluster.String() {
 		return nil, fmt.Errorf("%w, %s: a restored cluster needs its own keys, so that the nodes of the two clusters never mix. Create new ones with parley cluster init-keys", ErrSameCluster, m.Cluster)
 	}
-	v, err := b.Verify(ctx, t.Read)
+	v, err := b.Verify(ctx, t.Progress.kilobytes("verify, KB", m.Size()))
 	if err != nil {
 		return nil, err
 	}
 	next := t.FS.PathJoin(t.Dir, restoringName)
-	made := &Restored{Cluster: t.Cluster, Manifest: m}
-	err = t.build(ctx, next, v, made)
-	if err == nil && len(t.Erasures) > 0 {
-		_, err = AddErasures(ctx, Folder{t.FS, next}, t.Erasures)
+	made := &Restored{Cluster: t.Cluster, Manifest: m, Backup: b.name, Segments: len(log.segments)}
+	err = t.build(ctx, next, v, log, made)
+	made.At = log.at
+	state := Manifest{Began: log.at, Ended: laterOf(log.at, m.Ended)}
+	if later := state.ErasuresSince(slices.Clone(t.Erasures)); err == nil && len(later) > 0 {
+		made.Erasures = len(later)
+		_, err = AddErasures(ctx, Folder{t.FS, next}, later)
 	}
 	if err == nil {
-		err = writeNote(t.FS, next, Note{BackupAt: m.Began, Resume: t.Resume})
+		err = writeNote(t.FS, next, Note{BackupAt: made.At, Resume: t.Resume})
 	}
 	if err == nil {
 		err = t.move(next)
@@ -121,7 +132,7 @@ func (t *Target) empty() error {
 }
 
 // build writes all shards and attachments to a folder, and completes made.
-func (t *Target) build(ctx context.Context, dir string, v *Verified, made *Restored) error {
+func (t *Target) build(ctx context.Context, dir string, v *Verified, log *logReader, made *Restored) error {
 	s, err := journal.OpenStore(journal.Options{
 		Dir: dir, FS: t.FS, Now: t.Now, Rand: t.Rand, Logger: t.Logger, Cluster: t.Cluster, Key: v.Key, Shards: uint16(len(v.Shards)), ReserveBytes: -1,
 		Fatal: func(error) {}, // every call returns the error too
@@ -129,24 +140,14 @@ func (t *Target) build(ctx context.Context, dir string, v *Verified, made *Resto
 	if err != nil {
 		return err
 	}
-	store := sync.OnceValue(func() *filestore.Store { // the version is known when shard 0 is installed
-		if t.Attachments == nil || rebalancer.VersionIn(s.Load) < journal.ObjectsSince {
-			return nil
-		}
-		store := filestore.New(filestore.Options{Bucket: t.Attachments, Cluster: t.Cluster, Node: s.NodeID(), Now: t.Now, Rand: t.Rand, Logger: slog.New(slog.DiscardHandler)})
-		made.Store = store.String()
-		return store
-	})
-	for shard := range s.Shards() {
-		err = v.install(s, shard, func(f journal.FileRef, r io.Reader) error {
-			if store() == nil {
-				return s.KeepFile(shard, f, r)
-			}
-			return restoreObject(ctx, s, store(), shard, f, r)
-		})
-		if err != nil {
-			break
-		}
+	read := t.Progress.kilobytes("restore, KB", v.Size())
+	err = each(ctx, len(v.Shards), func(ctx context.Context, shard int) error { return v.install(ctx, s, uint16(shard), read) })
+	if err == nil {
+		read(v.Size()) // the rest are attachments, which have their own stage
+		err = log.replay(ctx, s, t.Progress)
+	}
+	if err == nil {
+		err = t.copyAttachments(ctx, s, v, log, made)
 	}
 	if err == nil {
 		err = forgetNodes(s)
@@ -158,28 +159,6 @@ func (t *Target) build(ctx context.Context, dir string, v *Verified, made *Resto
 	return errors.Join(err, s.Close())
 }
 
-// keepFile stores an attachment of a backup.
-type keepFile func(journal.FileRef, io.Reader) error
-
-// restoreObject puts an attachment into the object store of the new cluster.
-func restoreObject(ctx context.Context, s *journal.Store, store *filestore.Store, shard uint16, f journal.FileRef, r io.Reader) error {
-	data, err := io.ReadAll(r)
-	if err != nil {
-		return err
-	}
-	if sha256.Sum256(data) != f.Hash {
-		return journal.ErrBadFile
-	}
-	o, err := store.New(ctx, f, int64(len(data)))
-	if err != nil {
-		return err
-	}
-	if err := store.Put(ctx, o, bytes.NewReader(data)); err != nil {
-		return err
-	}
-	return s.RestoreObject(shard, o)
-}
-
 // forgetNodes deletes the records of the old cluster's nodes: the new one would wait for them.
 func forgetNodes(s *journal.Store) error {
 	rows, err := rebalancer.WithoutNodes(s.Load)
@@ -189,16 +168,15 @@ func forgetNodes(s *journal.Store) error {
 	return s.Recover(journal.Recovery{Lineage: s.Lineage(), Rows: rows})
 }
 
-func (v *verifier) installShard(s *journal.Store, shard uint16, keep keepFile) error {
-	if err := v.readAgain(shardPath(shard), func(r io.Reader) error { return s.RestoreShard(shard, r) }); err != nil {
-		return err
-	}
-	for _, f := range v.Named[shard] {
-		if err := v.readAgain(filePath(shard, f.Conv, f.Hash), func(r io.Reader) error { return keep(f, r) }); err != nil {
-			return err
-		}
-	}
-	return nil
+func (v *verifier) installShard(_ context.Context, s *journal.Store, shard uint16, read func(int64)) error {
+	return v.readAgain(shardPath(shard), func(r io.Reader) error { return s.RestoreShard(shard, io.TeeReader(r, progress(read))) })
+}
+
+func (v *verifier) copyAttachments(ctx context.Context, shard uint16, files []journal.FileRef, keep keepFile) error {
+	return each(ctx, len(files), func(_ context.Context, i int) error {
+		f := files[i]
+		return v.readAgain(filePath(shard, f.Conv, f.Hash), func(r io.Reader) error { return keep(f, r) })
+	})
 }
 
 func (v *verifier) readAgain(path string, use func(io.Reader) error) error {
@@ -207,7 +185,7 @@ func (v *verifier) readAgain(path string, use func(io.Reader) error) error {
 		return fmt.Errorf("backup: %w", err)
 	}
 	defer f.Close()
-	return use(io.TeeReader(f, progress(v.read)))
+	return use(f)
 }
 
 // move moves the finished files to their place, the one that makes it a node's folder last.

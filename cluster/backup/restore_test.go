@@ -40,15 +40,15 @@ func TestARestoredClusterHasTheShardsOfItsBackup(t *testing.T) {
 func TestRestored(t *testing.T) {
 	fs := vfs.NewMem()
 	dir, was := whole(t, fs)
-	var read int64
+	finished := map[string]bool{}
 	to := target(fs)
-	to.Read = func(n int64) { read += n }
+	to.Progress = func(stage string, done, of int) { finished[stage] = done == of }
 	r, err := restore(t, fs, dir, to)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if least := 2 * r.Manifest.Size() * 9 / 10; read < least {
-		t.Errorf("%d bytes were told of, not %d", read, least)
+	if !finished["verify, KB"] || !finished["restore, KB"] || !finished["attachments"] {
+		t.Errorf("finished stages: %v", finished)
 	}
 	s, err := journal.OpenStore(journal.Options{Dir: "data", FS: fs})
 	if err != nil {

@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -24,8 +25,10 @@ type Verified struct {
 	Key   [32]byte                        // of the cluster, for derived identifiers
 	Named [id.MaxShards][]journal.FileRef // the attachments in it, by shard
 
-	// install reads a shard again into a store, and passes its attachments to keep, maybe from several goroutines.
-	install func(s *journal.Store, shard uint16, keep keepFile) error
+	// install reads a shard again into a store. It may be called for several shards at a time.
+	install func(ctx context.Context, s *journal.Store, shard uint16, read func(int64)) error
+	// copyFiles reads some of Named again, and passes them to keep, maybe from several goroutines.
+	copyFiles func(ctx context.Context, shard uint16, files []journal.FileRef, keep keepFile) error
 }
 
 // Verify reads every byte of a backup of plain files. It checks that each file has the checksum in the manifest, that no file is missing or
@@ -69,7 +72,7 @@ func Verify(fs vfs.FS, dir string, read func(n int64)) (*Verified, error) {
 	if len(v.faults) > 0 {
 		return nil, damaged(dir, strings.Join(v.faults, "; "))
 	}
-	v.install = v.installShard
+	v.install, v.copyFiles = v.installShard, v.copyAttachments
 	return &v.Verified, nil
 }
 

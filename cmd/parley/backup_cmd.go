@@ -28,6 +28,7 @@ type backupCmd struct {
 // backupVerifyCmd is `parley backup verify`.
 type backupVerifyCmd struct {
 	backupSource
+	Log    bool   `help:"Also read the log that continues the backup, to its end."`
 	Config string `help:"Configuration file with the settings of the S3 store." placeholder:"FILE" env:"PARLEY_CONFIG"`
 	JSON   bool   `name:"json" help:"Print one JSON object."`
 }
@@ -51,6 +52,8 @@ type backupOutput struct {
 	Incremental bool         `json:"incremental,omitempty"`
 	Written     *int64       `json:"written,omitempty"` // the part of Size that no earlier backup had written
 	Removed     []string     `json:"removed,omitempty"` // backups that create has pruned
+
+	Log *backup.VerifiedLog `json:"log,omitempty"` // of verify --log
 }
 
 func showBackup(name string, state backup.State, why string, m *backup.Manifest) backupOutput {
@@ -87,6 +90,14 @@ func (c *backupVerifyCmd) Run(ctx context.Context, s streams) error {
 	defer b.in.Close()
 	m := b.Manifest
 	v, err := b.Verify(ctx, readBar(s, c.JSON, "verify", m.Size()))
+	var log *backup.VerifiedLog
+	if err == nil && c.Log {
+		var show backup.Progress
+		if !c.JSON {
+			show = progressOn(s.Err)
+		}
+		log, err = backup.Moment{From: b.in, Backup: b.name, Keys: b.keys}.VerifyLog(ctx, show)
+	}
 	switch {
 	case err != nil && ctx.Err() != nil:
 		return errInterrupted // do not report damage, because not everything was read
@@ -94,29 +105,36 @@ func (c *backupVerifyCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	if c.JSON {
-		return writeJSON(s.Out, showBackup(b.name, backup.Whole, "", v.Manifest))
+		shown := showBackup(b.name, backup.Whole, "", v.Manifest)
+		shown.Log = log
+		return writeJSON(s.Out, shown)
 	}
 	_, err = fmt.Fprintf(s.Out, "whole: %d shards, %d attachments, %s, made %s of cluster %s\n",
 		len(m.Shards), m.Attachments(), sizeText(m.Size()), m.Began.Format(time.RFC3339), m.Cluster)
 	if err != nil {
 		return err
 	}
-	return tellMissing(s.Out, m)
+	if log != nil {
+		fmt.Fprintf(s.Out, "its log is whole: %d segments, %d attachments, %s\n", log.Segments, log.Attachments, log.Period)
+	} else if c.Log {
+		fmt.Fprintln(s.Out, "no log continues this backup")
+	}
+	return tellMissing(s.Out, m.Missing)
 }
 
 // missingShown is how many missing attachments are printed by name; --json has all.
 const missingShown = 20
 
 // tellMissing prints which attachments a backup lacks because no node had them.
-func tellMissing(out io.Writer, m *backup.Manifest) error {
-	if len(m.Missing) == 0 {
+func tellMissing(out io.Writer, missing []string) error {
+	if len(missing) == 0 {
 		return nil
 	}
-	text := fmt.Sprintf("missing attachments: %d (messages refer to them, but no node had an undamaged copy when the backup was made)\n", len(m.Missing))
-	for _, p := range m.Missing[:min(len(m.Missing), missingShown)] {
+	text := fmt.Sprintf("missing attachments: %d (messages refer to them, but no node had an undamaged copy when the backup was made)\n", len(missing))
+	for _, p := range missing[:min(len(missing), missingShown)] {
 		text += "  " + p + "\n"
 	}
-	if more := len(m.Missing) - missingShown; more > 0 {
+	if more := len(missing) - missingShown; more > 0 {
 		text += fmt.Sprintf("  and %d more\n", more)
 	}
 	_, err := io.WriteString(out, text)
@@ -171,8 +189,18 @@ func (c *backupListCmd) Run(ctx context.Context, s streams) error {
 	for _, e := range all {
 		shown = append(shown, showBackup(e.Name, e.State, e.Why, e.Manifest))
 	}
+	histories, err := backup.Histories(ctx, d, all)
+	if err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(histories, (*backup.History).HasLog) {
+		histories = nil // their times are those of the backups
+	}
 	if c.JSON {
-		return writeJSON(s.Out, map[string]any{"backups": shown})
+		return writeJSON(s.Out, struct {
+			Backups    []backupOutput    `json:"backups"`
+			Restorable []*backup.History `json:"restorable,omitempty"`
+		}{shown, histories})
 	}
 	if len(shown) == 0 {
 		_, err := fmt.Fprintf(s.Out, "no backups in %s\n", c.Dir)
@@ -199,7 +227,27 @@ func (c *backupListCmd) Run(ctx context.Context, s streams) error {
 			fmt.Fprintln(s.Out, strings.TrimSpace(b.Why))
 		}
 	}
+	for _, h := range histories {
+		tellHistory(s.Out, h)
+	}
 	return nil
+}
+
+// tellHistory prints the times of a cluster that can be restored, and the gaps between them.
+func tellHistory(out io.Writer, h *backup.History) {
+	fmt.Fprintf(out, "\nTimes of cluster %s that restore --until accepts:\n", h.Name)
+	for i, p := range h.Periods {
+		if i > 0 {
+			fmt.Fprintf(out, "    gap of %s\n", p.From.Sub(h.Periods[i-1].To).Round(time.Second))
+		}
+		fmt.Fprintf(out, "  %s\n", p)
+	}
+	if len(h.Periods) == 0 {
+		fmt.Fprintln(out, "  none")
+	}
+	for _, fault := range h.Faults {
+		fmt.Fprintf(out, "  damaged: %s\n", fault)
+	}
 }
 
 // progressOn returns a function that shows a progress bar for each stage on a terminal, and nil elsewhere.

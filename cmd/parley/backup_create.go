@@ -94,7 +94,7 @@ func (c *backupCreateCmd) tell(ctx context.Context, s streams, to backup.Destina
 		text += "removed " + name + "\n"
 	}
 	if _, err = io.WriteString(s.Out, text); err == nil {
-		err = tellMissing(s.Out, m)
+		err = tellMissing(s.Out, m.Missing)
 	}
 	if err == nil && m.HasAuthority() && !shown.Encrypted {
 		_, err = fmt.Fprintln(s.Out, "The backup contains ca.key, which signs certificates of new nodes: keep it where only operators can read it.")

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -64,18 +65,51 @@ type openedBackup struct {
 	*backup.Backup
 	in   backup.Destination
 	name string
+	keys backup.Identities
+}
+
+// identities returns the private keys of --identity, or nil.
+func (c backupSource) identities() (keys backup.Identities, err error) {
+	if c.Identity == "" {
+		return nil, nil
+	}
+	text, err := os.ReadFile(c.Identity)
+	if err == nil {
+		keys, err = backup.ParseIdentities(text)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("--identity: %w", err)
+	}
+	return keys, nil
+}
+
+// moment opens the argument as a destination, or as a backup in one. The caller closes the destination.
+func (c backupSource) moment(ctx context.Context, configFile string, until time.Time) (m backup.Moment, err error) {
+	m.Until = until
+	if m.Keys, err = c.identities(); err != nil {
+		return m, err
+	}
+	if m.From, err = openDestination(c.Backup, configFile); err != nil {
+		return m, err
+	}
+	isBackup, err := backup.IsBackup(ctx, m.From)
+	if err == nil && !isBackup {
+		return m, nil
+	}
+	m.From.Close()
+	var parent string
+	if err == nil {
+		parent, m.Backup, err = splitBackup(c.Backup)
+	}
+	if err == nil {
+		m.From, err = openDestination(parent, configFile)
+	}
+	return m, err
 }
 
 func (c backupSource) open(ctx context.Context, configFile string) (b openedBackup, err error) {
-	var keys backup.Identities
-	if c.Identity != "" {
-		text, err := os.ReadFile(c.Identity)
-		if err == nil {
-			keys, err = backup.ParseIdentities(text)
-		}
-		if err != nil {
-			return b, fmt.Errorf("--identity: %w", err)
-		}
+	if b.keys, err = c.identities(); err != nil {
+		return b, err
 	}
 	var parent string
 	if parent, b.name, err = splitBackup(c.Backup); err != nil {
@@ -84,7 +118,7 @@ func (c backupSource) open(ctx context.Context, configFile string) (b openedBack
 	if b.in, err = openDestination(parent, configFile); err != nil {
 		return b, err
 	}
-	if b.Backup, err = backup.Open(ctx, b.in, b.name, keys); err != nil {
+	if b.Backup, err = backup.Open(ctx, b.in, b.name, b.keys); err != nil {
 		b.in.Close()
 	}
 	return b, err

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -22,6 +23,7 @@ import (
 // restoreCmd is `parley restore`.
 type restoreCmd struct {
 	backupSource
+	Until    *string `help:"Replay the stored log up to this time with its zone, such as 2027-01-31T14:05:00+01:00, or to its end with latest. BACKUP can then be the destination that contains the backups." placeholder:"latest|TIME"`
 	Config   string  `help:"Configuration file of the new node." placeholder:"FILE" env:"PARLEY_CONFIG"`
 	Data     *string `help:"Data folder of the new node: missing or empty." placeholder:"DIR"`
 	Name     *string `help:"Name of the new node; the host name when not given."`
@@ -43,6 +45,54 @@ type restoreOutput struct {
 	List     string    `json:"erasures_file"`               // from which they are; empty: there is none, and erased data comes back
 	Store    string    `json:"attachments_store,omitempty"` // empty: the attachments are in the data folder
 	Paused   bool      `json:"paused"`                      // the node starts with e-mail and Web Push paused
+
+	Backup   string    `json:"backup"`             // with which the restore began
+	Segments int       `json:"segments,omitempty"` // of the log that were replayed
+	LogUntil time.Time `json:"log_until,omitzero"` // without --until: the end of a log that continues the backup
+	Warnings []string  `json:"warnings,omitempty"`
+}
+
+// parseUntil returns the zero time for latest.
+func parseUntil(text string) (time.Time, error) {
+	if text == "latest" {
+		return time.Time{}, nil
+	}
+	normal := strings.ToUpper(strings.Replace(strings.TrimSpace(text), " ", "T", 1))
+	normal = strings.ReplaceAll(strings.Replace(normal, "UTC", "Z", 1), " ", "")
+	for _, clock := range []string{"2006-01-02T15:04:05", "2006-01-02T15:04"} {
+		for _, zone := range []string{"Z07:00", "Z0700", "Z07"} {
+			if t, err := time.Parse(clock+zone, normal); err == nil && t.Unix() > 0 {
+				return t, nil
+			}
+		}
+		if t, err := time.Parse(clock, normal); err == nil {
+			at := t.Format("2006-01-02T15:04:05.999")
+			return time.Time{}, usageError{fmt.Errorf("--until: %q has no time zone. Write %sZ for UTC, or an offset such as %s+01:00", text, at, at)}
+		}
+	}
+	return time.Time{}, usageError{fmt.Errorf("--until: %q is neither latest nor a time with its zone, such as 2027-01-31T14:05:00Z", text)}
+}
+
+// restoreSource is what a restore reads. The caller closes the destination.
+type restoreSource struct {
+	in      backup.Destination
+	restore func(context.Context, backup.Target) (*backup.Restored, error)
+}
+
+func (c *restoreCmd) source(ctx context.Context) (restoreSource, error) {
+	if c.Until == nil {
+		b, err := c.open(ctx, c.Config)
+		if errors.Is(err, backup.ErrForeign) {
+			err = fmt.Errorf("%w. If it contains backups, add --until latest", err)
+		}
+		return restoreSource{b.in, b.Restore}, err
+	}
+	until, err := parseUntil(*c.Until)
+	if err != nil {
+		return restoreSource{}, err
+	}
+	m, err := c.moment(ctx, c.Config, until)
+	return restoreSource{m.From, m.Restore}, err
 }
 
 func (c *restoreCmd) Run(ctx context.Context, s streams) error {
@@ -56,15 +106,17 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	data := filepath.Clean(conf.Data)
-	from, err := c.open(ctx, c.Config)
+	from, err := c.source(ctx)
 	if err != nil {
 		return err
 	}
 	defer from.in.Close()
-	m := from.Manifest
-	t := backup.Target{FS: vfs.Default, Dir: data, Resume: c.Resume, Now: wallClock, Rand: rand.Reader, Read: readBar(s, c.JSON, "restore", 2*m.Size())}
+	t := backup.Target{FS: vfs.Default, Dir: data, Resume: c.Resume, Now: wallClock, Rand: rand.Reader}
+	if !c.JSON {
+		t.Progress = progressOn(s.Err)
+	}
 	var list string
-	if t.Erasures, list, err = c.erasuresSince(ctx, from); err != nil {
+	if t.Erasures, list, err = c.erasures(ctx, from.in); err != nil {
 		return err
 	}
 	if conf.Peers.Keys != "" {
@@ -82,7 +134,7 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 		}
 		defer t.Attachments.Close()
 	}
-	made, err := from.Restore(ctx, t)
+	made, err := from.restore(ctx, t)
 	switch {
 	case err != nil && ctx.Err() != nil && t.Attachments != nil:
 		return fmt.Errorf("%w: %s is not a data folder of a node: %w", errInterrupted, data, err)
@@ -100,25 +152,34 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 			return fmt.Errorf("keys of the new cluster: %w. On loopback parley serve creates them", err)
 		}
 	}
-	if err := c.tell(s, conf, name, restoreOutput{data, made.Cluster.String(), made.Node.String(), m.Cluster, m.Began, m.Missing, len(t.Erasures), list, made.Store, !c.Resume}); err != nil || c.JSON {
+	out := restoreOutput{
+		Data: data, Cluster: made.Cluster.String(), Node: made.Node.String(), From: made.Manifest.Cluster, As: made.At, Missing: made.Missing,
+		Erasures: made.Erasures, List: list, Store: made.Store, Paused: !c.Resume, Backup: made.Backup, Segments: made.Segments, Warnings: made.Warnings,
+	}
+	if c.Until == nil {
+		if out.LogUntil, err = backup.LoggedUntil(ctx, from.in, made.Backup); err != nil {
+			out.Warnings = append(out.Warnings, fmt.Sprintf("a log may continue this backup: %v", err))
+		}
+	}
+	if err := c.tell(s, conf, name, out); err != nil || c.JSON {
 		return err
 	}
-	return tellMissing(s.Out, m)
+	return tellMissing(s.Out, made.Missing)
 }
 
-// erasuresSince returns the erasures whose data a backup may contain, and the name of their list, which is empty if there is none.
-func (c *restoreCmd) erasuresSince(ctx context.Context, from openedBackup) (all []*era.Erasure, name string, err error) {
+// erasures returns the list of erasures and its name, which is empty if there is none.
+func (c *restoreCmd) erasures(ctx context.Context, in backup.Destination) (all []*era.Erasure, name string, err error) {
 	switch {
 	case c.Erasures == nil:
-		name = backup.Location(from.in, backup.ErasuresName)
-		if all, err = backup.ErasuresIn(ctx, from.in); errors.Is(err, fs.ErrNotExist) {
+		name = backup.Location(in, backup.ErasuresName)
+		if all, err = backup.ErasuresIn(ctx, in); errors.Is(err, fs.ErrNotExist) {
 			return nil, "", nil
 		}
 	case *c.Erasures != "":
 		name = *c.Erasures
 		all, err = backup.ReadErasures(vfs.Default, name)
 	}
-	return from.ErasuresSince(all), name, err
+	return all, name, err
 }
 
 func (c *restoreCmd) tell(s streams, conf config.Config, name string, r restoreOutput) error {
@@ -133,7 +194,16 @@ func (c *restoreCmd) tell(s streams, conf config.Config, name string, r restoreO
 This cluster and cluster %s, of which the backup is, refuse each other's nodes.
 Start the node with:
   parley serve --data %s --name %s%s
-`, r.Data, r.Cluster, r.As.Format(time.RFC3339), r.From, r.Data, name, with)
+`, r.Data, r.Cluster, backup.TimeText(r.As), r.From, r.Data, name, with)
+	if c.Until != nil {
+		fmt.Fprintf(s.Out, "It has the backup %s and %d segments of the log.\n", r.Backup, r.Segments)
+	}
+	if !r.LogUntil.IsZero() {
+		fmt.Fprintf(s.Out, "A log continues this backup until %s, and was not replayed. To get that work too, restore again with --until latest.\n", backup.TimeText(r.LogUntil))
+	}
+	for _, w := range r.Warnings {
+		fmt.Fprintf(s.Out, "Warning: %s\n", w)
+	}
 	if r.Store != "" {
 		fmt.Fprintf(s.Out, "The attachments are in %s, so the node needs the same attachments.store. The objects of the old cluster stay until you remove them.\n", r.Store)
 	}
