@@ -9,6 +9,7 @@ import (
 
 	"parley/cluster/feed"
 	"parley/cluster/journal"
+	"parley/cluster/link/keys"
 	"parley/cluster/member"
 	"parley/cluster/placement"
 	"parley/cluster/replica"
@@ -60,6 +61,7 @@ type Options struct {
 	Detours func() map[id.ID]id.ID
 	// Consumers returns the consumers of events on this node. It is implemented by feed.Feed.Status. nil: none.
 	Consumers func() []feed.Consumer
+	Keys      *keys.Summary // of this node, shown to operators; nil: unknown
 
 	Changes   int // shards led by this node whose members change at the same time; 0: 8. A node sends only two snapshots at a time in any case
 	Transfers int // leaderships that are transferred in each step; 0: 1, which is 5 a second; four times as many while draining

@@ -2,6 +2,7 @@ package rebalancer
 
 import (
 	"parley/cluster/feed"
+	"parley/cluster/link/keys"
 	"parley/cluster/member"
 	"parley/engine/id"
 )
@@ -27,6 +28,7 @@ type Report struct {
 	Detours     []Detour            `json:"detours,omitempty"`
 
 	Consumers []feed.Consumer `json:"consumers,omitempty"`
+	Keys      *keys.Summary   `json:"keys,omitempty"`
 
 	// Gone are the nodes that are not alive. Only the leader of shard 0 reports them, which has the records of all nodes.
 	Gone []member.Record `json:"gone,omitempty"`
@@ -55,7 +57,7 @@ func (s *Rebalancer) Report() Report {
 	seen, moves := s.mu.seen, s.mu.moves
 	s.mu.Unlock()
 	r := Report{Node: s.self, Moves: moves, Release: s.opts.Release, Version: s.opts.Members.Version(), Unsupported: s.opts.Unsupported(), Detours: s.detours(),
-		Consumers: s.opts.Consumers()}
+		Consumers: s.opts.Consumers(), Keys: s.opts.Keys}
 	for _, m := range seen.members {
 		if !m.Alive && !m.Replaced && s.opts.Host.Term(0) != 0 {
 			r.Gone = append(r.Gone, member.Record{ID: m.ID, Name: m.Name, Link: m.Link, Gossip: m.Gossip, Zone: m.Zone, Newest: m.Newest})

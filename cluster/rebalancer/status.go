@@ -9,6 +9,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"parley/cluster/link/keys"
 	"parley/cluster/member"
 	"parley/cluster/placement"
 	"parley/engine/id"
@@ -36,6 +37,8 @@ type Status struct {
 	Detours []DetourStatus `json:"detours,omitempty"` // sorted by name
 
 	Consumers []ConsumerStatus `json:"consumers,omitempty"` // sorted by name, then by node
+
+	Rotation *RotationStatus `json:"rotation,omitempty"` // nil: all nodes that have answered have one authority and one gossip key
 }
 
 // ClosedStatus is an entity that the leader of its shard cannot read, because it was written by a newer version.
@@ -63,6 +66,8 @@ type NodeStatus struct {
 
 	Newest  int    `json:"newest"`            // newest cluster version that it supports; 0: unknown
 	Release string `json:"release,omitempty"` // its release of parley
+
+	Keys *keys.Summary `json:"keys,omitempty"` // nil: it has not answered, or its release does not report them
 }
 
 // MoveStatus is a shard whose replicas are being moved, with the names of the nodes.
@@ -97,6 +102,7 @@ func Combine(shards uint16, view member.View, reports []Report, now time.Time) S
 	for _, r := range reports {
 		b.version(r, led)
 		b.consumers(r)
+		b.node(r.Node).Keys = r.Keys
 		for _, m := range r.Moves {
 			if l := led[m.Shard]; l.by == r.Node {
 				b.move(m, l)
@@ -247,6 +253,7 @@ func (b *statusBuilder) done() Status {
 	slices.SortStableFunc(s.Nodes, func(a, b NodeStatus) int { return cmp.Compare(a.Name, b.Name) })
 	b.tellZones()
 	slices.SortFunc(s.Moves, func(a, b MoveStatus) int { return cmp.Compare(a.Shard, b.Shard) })
+	s.Rotation = s.rotation()
 	return *s
 }
 
@@ -297,6 +304,9 @@ func (s *Status) Text(w io.Writer) error {
 		fmt.Fprintf(w, "the cluster cannot lose a node now: %s\n", why)
 	}
 	s.textZones(w)
+	if err := s.textKeys(w); err != nil {
+		return err
+	}
 	return s.textConsumers(w)
 }
 

@@ -21,6 +21,7 @@ import (
 	"parley/client"
 	"parley/demo"
 	"parley/engine/id"
+	"parley/internal/backoff"
 )
 
 // customerLoad is customers who keep sending numbered messages while a script runs other commands.
@@ -45,14 +46,20 @@ type writer struct {
 	}
 }
 
-// cmdChatter is `chatter start NODE`, `chatter mark`, `chatter stop` and `chatter finds NODE`. It starts customers at a node,
+// cmdChatter is `chatter start NODE [INTERVAL]`, `chatter mark`, `chatter stop` and `chatter finds NODE`. It starts customers at a node,
 // records what was acknowledged to them, and checks that a node has all of it: each message once and in order, and the
 // picture.
 func cmdChatter(ts *testscript.TestScript, _ bool, args []string) {
 	c := theCast(ts)
 	switch args[0] {
 	case "start":
-		c.chatter = startChatter(ts, c.ctx, ts.Getenv("URL_"+args[1]))
+		var interval time.Duration
+		if len(args) > 2 {
+			var err error
+			interval, err = time.ParseDuration(args[2])
+			ts.Check(err)
+		}
+		c.chatter = startChatter(ts, c.ctx, ts.Getenv("URL_"+args[1]), interval)
 	case "mark":
 		for _, w := range c.chatter.all {
 			ts.Check(w.mark(c.ctx))
@@ -76,7 +83,7 @@ const chatters = 8
 // mostSaid keeps a conversation within one page of history.
 const mostSaid = 150
 
-func startChatter(ts *testscript.TestScript, ctx context.Context, base string) *customerLoad {
+func startChatter(ts *testscript.TestScript, ctx context.Context, base string, interval time.Duration) *customerLoad {
 	ctx, stop := context.WithCancel(ctx)
 	c := &customerLoad{stop: stop}
 	ts.Defer(func() { stop(); c.done.Wait() })
@@ -88,7 +95,7 @@ func startChatter(ts *testscript.TestScript, ctx context.Context, base string) *
 		c.all = append(c.all, w)
 		c.done.Go(func() {
 			for range mostSaid {
-				if ctx.Err() != nil || w.say(ctx, base) != nil {
+				if !backoff.Sleep(ctx, interval) || w.say(ctx, base) != nil {
 					return
 				}
 			}
