@@ -101,7 +101,7 @@ func (s *Status) zoneRemedy(unzoned string) string {
 	case len(s.Moves) > 0:
 		return "wait until the shards have moved"
 	}
-	return "correct any fault that is shown above, and wait until the replicas have moved and caught up"
+	return "correct any fault that is shown above, and wait until all replicas are in place. A new node gets its own after half a minute"
 }
 
 // named returns the names of the nodes that were not replaced and meet a condition, as a list for a sentence.
