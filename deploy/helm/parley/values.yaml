@@ -52,7 +52,8 @@ extraVolumeMounts: []
 
 # How a pod learns its zone, so that the replicas of a shard go to different zones. Without either, the nodes have no zones.
 zone:
-  # Label of the pod that has the zone. From 1.35 on, Kubernetes copies topology.kubernetes.io/zone from the machine to the pod.
+  # Label of the pod that has the zone. From 1.35 on, Kubernetes copies topology.kubernetes.io/zone from the machine to the pod
+  # (feature gate PodTopologyLabelsAdmission).
   podLabel: ""
   # For older releases of Kubernetes: the zones of the volumes of NAME-0, NAME-1 and so on.
   ofPods: []
@@ -60,7 +61,7 @@ zone:
 # Kubernetes cannot change these after the installation.
 persistence:
   size: 20Gi
-  storageClass: "" # empty: the default class
+  storageClass: "" # empty: the default class. With zones, it should have volumeBindingMode: WaitForFirstConsumer
 
 resources:
   requests:
