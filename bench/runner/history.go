@@ -220,6 +220,11 @@ const pastInFlight = 1024
 // writePast writes past conversations to the log, one entry each. Actors load them only on request, so those that wait are
 // not offered to agents.
 func writePast(ctx context.Context, n *node.Node, past *bench.Past, progress func(stage string, done, of int)) error {
+	return writeSome(ctx, n, past, past.Count, progress)
+}
+
+// writeSome is writePast for the next count conversations.
+func writeSome(ctx context.Context, n *node.Node, past *bench.Past, count int, progress func(stage string, done, of int)) error {
 	results := make(chan journal.Result, pastInFlight)
 	wait := func() error {
 		select {
@@ -233,7 +238,7 @@ func writePast(ctx context.Context, n *node.Node, past *bench.Past, progress fun
 		}
 	}
 	flying := 0
-	for done := range past.Count {
+	for done := range count {
 		c, err := past.Next()
 		if err != nil {
 			return err
@@ -262,8 +267,8 @@ func writePast(ctx context.Context, n *node.Node, past *bench.Past, progress fun
 			return err
 		}
 		flying++
-		if done%1000 == 999 || done == past.Count-1 {
-			progress("writing conversations", done+1, past.Count)
+		if done%1000 == 999 || done == count-1 {
+			progress("writing conversations", done+1, count)
 		}
 	}
 	for ; flying > 0; flying-- {

@@ -32,6 +32,7 @@ type benchCmd struct {
 	Storm    benchStormCmd    `cmd:"" help:"Measure customers who all reconnect and resume at once."`
 	Surge    benchSurgeCmd    `cmd:"" help:"Measure running conversations while more new customers arrive than the server can take."`
 	History  benchHistoryCmd  `cmd:"" help:"Measure queries of the list of all conversations after many conversations."`
+	Restore  benchRestoreCmd  `cmd:"" help:"Measure how soon many conversations are served again from a continuous backup."`
 	Articles benchArticlesCmd `cmd:"" help:"Measure how often questions find their article: in the widget, for the assistant, and on the article page."`
 
 	Floor benchFloorCmd `cmd:"" hidden:"" help:"Run the reference relay."`
