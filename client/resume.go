@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 
@@ -22,8 +23,10 @@ func (s *Session) welcome(conn *Conn, base string, raw json.RawMessage) error {
 	}
 	s.mu.offset = conn.offset.Load()
 	s.mu.fills = map[string][]Frame{}
+	s.mu.restored = s.mu.epoch != "" && ok.Epoch != "" && s.mu.epoch != ok.Epoch
+	s.mu.epoch = cmp.Or(ok.Epoch, s.mu.epoch) // a node of an older release has none
 	for _, r := range ok.Resumed {
-		if r.TooOld {
+		if r.TooOld || s.mu.restored {
 			delete(s.mu.cursors, r.Conv)
 			defer s.o.Noted(Note{What: TooOld, Gateway: base, Conv: r.Conv})
 		}
@@ -69,8 +72,12 @@ func (s *Session) dismissed(f Frame) {
 func (s *Session) pass(f Frame) {
 	if f.Seq != 0 {
 		s.mu.Lock()
+		repeated := s.mu.restored && f.Seq <= s.mu.cursors[f.Conv] // the server resumes the dropped cursor, and fill reads these events too
 		s.mu.cursors[f.Conv] = max(s.mu.cursors[f.Conv], f.Seq)
 		s.mu.Unlock()
+		if repeated {
+			return
+		}
 	}
 	s.o.Events(f)
 }

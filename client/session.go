@@ -51,7 +51,7 @@ const (
 	Resumed             // signed in again, at a gateway that may be another one
 	Repeat              // a command is sent again: the connection under it ended, or no answer came
 	Refused             // a command was refused for now, and is sent again
-	TooOld              // the server does not resume a conversation any more
+	TooOld              // the server does not resume a conversation any more, or was restored: drop what you have of it
 	Moved               // signed in again where Move said, in the place of Lost and Resumed
 )
 
@@ -72,9 +72,11 @@ type Session struct {
 		up       chan struct{} // closed when there is one again
 		offset   int64
 		bye      time.Duration
-		left     bool // the gateway said bye
-		silent   bool // nothing arrived from it any more
-		moved    bool // the connection is ended by Move
+		left     bool   // the gateway said bye
+		silent   bool   // nothing arrived from it any more
+		moved    bool   // the connection is ended by Move
+		epoch    string // of the last hello that had one
+		restored bool   // the epoch has changed with the present connection
 		cursors  map[string]uint64
 		fills    map[string][]Frame // events that are kept until the earlier ones of their conversation are read
 		err      error              // why the session is over

@@ -153,3 +153,46 @@ func TestASilentGatewayIsLeft(t *testing.T) {
 		t.Error("it waits for a gateway that says nothing any more")
 	}
 }
+
+// A restored centre has used the numbers 2 and 3 for other events, and accepts the cursor. The session reads the conversation again.
+func TestARestoredCentreHasOtherEventsUnderTheSameNumbers(t *testing.T) {
+	event := func(seq uint64, ev string) client.Frame { return client.Frame{Conv: "cnv_1", Seq: seq, Ev: ev} }
+	url := gateway(t, func(n int, ws *websocket.Conn) {
+		reply := func(re uint64, ok any) {
+			body, _ := json.Marshal(ok)
+			_ = ws.WriteJSON(client.Frame{Re: re, OK: body})
+		}
+		if n == 0 {
+			reply(1, protocol.HelloOK{Epoch: "a"})
+			_ = ws.WriteJSON(event(2, "lost"))
+			return
+		}
+		reply(1, protocol.HelloOK{Epoch: "b", Resumed: []protocol.Resumed{{Conv: "cnv_1", Seq: 2}}, Conversations: []protocol.Conv{{Conv: "cnv_1", Seq: 3}}})
+		_ = ws.WriteJSON(event(3, "three"))
+		var history protocol.Request
+		if err := ws.ReadJSON(&history); err != nil {
+			t.Error(err)
+		}
+		reply(history.ID, map[string]any{"events": []client.Frame{event(1, "one"), event(2, "two"), event(3, "three")}})
+		_ = ws.WriteJSON(event(4, "four"))
+		stay(ws)
+	})
+	got := make(chan string, 16)
+	s, err := client.Open(t.Context(), client.SessionOptions{
+		Gateways: []string{url}, Hello: map[string]any{"role": "customer"}, Events: func(f client.Frame) { got <- f.Ev },
+		Noted: func(n client.Note) {
+			if n.What == client.TooOld {
+				got <- "too old"
+			}
+		},
+	}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	for _, want := range []string{"lost", "too old", "one", "two", "three", "four"} {
+		if ev := <-got; ev != want {
+			t.Fatalf("got %q, want %q", ev, want)
+		}
+	}
+}

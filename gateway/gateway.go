@@ -84,6 +84,7 @@ type Options struct {
 	WhatsApp        integrations.WhatsApp     // required if a channel of that kind is used
 	PausedMail      func(context.Context) int // as in settings.Options
 	NextChange      func() <-chan struct{}    // as in integrations.Options
+	Epoch           func() uint64             // as in session.Options
 	Format          func(string) string       // returns the HTML of a message, for articles; nil: they are shown as they were typed
 	Upgrading       func() bool               // whether nodes of the previous release may be in the cluster; nil: no
 }
@@ -147,6 +148,7 @@ func New(o Options) *Gateway {
 	g.live = live.New(env, o.Registerer)
 	g.sessions = session.New(session.Options{
 		Env: env, Hub: g.hub, Live: g.live, Auth: g.auth, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Reconnect: l.Reconnect, OtherGateways: o.OtherGateways, PageOrigins: pageOrigins,
+		Epoch: o.Epoch,
 	})
 	g.api = rest.New(rest.Options{
 		Env: env, Accounts: g.service.Accounts, Auth: g.auth, Files: store, Rand: o.Rand, Limits: l.Limits, Starts: starts, Registerer: o.Registerer, Version: o.Version, PageOrigins: pageOrigins,

@@ -160,7 +160,7 @@ func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *disc
 		return err
 	}
 	n.gateway = gateway.New(changed(gateway.Options{
-		NextChange: n.core.Feed.NextChange, PublicURL: n.url(), Queries: n.queries, Admission: n.admission,
+		NextChange: n.core.Feed.NextChange, Epoch: n.core.Origin, PublicURL: n.url(), Queries: n.queries, Admission: n.admission,
 		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(),
 		Push:     gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices), Client: webpush.NewClient(o.Network)},

@@ -60,6 +60,7 @@ type Cursor struct {
 type HelloOK struct {
 	Now     int64  `json:"now"`
 	Session string `json:"session"`
+	Epoch   string `json:"epoch,omitempty" doc:"changes when the centre is restored or recovered, after which a seq may stand for another event"`
 	Self    Self   `json:"self"`
 	Limits  Limits `json:"limits"`
 	Inbox   *Inbox `json:"inbox,omitempty"`

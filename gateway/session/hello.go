@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"strconv"
 	"time"
 
 	"parley/actors/stages"
@@ -157,8 +158,12 @@ func (s *Session) begin(c service.Caller, role string) {
 
 func (s *Session) helloOK(self protocol.Self) *protocol.HelloOK {
 	l := &s.server.Limits
+	var epoch string
+	if s.server.Epoch != nil {
+		epoch = strconv.FormatUint(s.server.Epoch(), 36)
+	}
 	return &protocol.HelloOK{
-		Now: s.now().UnixMilli(), Session: s.id.String(), Self: self,
+		Now: s.now().UnixMilli(), Session: s.id.String(), Epoch: epoch, Self: self,
 		Limits:   protocol.Limits{Text: l.Text, FileBytes: l.FileBytes, Files: l.Files, PingMS: l.Ping.Milliseconds(), FrameBytes: l.FrameBytes()},
 		Gateways: s.server.sockets(),
 	}

@@ -99,6 +99,8 @@ type Options struct {
 	// PageOrigins returns the origins, besides this gateway's own, whose pages belong to this cluster. A page can stay open longer
 	// than the gateway that served it runs. nil: the origins of OtherGateways.
 	PageOrigins func() []string
+	// Epoch identifies the log. It is the same on all nodes, and changes with a restore or a recovery. nil: clients are not told.
+	Epoch func() uint64
 }
 
 // StartsAMinute limits how many conversations an address may start.

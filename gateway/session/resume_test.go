@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -209,4 +210,23 @@ func TestAReaderThatStaysSlowIsClosed(t *testing.T) {
 			}
 		}
 	}, func(so *session.Options, _ *hub.Options) { so.Limits.OutBuffer = 64 << 10 })
+}
+
+// After a restore a client has events that the server lacks. Once their numbers are used again, only the epoch shows that.
+func TestACursorFromBeforeARestore(t *testing.T) {
+	var epoch atomic.Uint64
+	in(t, func(t *testing.T, r *rig) {
+		c, before := r.customer(1)
+		ok, cid := c.start("Hello")
+		_ = c.ws.Close()
+		epoch.Add(1)
+		c, hello := r.customer(1, protocol.Cursor{Conv: ok.Conv, Seq: 9})
+		if !hello.Resumed[0].TooOld || hello.Epoch == "" || hello.Epoch == before.Epoch {
+			t.Fatalf("resumed: %+v, epoch %q after %q", hello.Resumed, hello.Epoch, before.Epoch)
+		}
+		r.backend.Write(cid, "after")
+		if e := c.until(func(g got) bool { return g.Seq > 0 }); e.Seq != 3 {
+			t.Fatalf("it goes on at %d", e.Seq)
+		}
+	}, func(so *session.Options, _ *hub.Options) { so.Epoch = epoch.Load })
 }

@@ -105,7 +105,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 
 	logger := cmp.Or(a.Logger, slog.New(slog.DiscardHandler))
 	a.Queries = append(a.Queries, index.Stream.Handler(func(ctx context.Context, q *stm.Query) (*stm.Answer, error) {
-		return (&eventstream.Source{Log: c.host, Feed: c.Feed, Logger: logger, Origin: c.origin()}).Answer(ctx, q)
+		return (&eventstream.Source{Log: c.host, Feed: c.Feed, Logger: logger, Origin: c.Origin()}).Answer(ctx, q)
 	}), index.Scan.Handler(c.scan))
 	return nil
 }
@@ -127,8 +127,8 @@ func (c *Core) scan(_ context.Context, q *listing.Scan) (*listing.Scanned, error
 	return listing.MergeScanned(q, page), nil
 }
 
-// origin is eventstream.Source.Origin. The pause tells apart two restores that have used the same keys.
-func (c *Core) origin() uint64 {
+// Origin is eventstream.Source.Origin, and the epoch of a hello. The pause tells apart two restores that have used the same keys.
+func (c *Core) Origin() uint64 {
 	h := fnv.New64a()
 	_, _ = fmt.Fprint(h, c.host.ClusterID(), c.host.Lineage(), c.Actors.Config().Settings.GetPause().GetSince()) // a hash has no errors
 	return h.Sum64()

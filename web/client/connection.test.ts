@@ -371,6 +371,20 @@ describe('streams', () => {
     expect(seqs(events)).toEqual([901]);
   });
 
+  test('only another epoch resets a cursor that the server accepts', async () => {
+    const { world, connection } = client();
+    const resets: (string | undefined)[] = [];
+    let present: string | undefined;
+    connection.on('reset', () => void resets.push(present));
+    // A node of an older release sends no epoch.
+    for (present of [undefined, 'a', undefined, 'a', 'b', 'b']) {
+      const conversations = [{ conv: 'cnv_1', seq: 1 } as never];
+      (await world.connect({ epoch: present, conversations, resumed: [{ conv: 'cnv_1', seq: 1 }] })).drop();
+      await world.pass(2_000);
+    }
+    expect(resets).toEqual(['b']);
+  });
+
   // Any loss, doubling and order of frames gives the same stream.
   test('random frames', async () => {
     for (let seed = 1; seed <= 50; seed++) {

@@ -59,8 +59,10 @@ interface Heard {
   /** Each event of a followed conversation, once and in order, without a gap. */
   event: Event;
   push: Push;
-  /** Too many events of this conversation were missed: load it again. */
+  /** Too many events of this conversation were missed, or the server has lost some: load it again. */
   reset: { conv: string };
+  /** The centre was restored, so a known seq may stand for another event. A `reset` follows for each cursor. */
+  restored: null;
 }
 
 interface Asked {
@@ -84,6 +86,8 @@ export class Connection extends Emitter<Heard> {
   #asked = new Map<number, Asked>();
   #nextId = 1;
   #tries = 0;
+  /** Of the last hello that had one. */
+  #epoch?: string;
   /** Those of them that reached a gateway. The attempts during an outage say nothing about its load. */
   #reachedTries = 0;
   /** Whether the last attempt reached a gateway. */
@@ -284,8 +288,11 @@ export class Connection extends Emitter<Heard> {
         this.#quietMs = (ok.limits.ping_ms ?? 0) * 0.6 || QUIET_MS;
         this.#listen();
         this.#set({ kind: 'online' });
+        const restored = this.#epoch && ok.epoch && this.#epoch !== ok.epoch;
+        this.#epoch = ok.epoch ?? this.#epoch;
+        if (restored) this.emit('restored', null);
         for (const { conv, too_old } of ok.resumed ?? []) {
-          if (!too_old) continue;
+          if (!too_old && !restored) continue;
           this.streams.forget(conv);
           this.emit('reset', { conv });
         }

@@ -27,6 +27,8 @@ export class Lane {
 
   constructor(connection: Connection) {
     this.#connection = connection;
+    // After a restore they would mark messages as read that are not written yet.
+    connection.on('reset', ({ conv }) => this.forget(conv));
     connection.on('hello', () => {
       for (const conv of this.#marks.keys()) this.#dirty.add(conv);
       this.#tellMarks();

@@ -57,6 +57,29 @@ test('a customer whom the site signs in on a new device connects again at once, 
   expect(world.urls).toEqual(['ws://x/ws?visitor=1', 'ws://x/ws']);
 });
 
+test.each([
+  { name: 'has fewer events', seq: 2, hello: { resumed: [{ conv: 'cnv_1', too_old: true }] } },
+  { name: 'has used the numbers again', seq: 3, hello: { epoch: 'b', resumed: [{ conv: 'cnv_1', seq: 3 }] } },
+])('the messages of a restored centre that $name replace those that were shown', async ({ seq, hello }) => {
+  const { world, session } = visitor();
+  const load = async (text: string, last: number) => {
+    const from = { kind: 'agent', id: 'agt_1', name: 'Marta' };
+    const events = [1, 2, 3]
+      .slice(0, last)
+      .map((n) => ({ ev: 'message', conv: 'cnv_1', seq: n, at: n, body: { from, text } }));
+    world.peer.ok(world.peer.of('history').at(-1)!, { events, more: false });
+    await settle();
+    return events;
+  };
+  await world.connect({ inbox: INBOX, epoch: 'a', conversations: [conv()] });
+  await load('lost', 3);
+  world.peer.drop();
+  await world.pass(2_000);
+  await world.connect({ inbox: INBOX, conversations: [conv({ seq })], ...hello });
+  const events = await load('restored', seq);
+  expect([session.conv?.seq, session.thread?.events]).toEqual([seq, events]);
+});
+
 test('a first line starts a conversation that is on screen before the server knows it', async () => {
   const { world, session } = visitor();
   const peer = await world.connect({ inbox: INBOX });

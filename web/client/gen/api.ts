@@ -7743,6 +7743,8 @@ export interface components {
             conversations?: components["schemas"]["Conv"][];
             /** @description of an agent who has one */
             custom_role?: components["schemas"]["OwnRole"];
+            /** @description changes when the centre is restored or recovered, after which a seq may stand for another event */
+            epoch?: string;
             gateways?: string[];
             inbox?: components["schemas"]["Inbox"];
             limits: components["schemas"]["Limits"];

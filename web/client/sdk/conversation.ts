@@ -235,10 +235,11 @@ export class Conversation {
   }
 
   /**
-   * Drops the loaded events, because too many after them were missed.
+   * Drops the loaded events, because too many after them were missed or the server has lost some.
    * @internal
    */
   reset(): void {
+    this.#read = 0; // resume takes it from the server
     this.#thread.clear();
   }
 

@@ -171,6 +171,15 @@ export class Conversations {
     void this.view(conv).catch(() => {});
   }
 
+  /** The server may have lost events, so its next row replaces the present one even if it has a lower seq. */
+  rewind(conv: string): void {
+    const row = this.#row(conv);
+    if (row) this.#store.put('rows', conv, { ...row, seq: 0, delivered: 0, seen: 0 });
+    this.#seen.delete(conv);
+    this.#lane.forget(conv);
+    this.#threads.get(conv)?.clear();
+  }
+
   /** A new connection does not know which conversations are open. */
   resumed(): void {
     this.#confirmed.clear();

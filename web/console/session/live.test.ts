@@ -62,6 +62,28 @@ test('a reconnect resumes own work, and nothing that was only looked at', async 
   expect(world.peer.of('hello')[0]!.body.resume).toEqual([{ conv: 'cnv_1', seq: 4 }]);
 });
 
+test.each([
+  { name: 'has fewer events', seq: 2, hello: { resumed: [{ conv: 'cnv_1', too_old: true }] } },
+  { name: 'has used the numbers again', seq: 3, hello: { epoch: 'b', resumed: [{ conv: 'cnv_1', seq: 3 }] } },
+])('the state of a restored centre that $name replaces what was shown', async ({ seq, hello }) => {
+  const peer = await world.connect({ epoch: 'a' });
+  peer.say({ ev: 'row', body: { row: row(3) } });
+  await settle();
+  await answer('history', { events: [event(1), event(2), event(3, 'message', { from: me })], more: false });
+  live.conversations.saw('cnv_1', 3);
+  peer.drop();
+  await world.pass(2_000);
+  await world.connect(hello);
+  const events = [event(1), event(2), event(3)].slice(0, seq);
+  await answer('history', { events, more: false });
+  await answer('view', { row: row(seq, { my_seen: 1, status: 'resolved' }) });
+  await world.pass(500);
+  expect(live.thread('cnv_1').events).toEqual(events);
+  expect(live.store.state.rows.get('cnv_1')).toMatchObject({ seq, status: 'resolved' });
+  expect(live.conversations.seen('cnv_1')).toBe(1);
+  expect(world.peer.of('marks').filter((f) => f.body.seen)).toEqual([]);
+});
+
 test('what was said during a cut in a conversation of somebody else that is open here stands there afterwards', async () => {
   const others = { owner: { id: 'agt_2', name: 'Jonas' } };
   await world.connect();

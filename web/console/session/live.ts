@@ -344,7 +344,11 @@ export class Live {
     connection.on('event', (event) => this.#event(event));
     connection.on('push', (push) => this.#push(push));
     watchStreams(connection, (conv, stream) => store.put('streams', conv, stream ?? undefined));
-    connection.on('reset', ({ conv }) => this.conversations.reset(conv));
+    connection.on('restored', () => [...store.state.rows.keys()].forEach((conv) => this.conversations.rewind(conv)));
+    connection.on('reset', ({ conv }) => {
+      this.conversations.rewind(conv);
+      this.conversations.reset(conv);
+    });
     const put = (name: 'outbox' | 'notes') => (items: Item[]) => {
       const failed = items.find(
         (i) =>
