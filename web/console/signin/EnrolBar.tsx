@@ -1,5 +1,5 @@
 import { Link } from 'react-router';
-import { full } from '../format/clock';
+import { moment } from '../format/clock';
 import { useNow } from '../session/context';
 import { Icon } from '../ui/Icon';
 import { t } from './locales';
@@ -11,7 +11,7 @@ export function EnrolBar({ until }: { until: number }) {
   return (
     <div className="bar warn enrolbar" role="status">
       <Icon name="warn" />
-      <span>{until > now ? t('factorEnds', { time: full(until) }) : t('factorEnded')}</span>
+      <span>{until > now ? t('factorEnds', { time: moment(until) }) : t('factorEnded')}</span>
       <Link className="btn sm" to="/me#security">
         {t('setUpFactor')}
       </Link>

@@ -629,7 +629,7 @@ export const words = {
   twoFactorOn: 'مفعّلة',
   twoFactorOff: 'متوقفة',
   twoFactorDue: 'لم يتم إعدادها',
-  twoFactorAgain: 'تلزم إعادة الإعداد',
+  twoFactorAgain: 'قديمة',
   twoFactorProvider: 'عبر الدخول الموحّد',
   requireOrReset: 'فرضها أو إعادة تعيينها',
   invitationLabel: 'الدعوة',

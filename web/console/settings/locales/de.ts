@@ -665,7 +665,7 @@ export const words = {
   twoFactorOn: 'An',
   twoFactorOff: 'Aus',
   twoFactorDue: 'Nicht eingerichtet',
-  twoFactorAgain: 'Neu einzurichten',
+  twoFactorAgain: 'Veraltet',
   twoFactorProvider: 'Nutzt SSO',
   requireOrReset: 'Vorschreiben oder zurücksetzen',
   invitationLabel: 'Einladung',

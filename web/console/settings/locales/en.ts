@@ -50,7 +50,7 @@ export const words = {
   twoFactorOn: 'On',
   twoFactorOff: 'Off',
   twoFactorDue: 'Not set up',
-  twoFactorAgain: 'Set up again',
+  twoFactorAgain: 'Outdated',
   twoFactorProvider: 'Uses SSO',
   requireOrReset: 'Require or reset it',
   invitationLabel: 'Invitation',

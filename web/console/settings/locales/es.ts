@@ -665,7 +665,7 @@ export const words = {
   twoFactorOn: 'Activada',
   twoFactorOff: 'Desactivada',
   twoFactorDue: 'Sin configurar',
-  twoFactorAgain: 'Por reconfigurar',
+  twoFactorAgain: 'Obsoleta',
   twoFactorProvider: 'Usa SSO',
   requireOrReset: 'Exigir o restablecer',
   invitationLabel: 'Invitación',

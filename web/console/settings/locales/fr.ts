@@ -679,7 +679,7 @@ export const words = {
   twoFactorOn: 'Activée',
   twoFactorOff: 'Désactivée',
   twoFactorDue: 'À configurer',
-  twoFactorAgain: 'À reconfigurer',
+  twoFactorAgain: 'Obsolète',
   twoFactorProvider: 'Via SSO',
   requireOrReset: 'Exiger ou réinitialiser',
   invitationLabel: 'Invitation',

@@ -649,7 +649,7 @@ export const words = {
   twoFactorOn: 'Włączone',
   twoFactorOff: 'Wyłączone',
   twoFactorDue: 'Do skonfigurowania',
-  twoFactorAgain: 'Do ponownej konfiguracji',
+  twoFactorAgain: 'Nieaktualne',
   twoFactorProvider: 'Używa SSO',
   requireOrReset: 'Wymagaj lub zresetuj',
   invitationLabel: 'Zaproszenie',
