@@ -50,6 +50,7 @@ type Cluster struct {
 	opts     Options
 	register *registry
 	list     *memberlist.Memberlist
+	addr     string // of its gossip; memberlist's own copy cannot be read while it is updated
 	cancel   context.CancelFunc
 	done     sync.WaitGroup
 	closing  sync.Once
@@ -88,7 +89,7 @@ func Join(ctx context.Context, opts Options) (*Cluster, error) {
 		return nil, fmt.Errorf("member: %w", err)
 	}
 	running, cancel := context.WithCancel(context.Background())
-	c := &Cluster{opts: opts, register: r, list: list, cancel: cancel}
+	c := &Cluster{opts: opts, register: r, list: list, addr: list.LocalNode().Address(), cancel: cancel}
 	if opts.Must || opts.Named {
 		if err := c.joinFirst(ctx); err != nil {
 			return nil, errors.Join(err, c.Close())
@@ -136,6 +137,10 @@ func (c *Cluster) ask(addrs []string) error {
 	if len(full) == 0 {
 		return unresolved
 	}
+	// memberlist reports no error if any address answers, so this node's own answer would hide the refusals of the others.
+	if full = slices.DeleteFunc(full, func(addr string) bool { return addr == c.addr }); len(full) == 0 {
+		return nil
+	}
 	c.register.mu.Lock()
 	c.register.mu.trouble = nil
 	c.register.mu.Unlock()
@@ -162,7 +167,7 @@ func explain(addrs []string, err error) error {
 	if err == nil {
 		return nil
 	}
-	where, text := strings.Join(addrs, ", "), err.Error()
+	where, text := strings.Join(slices.Compact(slices.Sorted(slices.Values(addrs))), ", "), err.Error()
 	switch {
 	case strings.Count(text, "could decrypt") > 1: // nodes of other clusters close the connection instead
 		return fmt.Errorf("%s: the other nodes use another gossip key: this node has missed a phase of parley cluster rotate-keys, or is more than one phase ahead. "+
@@ -270,7 +275,7 @@ func (c *Cluster) Version() int {
 func (c *Cluster) Self() Info { return c.register.self() }
 
 // Addr returns the gossip address of this node.
-func (c *Cluster) Addr() string { return c.list.LocalNode().Address() }
+func (c *Cluster) Addr() string { return c.addr }
 
 // Admit accepts or refuses a node that connects; see link.Options.Admit.
 func (c *Cluster) Admit(node id.ID, name string) error { return c.register.admit(node, name) }

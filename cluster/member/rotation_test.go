@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -45,10 +46,11 @@ func TestRotatedGossipKey(t *testing.T) {
 					w.join(inPhase(w.options(byte(i+1), byte(i+1), string(rune('a'+i))), step))
 				}
 				var reason atomic.Pointer[error]
-				o := inPhase(w.options(3, 3, "c", seed(1), seed(1), seed(2)), c.step)
+				o := inPhase(w.options(3, 3, "c", seed(1), seed(1), seed(2), seed(3)), c.step)
 				o.Must, o.Abandoned = false, func(err error) { reason.Store(&err) }
 				node := w.join(o)
 				time.Sleep(time.Second)
+				synctest.Wait()
 				if m, _ := sees(node, "a"); m.Alive != c.joins {
 					w.t.Errorf("it sees a: %v", m.Alive)
 				}

@@ -59,7 +59,7 @@ func savePair(write WriteNew, certName, keyName string, cert *x509.Certificate, 
 }
 
 // LoadAuthority reads the authority that signs certificates. During a rotation that is the old one until the phase Use, because
-// some nodes may not trust the new one before. Errors: fs.ErrNotExist, ErrBad, ErrMismatch.
+// some nodes may not trust the new one before. Errors: fs.ErrNotExist, ErrBad, ErrMismatch, ErrPhase.
 func LoadAuthority(folder fs.FS) (*Authority, error) {
 	all, err := loadAuthorities(folder)
 	if err != nil {
@@ -77,7 +77,7 @@ func LoadAuthority(folder fs.FS) (*Authority, error) {
 	case a.key != nil:
 		return a, nil
 	case all[len(all)-1].key != nil:
-		return nil, fmt.Errorf("keys: %s has only the key of the new authority, which signs certificates from the phase use on: continue with parley cluster rotate-keys first: %w", authorityKey, ErrMismatch)
+		return nil, fmt.Errorf("keys: %s has only the key of the new authority, which signs certificates from the phase use on: continue with parley cluster rotate-keys first: %w", authorityKey, ErrPhase)
 	}
 	return nil, fmt.Errorf("keys: no %s for the authority in use: %w", authorityKey, fs.ErrNotExist)
 }

@@ -113,7 +113,7 @@ func (r Rotation) trust(all []*Authority, g Gossip) error {
 // use gives nodes a certificate of the new authority. They get a new private key too, because the old one may have leaked.
 func (r Rotation) use(next *Authority, g Gossip, nodes []string) error {
 	if next.key == nil && (g.Phase() == Trust || len(nodes) > 0) {
-		return fmt.Errorf("keys: %s lacks the key of the new authority: run this in the folder in which the phase trust was run. If that is lost, repeat the phase trust, also on the nodes: %w", authorityKey, ErrMismatch)
+		return fmt.Errorf("keys: %s lacks the key of the new authority: run this in the folder in which the phase trust was run. If that is lost, repeat the phase trust, also on the nodes: %w", authorityKey, ErrBad)
 	}
 	for _, name := range nodes {
 		i, err := next.Issue(name, r.Now, r.Lasts, r.Random)

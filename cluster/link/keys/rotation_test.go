@@ -159,7 +159,7 @@ func TestPhasesKeepTheirOrder(t *testing.T) {
 		t.Errorf("the authority of b's certificate was dropped: %v", err)
 	}
 	delete(trusting.MapFS, "ca.key") // as in the folder of a node
-	if err := trusting.try(keys.Use, 0); !errors.Is(err, keys.ErrMismatch) {
+	if err := trusting.try(keys.Use, 0); !errors.Is(err, keys.ErrBad) {
 		t.Errorf("use without the new key: %v", err)
 	}
 }
