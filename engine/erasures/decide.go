@@ -11,15 +11,18 @@ import (
 	"parley/engine/msg/era"
 )
 
-// Bounds of the backups, which are all in the head row. Of more backups, the oldest is forgotten.
+// Bounds of the backups, which are all in the head row. Of more backups, the oldest is forgotten. Stored logs are counted by themselves.
 const (
 	maxBackups    = 400
 	maxBackupText = 400 // bytes of name and path
 )
 
+// LogsSince is the cluster version from which the register has stored logs. An older node would take one for a backup.
+const LogsSince = 5
+
 // Decide handles a command of the cluster or its operator. The first erasure that is open begins the effect that completes all of them.
 //
-// Errors: entity.ErrForbidden, entity.ErrInvalid, entity.ErrClusterVersion, entity.ErrUnknownEntity for an unknown backup.
+// Errors: entity.ErrForbidden, also for destroying a log that is being written, entity.ErrInvalid, entity.ErrClusterVersion, entity.ErrUnknownEntity for an unknown backup.
 func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error) {
 	if in.Wake || in.Answered != nil {
 		return entity.Outcome{}, nil
@@ -48,20 +51,33 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		}
 		return entity.Outcome{}, nil
 	case *era.Command_BackupMade:
-		switch b := c.BackupMade; {
+		switch b, known := c.BackupMade, s.backup(c.BackupMade.Name); {
 		case b.Name == "" || len(b.Name)+len(b.Path) > maxBackupText:
 			return entity.Outcome{}, entity.Invalid("path")
-		case slices.ContainsFunc(s.head.Backups, named(b.Name)):
+		case b.Log && env.ClusterVersion < LogsSince:
+			return entity.Outcome{}, entity.ErrClusterVersion
+		case known != nil && (!known.Log || !b.Log || proto.Equal(known, b)):
 			return entity.Outcome{}, nil
 		}
 		return wrote(&era.Event{Body: &era.Event_BackupMade{BackupMade: c.BackupMade}}), nil
 	case *era.Command_BackupDestroyed:
-		if !slices.ContainsFunc(s.head.Backups, named(c.BackupDestroyed.Name)) {
+		switch known := s.backup(c.BackupDestroyed.Name); {
+		case known == nil:
 			return entity.Outcome{}, entity.ErrUnknownEntity
+		case known.Log && known.Until == 0:
+			return entity.Outcome{}, entity.ErrForbidden
 		}
 		return wrote(&era.Event{Body: &era.Event_BackupDestroyed{BackupDestroyed: c.BackupDestroyed}}), nil
 	}
 	return entity.Outcome{}, entity.ErrUnknownCommand
+}
+
+// backup returns the backup or the stored log with the name, or nil.
+func (s *State) backup(name string) *era.Backup {
+	if i := slices.IndexFunc(s.head.Backups, named(name)); i >= 0 {
+		return s.head.Backups[i]
+	}
+	return nil
 }
 
 func (s *State) record(e *era.Erasure) (entity.Outcome, error) {

@@ -96,10 +96,28 @@ func (s *State) Evolve(e *event.Event) {
 	case *era.Event_Progressed:
 		s.head.Progress = b.Progressed
 	case *era.Event_BackupMade:
-		s.head.Backups = append(s.head.Backups[max(0, len(s.head.Backups)+1-maxBackups):], b.BackupMade)
+		s.head.Backups = withBackup(s.head.Backups, b.BackupMade)
 	case *era.Event_BackupDestroyed:
 		s.head.Backups = slices.DeleteFunc(s.head.Backups, named(b.BackupDestroyed.Name))
 	}
+}
+
+// withBackup adds a backup or a stored log, or replaces the record of a known log.
+func withBackup(all []*era.Backup, b *era.Backup) []*era.Backup {
+	alike, oldest := 0, 0
+	for i, old := range slices.Backward(all) {
+		if old.Log && old.Name == b.Name {
+			all[i] = b
+			return all
+		}
+		if old.Log == b.Log {
+			alike, oldest = alike+1, i
+		}
+	}
+	if alike >= maxBackups {
+		all = slices.Delete(all, oldest, oldest+1)
+	}
+	return append(all, b)
 }
 
 func named(name string) func(*era.Backup) bool {

@@ -1,11 +1,13 @@
 package erasures_test
 
 import (
+	"errors"
 	"fmt"
 	"testing"
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/entity"
 	"parley/engine/erasures"
 	"parley/engine/event"
 	"parley/engine/msg/era"
@@ -102,6 +104,61 @@ func TestReceiptsFollowNodesAndBackups(t *testing.T) {
 	r.want(third, "done true, waiting [], lost [], backups [tuesday]")
 	r.record(4)
 	r.Golden(t, "erasures")
+}
+
+func storedLog(name string, from, until int64) *era.Command {
+	return &era.Command{Body: &era.Command_BackupMade{BackupMade: &era.Backup{Name: name, Log: true, At: from, Until: until}}}
+}
+
+func TestReceiptsListAStoredLogWhileItHasTheTimeOfTheData(t *testing.T) {
+	const lists = "done false, waiting [], lost [], backups "
+	r := newRegister(t)
+	r.do(storedLog("log", r.Now.UnixMilli(), 0))
+	r.backup("monday")
+	r.Advance(time.Hour)
+	first := r.erase(1) // it was begun after the backup
+	r.want(first, lists+"[log]")
+
+	r.backup("tuesday")
+	from := r.Now.UnixMilli()
+	r.do(storedLog("log", from, 0)) // pruned
+	second := r.erase(2)
+	r.want(first, lists+"[]")
+	r.want(second, lists+"[tuesday log]")
+
+	events := len(r.Log)
+	if r.do(storedLog("log", from, 0)); len(r.Log) != events {
+		t.Error("the same times were recorded again, which would be written to the log")
+	}
+	destroy := &era.Command{Body: &era.Command_BackupDestroyed{BackupDestroyed: &era.Backup{Name: "log"}}}
+	if _, err := r.Command(event.System, destroy); !errors.Is(err, entity.ErrForbidden) {
+		t.Errorf("destroying a log that is being written: %v", err)
+	}
+
+	r.do(storedLog("log", from, r.Now.UnixMilli())) // closed
+	r.Advance(time.Hour)
+	r.want(r.erase(3), lists+"[]")
+	r.want(second, lists+"[tuesday log]")
+	r.do(destroy)
+	r.want(second, lists+"[tuesday]")
+}
+
+func TestBackupsDoNotPushAStoredLogOutOfTheRegister(t *testing.T) {
+	r := newRegister(t)
+	r.do(storedLog("log", r.Now.UnixMilli(), 0))
+	for i := range 401 {
+		r.backup(fmt.Sprint(i))
+	}
+	if all := r.head().Backups; len(all) != 401 || all[0].Name != "log" || all[1].Name != "1" {
+		t.Errorf("%d records, which begin with %v", len(all), all[:2])
+	}
+}
+
+func TestAStoredLogNeedsItsClusterVersion(t *testing.T) {
+	_, err := erasures.New().Decide(entity.Input{By: event.System, Body: storedLog("log", 1, 0)}, &entity.Env{ClusterVersion: erasures.LogsSince - 1})
+	if !errors.Is(err, entity.ErrClusterVersion) {
+		t.Error(err)
+	}
 }
 
 func TestOneEffectCompletesAllOpenErasures(t *testing.T) {

@@ -14,7 +14,7 @@ type Receipt struct {
 	Done    bool          // no file of a node of the cluster contains the data
 	Waiting []string      // names of the nodes that have not finished
 	Lost    []string      // names of the nodes that were removed from the cluster before they had finished
-	Backups []*era.Backup // that contain the data, oldest first
+	Backups []*era.Backup // that contain the data, oldest first, and then the stored logs that may contain it
 }
 
 // ReceiptOf returns the receipt of an erasure. redacted is the event with which it was redacted, nil for one that is pending.
@@ -33,11 +33,17 @@ func ReceiptOf(h *era.Head, e *era.Erasure, redacted *event.Event) (r Receipt) {
 		}
 	}
 	r.Done = seq != 0 && seq <= h.GetProgress().GetChecked() && len(r.Waiting) == 0
+	var logs []*era.Backup
 	for _, b := range h.GetBackups() {
-		if e.Since <= b.At && b.At <= until {
+		switch {
+		case b.At > until:
+		case b.Log && (b.Until == 0 || e.Since <= b.Until):
+			logs = append(logs, b)
+		case !b.Log && e.Since <= b.At:
 			r.Backups = append(r.Backups, b)
 		}
 	}
+	r.Backups = append(r.Backups, logs...)
 	return r
 }
 

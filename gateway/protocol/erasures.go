@@ -39,13 +39,14 @@ type Erasure struct {
 	Done          bool     `json:"done" doc:"no file of a node of the cluster contains the data"`
 	Nodes         []string `json:"nodes" doc:"names of the nodes that have not finished; may be empty in the first seconds"`
 	Lost          []string `json:"lost,omitempty" doc:"nodes that were removed from the cluster before they had finished: their disks have to be destroyed"`
-	Backups       []Backup `json:"backups" doc:"that contain the data and were not reported as destroyed: the newest 10"`
+	Backups       []Backup `json:"backups" doc:"that contain the data and were not reported as destroyed: the newest 10, with stored logs first"`
 	OlderBackups  int      `json:"older_backups,omitempty" doc:"how many more there are"`
 }
 
-// Backup is a backup that an operator has made.
+// Backup is a backup that an operator has made, or the stored log of a continuous backup.
 type Backup struct {
 	Name string `json:"name"`
 	At   int64  `json:"at"`
 	Path string `json:"path" doc:"host and folder to which it was written"`
+	Log  bool   `json:"log,omitempty" doc:"it is the stored log of a continuous backup, which has what was written since at"`
 }

@@ -159,7 +159,7 @@ func receipt(e *era.Erasure, r erasures.Receipt, config *centre.Config) protocol
 		out.By = new(wire.Named(by, config))
 	}
 	for _, b := range slices.Backward(r.Backups[out.OlderBackups:]) {
-		out.Backups = append(out.Backups, protocol.Backup{Name: b.Name, At: b.At, Path: b.Path})
+		out.Backups = append(out.Backups, protocol.Backup{Name: b.Name, At: b.At, Path: b.Path, Log: b.Log})
 	}
 	return out
 }

@@ -132,12 +132,14 @@ func (x *Erasure) GetRedaction() *conv.Redaction {
 	return nil
 }
 
-// Backup is one that an operator has made and not reported as destroyed.
+// Backup is one that an operator has made and not reported as destroyed, or the stored log of a continuous backup.
 type Backup struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	At            int64                  `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"`    // unix ms
-	Path          string                 `protobuf:"bytes,3,opt,name=path,proto3" json:"path,omitempty"` // host and folder to which it was written
+	At            int64                  `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"`       // unix ms
+	Path          string                 `protobuf:"bytes,3,opt,name=path,proto3" json:"path,omitempty"`    // host and folder to which it was written
+	Log           bool                   `protobuf:"varint,4,opt,name=log,proto3" json:"log,omitempty"`     // it is a stored log, which has what was written from at on. Since cluster version 5
+	Until         int64                  `protobuf:"varint,5,opt,name=until,proto3" json:"until,omitempty"` // when the log was closed, unix ms; 0 while it is written
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -191,6 +193,20 @@ func (x *Backup) GetPath() string {
 		return x.Path
 	}
 	return ""
+}
+
+func (x *Backup) GetLog() bool {
+	if x != nil {
+		return x.Log
+	}
+	return false
+}
+
+func (x *Backup) GetUntil() int64 {
+	if x != nil {
+		return x.Until
+	}
+	return 0
 }
 
 // Node is a node of the cluster and how far it has purged its files.
@@ -375,7 +391,7 @@ type Command_Checked struct {
 }
 
 type Command_BackupMade struct {
-	BackupMade *Backup `protobuf:"bytes,4,opt,name=backup_made,json=backupMade,proto3,oneof"` // from the operator
+	BackupMade *Backup `protobuf:"bytes,4,opt,name=backup_made,json=backupMade,proto3,oneof"` // from the operator; for a known log, it replaces the times
 }
 
 type Command_BackupDestroyed struct {
@@ -899,11 +915,13 @@ const file_engine_msg_era_era_proto_rawDesc = "" +
 	"\x06number\x18\x06 \x01(\x04R\x06number\x12\x14\n" +
 	"\x05since\x18\a \x01(\x03R\x05since\x12$\n" +
 	"\rconversations\x18\b \x01(\rR\rconversations\x125\n" +
-	"\tredaction\x18\xdc\v \x01(\v2\x16.parley.conv.RedactionR\tredaction\"L\n" +
+	"\tredaction\x18\xdc\v \x01(\v2\x16.parley.conv.RedactionR\tredaction\"t\n" +
 	"\x06Backup\x12\x18\n" +
 	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x18\n" +
-	"\x04path\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x04path\"\\\n" +
+	"\x04path\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x04path\x12\x10\n" +
+	"\x03log\x18\x04 \x01(\bR\x03log\x12\x14\n" +
+	"\x05until\x18\x05 \x01(\x03R\x05until\"\\\n" +
 	"\x04Node\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x16\n" +

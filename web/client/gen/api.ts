@@ -5361,6 +5361,8 @@ export interface components {
         Backup: {
             /** Format: int64 */
             at: number;
+            /** @description it is the stored log of a continuous backup, which has what was written since at */
+            log?: boolean;
             name: string;
             /** @description host and folder to which it was written */
             path: string;
@@ -6288,7 +6290,7 @@ export interface components {
         Erasure: {
             /** Format: int64 */
             at: number;
-            /** @description that contain the data and were not reported as destroyed: the newest 10 */
+            /** @description that contain the data and were not reported as destroyed: the newest 10, with stored logs first */
             backups: components["schemas"]["Backup"][];
             /** @description left out: the cluster */
             by?: components["schemas"]["Named"];
