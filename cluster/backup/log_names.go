@@ -112,6 +112,20 @@ func segmentsIn(ctx context.Context, d Destination, l LogName, folder string) (a
 	return all, err
 }
 
+// newestSegment returns the last segment in the sorted folders of a log, or zero. The last folder may have only attachments.
+func newestSegment(ctx context.Context, d Destination, l LogName, folders []string) (segmentName, error) {
+	for _, folder := range slices.Backward(folders) {
+		all, err := segmentsIn(ctx, d, l, folder)
+		if err != nil {
+			return segmentName{}, err
+		}
+		if len(all) > 0 {
+			return all[len(all)-1], nil
+		}
+	}
+	return segmentName{}, nil
+}
+
 // Anchor connects a backup with a log: the backup contains all segments before Segment. It is a file of its own, because older releases
 // refuse a manifest with a new field.
 type Anchor struct {

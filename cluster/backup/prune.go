@@ -21,12 +21,19 @@ type Retention struct {
 
 	// Forget is called for a backup when none of its data is left that other backups do not need.
 	Forget func(name string) error
+
+	Logs *LogRegister // nil: all stored logs stay as they are
 }
 
-// Prune removes the oldest backups, the unfinished ones, and the shared chunks that no backup needs. It returns the names of the
-// removed backups. A backup loses its manifest first and its file STARTED last, so the next call completes an interrupted one.
+// Prune removes the oldest backups, the unfinished ones, and the shared chunks and the parts of stored logs that no backup needs. It
+// returns the names of the removed backups. A backup loses its manifest first and its file STARTED last, so the next call completes an
+// interrupted one.
 func (l *Lock) Prune(ctx context.Context, r Retention) (removed []string, err error) {
 	all, err := readAll(ctx, l.d)
+	if err != nil {
+		return nil, err
+	}
+	logs, err := l.readLogs(ctx, r, all)
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +51,7 @@ func (l *Lock) Prune(ctx context.Context, r Retention) (removed []string, err er
 			unwanted = append(unwanted, e.Name)
 		case r.Known != nil && !r.Known(e.Name):
 			kept = append(kept, e)
-		case r.Keep == 0 || remaining > 0:
+		case r.Keep == 0 || remaining > 0 || logs.isBase(e.Name):
 			kept = append(kept, e)
 			remaining--
 		default:
@@ -68,7 +75,7 @@ func (l *Lock) Prune(ctx context.Context, r Retention) (removed []string, err er
 		}
 		removed = append(removed, name)
 	}
-	return removed, nil
+	return removed, logs.prune(ctx, kept)
 }
 
 func (l *Lock) remove(ctx context.Context, key string) error {

@@ -83,14 +83,12 @@ func (s *Shipper) resume(ctx context.Context, term uint64) (*logWriter, error) {
 // lastSegment returns the newest segment of a log. Errors: fs.ErrNotExist, those of decodeHead, and those of the destination.
 func lastSegment(ctx context.Context, d Destination, log LogName) (last segmentName, head segmentHead, err error) {
 	folders, err := subfolders(ctx, d, log.folder())
-	var all []segmentName
-	for n := len(folders) - 1; n >= 0 && err == nil && len(all) == 0; n-- {
-		all, err = segmentsIn(ctx, d, log, folders[n])
+	if err == nil {
+		last, err = newestSegment(ctx, d, log, folders)
 	}
-	if err != nil || len(all) == 0 {
+	if err != nil || last.seq == 0 {
 		return last, head, cmp.Or(err, fmt.Errorf("%s has no segment: %w", Location(d, log.folder()), fs.ErrNotExist))
 	}
-	last = all[len(all)-1]
 	data, err := d.Get(ctx, last.key(log))
 	if err == nil {
 		head, _, err = decodeHead(data)
