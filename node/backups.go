@@ -47,11 +47,21 @@ type backupSchedule struct {
 // startBackups starts the schedule, if there is one.
 func (n *Node) startBackups(r prometheus.Registerer) error {
 	conf := n.conf.Backup
-	if conf.To == "" {
+	if n.peers == nil || n.opts.Ops == nil {
+		if conf.To != "" {
+			n.log.Warn("backup.to has no effect: only the nodes of parley serve make backups")
+		}
 		return nil
 	}
-	if n.peers == nil || n.opts.Ops == nil {
-		n.log.Warn("backup.to has no effect: only the nodes of parley serve make backups")
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	n.stopBackups = func() {
+		cancel()
+		running.Wait()
+	}
+	client := admin.Client{Addr: n.Addresses().OpsURL, Token: n.conf.OpsToken}
+	running.Go(func() { n.closeLogs(ctx, client) })
+	if conf.To == "" {
 		return nil
 	}
 	recipients, err := backup.ParseRecipients(conf.Recipients)
@@ -62,7 +72,7 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 	if err != nil {
 		return fmt.Errorf("backup.to: %w", err)
 	}
-	s := &backupSchedule{node: n, client: admin.Client{Addr: n.Addresses().OpsURL, Token: n.conf.OpsToken}, opts: admin.ChunkedOptions{
+	s := &backupSchedule{node: n, client: client, opts: admin.ChunkedOptions{
 		BackupOptions: admin.BackupOptions{Config: n.conf, To: to, Now: n.opts.Now},
 		Rand:          n.opts.Rand, Recipients: recipients, Incremental: conf.Incremental, Keep: conf.Keep,
 	}}
@@ -70,16 +80,10 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 	if conf.Continuous {
 		backups, lists, stopShipper = continuousBackupPoll, continuousErasuresPoll, s.startShipper(r)
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	var running sync.WaitGroup
 	running.Go(func() { s.repeat(ctx, backups, s.backUp, "the scheduled backup has failed") })
 	running.Go(func() {
 		s.repeat(ctx, lists, s.saveErasures, "the list of erasures beside the backups cannot be updated")
 	})
-	n.stopBackups = func() {
-		cancel()
-		running.Wait()
-	}
 	n.stopShipper = func() {
 		stopShipper()
 		to.Close()
@@ -194,7 +198,7 @@ func (n *Node) registerBackupMetrics(r prometheus.Registerer) {
 		if head, err := n.registerHead(context.Background()); err == nil {
 			var newest int64
 			for _, b := range head.GetBackups() {
-				if (admin.BackupRecord{Name: b.Name}).Finished() {
+				if !b.Log && (admin.BackupRecord{Name: b.Name}).Finished() {
 					newest = max(newest, b.At)
 				}
 			}

@@ -40,7 +40,7 @@ func (c *backupErasuresCmd) Run(ctx context.Context, s streams) error {
 // backupForgetCmd is `parley backup forget`.
 type backupForgetCmd struct {
 	opsClient
-	Names []string `arg:"" optional:"" name:"backup" help:"Names or folders of the backups. Without any, the backups that the cluster knows are listed."`
+	Names []string `arg:"" optional:"" name:"backup" help:"Names or folders of the backups or stored logs. Without any, those that the cluster knows are listed."`
 }
 
 func (c *backupForgetCmd) Run(ctx context.Context, s streams) error {
@@ -54,14 +54,21 @@ func (c *backupForgetCmd) Run(ctx context.Context, s streams) error {
 	if len(c.Names) > 0 {
 		return nil
 	}
-	known, err := c.client().Backups(ctx)
+	known, err := c.client().BackupsAndLogs(ctx)
 	if err != nil {
 		return err
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "NAME\tMADE\tWRITTEN TO")
 	for _, b := range known {
-		fmt.Fprintf(w, "%s\t%s\t%s\n", b.Name, b.At.Format(time.RFC3339), b.Path)
+		made := b.At.Format(time.RFC3339)
+		switch {
+		case b.Log && b.Until.IsZero():
+			made = "log since " + made
+		case b.Log:
+			made = "log from " + made + " to " + b.Until.Format(time.RFC3339)
+		}
+		fmt.Fprintf(w, "%s\t%s\t%s\n", b.Name, made, b.Path)
 	}
 	return w.Flush()
 }

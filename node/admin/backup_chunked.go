@@ -82,7 +82,9 @@ func (c Client) CreateChunkedBackup(ctx context.Context, o ChunkedOptions) (made
 		}
 	}
 	retention.Keep, retention.Newest = o.Keep, made.Name
-	made.Removed, made.PruneErr = r.lock.Prune(ctx, retention)
+	if retention.Logs, made.PruneErr = r.logRegister(ctx, o.To); made.PruneErr == nil {
+		made.Removed, made.PruneErr = r.lock.Prune(ctx, retention)
+	}
 	made.Warning = versioningWarning(ctx, o.To)
 	if len(unknown) > 0 && o.Keep > 0 {
 		made.Warning = errors.Join(made.Warning, fmt.Errorf("%s and older backups stay, because this cluster does not remember them. If it has lost its data, restore one of them; otherwise remove them", unknown[0]))

@@ -63,7 +63,11 @@ func (b BackupRecord) Finished() bool { return !strings.HasSuffix(b.Name, unfini
 
 // In reports whether the backup was written to the destination. For a folder the host does not count, because hosts may share it.
 func (b BackupRecord) In(d backup.Destination) bool {
-	_, place := placeOf(d, strings.TrimSuffix(b.Name, unfinishedSuffix))
+	folder := strings.TrimSuffix(b.Name, unfinishedSuffix)
+	if b.Log {
+		folder = backup.LogFolder(backup.LogName(b.Name))
+	}
+	_, place := placeOf(d, folder)
 	return strings.HasSuffix(b.Path, strings.ToValidUTF8(place[max(0, len(place)-maxBackupPath):], ""))
 }
 
