@@ -30,7 +30,9 @@ func TestMonitoring(t *testing.T) {
 	do(t, err)
 	expressions := dashboardExpressions(t)
 
-	node := startProgram(t, "parley", filepath.Join(t.TempDir(), "centre"), "--join", "", "--demo")
+	conf := filepath.Join(t.TempDir(), "parley.yaml")
+	do(t, os.WriteFile(conf, fmt.Appendf(nil, "backup: {to: %q, continuous: true}\n", t.TempDir()), 0o600))
+	node := startProgram(t, "parley", filepath.Join(t.TempDir(), "centre"), "--join", "", "--demo", "--config", conf)
 	greets(t, node.at.URL, client.NewSecret(), nil)
 
 	answer, err := http.Get(node.at.OpsURL + "/metrics")

@@ -185,6 +185,15 @@ groups:
           summary: The last good backup is too old, or there is none
           description: A restore would lose everything since then.
           runbook_url: https://chat.example.org/help/operate/alerts#parleybackuptooold
+      - alert: ParleyContinuousBackupBehind
+        # Only nodes with backup.continuous have the metric. One that is cut off from the others does not learn what is stored.
+        expr: min(parley_backup_restorable_age_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The newest moment that can be restored is {{ $value | humanizeDuration }} old"
+          description: The continuous backup is not written, or waits for a full backup.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleycontinuousbackupbehind
       - alert: ParleyAttachmentStoreFails
         # A node checks its store once a minute, so a lasting failure shows without uploads too.
         expr: sum by (instance) (increase(parley_attachment_store_failures_total[5m])) > 0

@@ -196,3 +196,19 @@ tests:
               summary: "a is degraded: disk_slow"
               description: Its disk is full, or it is much slower than the other nodes. Do not stop another node.
               runbook_url: https://chat.example.org/help/operate/alerts#parleynodedegraded
+  - name: the continuous backup stops after ten minutes, and is repaired after twenty more
+    interval: 1m
+    input_series:
+      - {series: 'parley_backup_restorable_age_seconds{instance="a"}', values: "2x9 60+60x19 2x10"}
+      - {series: 'parley_backup_restorable_age_seconds{instance="cut-off"}', values: "600+60x40"}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: ParleyContinuousBackupBehind}
+      - eval_time: 19m
+        alertname: ParleyContinuousBackupBehind
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: The newest moment that can be restored is 10m 0s old
+              description: The continuous backup is not written, or waits for a full backup.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleycontinuousbackupbehind
+      - {eval_time: 32m, alertname: ParleyContinuousBackupBehind}

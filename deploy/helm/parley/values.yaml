@@ -32,6 +32,11 @@ config:
   # in extraEnvFrom.
   # attachments:
   #   store: s3://acme-attachments/parley
+  # Backups in such a store, as in docs/operate/backup.md. With continuous, the loss of all volumes costs seconds of work instead of a day.
+  # backup:
+  #   to: s3://acme-backups/parley
+  #   continuous: true
+  #   recipients: age1…
   # s3:
   #   endpoint: https://s3.example.org
   # An egress proxy, as in docs/operate/network.md. If it has a password, put PARLEY_OUTGOING_PROXY into a secret in extraEnvFrom instead.
