@@ -71,6 +71,25 @@ func TestEachBuildRunsItsOwnCentre(t *testing.T) {
 	}
 }
 
+func TestOnlyNewMakesAContinuousBackup(t *testing.T) {
+	t.Chdir(t.TempDir())
+	// The server "new" stores a log if it has the setting, and "silent" does not.
+	const script = `#!/bin/sh
+[ "$PARLEY_BACKUP_CONTINUOUS" = true ] && [ "$4" = ./new ] && mkdir "$PARLEY_BACKUP_TO/log" && echo entries > "$PARLEY_BACKUP_TO/log/1" && echo '{"messages":1}' || echo {}`
+	if err := os.WriteFile("client", []byte(script), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	for at := range 2 {
+		reports, err := withContinuousBackup(at)(t.Context(), "./client", []string{"mixed"}, "./new", "./new")
+		if err != nil || reports[at].Messages != 1 || reports[1-at].Messages != 0 {
+			t.Errorf("run %d: got %v, %v", at, reports, err)
+		}
+	}
+	if _, err := withContinuousBackup(0)(t.Context(), "./client", []string{"mixed"}, "./silent"); err == nil || !strings.Contains(err.Error(), "has stored no log") {
+		t.Errorf("a run without a log gives %v", err)
+	}
+}
+
 // fakeClient prints the name of its server, which is its fourth argument, as the report. It fails if its measurement begins before both runs
 // are ready, of which the second takes longer.
 const fakeClient = `#!/bin/sh

@@ -25,8 +25,9 @@ import (
 
 func main() {
 	pairs := flag.Int("pairs", 5, "Compare so many times, each with new servers.")
+	continuous := flag.Bool("continuous-backup", false, "NEW makes an encrypted continuous backup in a temporary folder. Only with mixed and centre.")
 	flag.Usage = func() {
-		fmt.Fprintln(os.Stderr, "Usage: compare [--pairs N] OLD NEW SCENARIO [flags of parley bench SCENARIO]\n\nOLD and NEW are programs, and OLD may be the word relay for the reference relay. The clients are those of NEW, except in centre.")
+		fmt.Fprintln(os.Stderr, "Usage: compare [--pairs N] [--continuous-backup] OLD NEW SCENARIO [flags of parley bench SCENARIO]\n\nOLD and NEW are programs, and OLD may be the word relay for the reference relay. The clients are those of NEW, except in centre.")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
@@ -36,13 +37,13 @@ func main() {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop)
-	if err := compare(bench.UntilHangUp(ctx), *pairs, flag.Arg(0), flag.Arg(1), flag.Args()[2:]); err != nil {
+	if err := compare(bench.UntilHangUp(ctx), *pairs, *continuous, flag.Arg(0), flag.Arg(1), flag.Args()[2:]); err != nil {
 		fmt.Fprintln(os.Stderr, "compare:", err)
 		os.Exit(1)
 	}
 }
 
-func compare(ctx context.Context, pairs int, before, after string, scenario []string) error {
+func compare(ctx context.Context, pairs int, continuous bool, before, after string, scenario []string) error {
 	measure, figures, relay := inSequence, mixedFigures, false
 	switch scenario[0] {
 	case "chats", "routing", "fanout":
@@ -59,6 +60,9 @@ func compare(ctx context.Context, pairs int, before, after string, scenario []st
 	if !relay && before == runner.Relay {
 		return fmt.Errorf("the reference relay cannot play the scenario %s", scenario[0])
 	}
+	if relay && continuous {
+		return errors.New("a continuous backup follows the clock, so it is compared only in mixed and centre")
+	}
 	if after == runner.Relay {
 		return errors.New("only OLD may be the reference relay, because the clients are those of NEW")
 	}
@@ -70,6 +74,9 @@ func compare(ctx context.Context, pairs int, before, after string, scenario []st
 		// Each is first in every second pair, in case that the order matters.
 		first, second := i%2, 1-i%2
 		programs := []string{before, after}
+		if continuous {
+			measure = withContinuousBackup(second) // the place of NEW
+		}
 		reports, err := measure(ctx, after, scenario, programs[first], programs[second])
 		if ctx.Err() != nil {
 			return errors.New("interrupted, so there are no figures")
