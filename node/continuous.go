@@ -15,7 +15,7 @@ import (
 // node at a time.
 func (n *Node) answerCuts() {
 	n.cutter = cut.New(cut.Options{
-		Host: n.replicas, Marker: n.peers.Marker, Requests: n.peers.requests, Others: n.aliveOthers,
+		Host: n.replicas, Marker: n.peers.Marker, Requests: n.peers.requests, Others: n.aliveOthers, Relayed: n.peers.Relays.Relayed,
 		Noted: func(note cut.Note) {
 			if s := n.shipper.Load(); s != nil {
 				s.Noted(note)

@@ -25,6 +25,7 @@ type request struct {
 	Note   Note            `json:"note,omitzero"`
 	Claims []replica.Claim `json:"claims,omitempty"`
 	Spans  []span          `json:"spans,omitempty"`
+	To     []byte          `json:"to,omitempty"` // the node to which the receiver passes the request on; empty: it is for the receiver
 }
 
 type answer struct {
@@ -47,10 +48,11 @@ func (c *Cutter) ask(ctx context.Context, node id.ID, question string, r request
 		got.answer, got.err = c.handle(ctx, question, r)
 		return got
 	}
-	body, err := json.Marshal(r)
-	if err == nil {
-		body, err = c.opts.Requests.Ask(ctx, node, question, body)
+	next := node
+	if relay, ok := c.opts.Relayed()[node]; ok {
+		next, r.To = relay, node[:]
 	}
+	body, err := c.send(ctx, next, question, r)
 	if err == nil {
 		err = errors.Join(gob.NewDecoder(bytes.NewReader(body)).Decode(&got.answer), ctx.Err()) // a late node may have got messages without a mark
 	}
@@ -60,11 +62,25 @@ func (c *Cutter) ask(ctx context.Context, node id.ID, question string, r request
 	return got
 }
 
+func (c *Cutter) send(ctx context.Context, node id.ID, question string, r request) ([]byte, error) {
+	body, err := json.Marshal(r)
+	if err != nil {
+		return nil, err
+	}
+	return c.opts.Requests.Ask(ctx, node, question, body)
+}
+
 // answer answers another node.
 func (c *Cutter) answer(question string, body []byte) ([]byte, error) {
 	var r request
 	if err := json.Unmarshal(body, &r); err != nil {
 		return nil, err
+	}
+	if to := id.FromBytes(r.To); !to.IsZero() {
+		ctx, cancel := context.WithTimeout(context.Background(), pageWithin)
+		defer cancel()
+		r.To = nil
+		return c.send(ctx, to, question, r)
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), answerWithin)
 	defer cancel()

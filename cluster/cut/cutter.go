@@ -54,6 +54,9 @@ type Options struct {
 	Requests PeerRequests   // nil: this node is alone
 	Others   func() []id.ID // the other nodes that are alive; nil: none
 	Noted    func(Note)     // called on each node with the note of a cut; may be nil
+
+	// Relayed returns the nodes to which this one has no link, each with the node that passes requests on. nil: there are none.
+	Relayed func() map[id.ID]id.ID
 }
 
 // Note is what the node that takes cuts tells all nodes, so that each of them can continue its work.
@@ -81,6 +84,9 @@ type Cutter struct {
 func New(o Options) *Cutter {
 	if o.Others == nil {
 		o.Others = func() []id.ID { return nil }
+	}
+	if o.Relayed == nil {
+		o.Relayed = func() map[id.ID]id.ID { return nil }
 	}
 	c := &Cutter{opts: o}
 	o.Marker.bind(o.Host.Positions)
