@@ -38,6 +38,8 @@ type loadRound struct {
 	over chan struct{} // closed when the round has ended, perhaps early; all simulated people stop then
 	seen map[string]int
 
+	opened func(*threenodes.Node) // called after each start of a node; may be nil
+
 	ledger struct {
 		sync.Mutex
 		acked map[string]id.Ref // acknowledged messages and their conversations
@@ -61,9 +63,7 @@ func TestStorm(t *testing.T) {
 					o.Now = func() time.Time { return time.Now().Add(skew[n.Index]) }
 				}}
 				threenodes.Run(t, o, func(c *threenodes.Cluster) {
-					s := &loadRound{Cluster: c, dice: rand.New(rand.NewPCG(seed, uint64(nodes))), gate: make(chan struct{}, 1), done: make(chan struct{}), over: make(chan struct{}), seen: seen}
-					s.ledger.acked = map[string]id.Ref{}
-					s.play()
+					newRound(c, seed, seen).play()
 				})
 			})
 		}
@@ -89,8 +89,14 @@ func skews(seed uint64, nodes int) []time.Duration {
 	return all
 }
 
+func newRound(c *threenodes.Cluster, seed uint64, seen map[string]int) *loadRound {
+	s := &loadRound{Cluster: c, dice: rand.New(rand.NewPCG(seed, uint64(len(c.Nodes)))), hubs: make([]*hub.Hub, len(c.Nodes)),
+		gate: make(chan struct{}, 1), done: make(chan struct{}), over: make(chan struct{}), seen: seen}
+	s.ledger.acked = map[string]id.Ref{}
+	return s
+}
+
 func (s *loadRound) play() {
-	s.hubs = make([]*hub.Hub, len(s.Nodes))
 	defer s.end()
 	for _, n := range s.Nodes {
 		s.open(n)
@@ -144,6 +150,9 @@ func (s *loadRound) end() {
 // open starts the gateway of a node that runs.
 func (s *loadRound) open(n *threenodes.Node) {
 	s.hubs[n.Index] = hub.New(hub.Options{Backend: n.Actors, Now: time.Now, Workers: 1})
+	if s.opened != nil {
+		s.opened(n)
+	}
 }
 
 // shut closes the gateway of a node and the sessions there.

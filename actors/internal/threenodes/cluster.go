@@ -12,6 +12,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"parley/actors/actornode"
 	"parley/actors/calls"
 	"parley/actors/pushes"
@@ -32,6 +34,8 @@ type Options struct {
 	Placed bool
 	// Indexes gives each node the feed and the indexes, which are rebuilt at each start.
 	Indexes bool
+	// RetainBytes is that of journal.Options.
+	RetainBytes int64
 	// Pushes may wrap the links that a node's pushes use; nil: they use the network directly.
 	Pushes func(n *Node, l pushes.Links) pushes.Links
 	// Before may change a node's options before the node starts. It is called at each start, in the order of the nodes.
@@ -63,26 +67,35 @@ func Run(t *testing.T, o Options, play func(t *Cluster)) {
 		o.Shards = id.DefaultShards
 	}
 	fs := disks(t, layout{o.Nodes, o.Shards, o.Placed})
-	synctest.Test(t, func(t *testing.T) {
-		if o.Shape == (memnet.Shape{}) {
-			o.Shape = memnet.Shape{Delay: 200 * time.Microsecond, Jitter: 300 * time.Microsecond}
+	synctest.Test(t, func(t *testing.T) { run(t, o, fs, play) })
+}
+
+// Beside is like Run for a second cluster in the same bubble. It has one node, with the given disk.
+func (c *Cluster) Beside(fs *vfs.MemFS, play func(*Cluster)) {
+	c.T.Helper()
+	run(c.T, Options{Nodes: 1, Shards: c.opts.Shards, Seed: ^c.opts.Seed}, []*vfs.MemFS{fs}, play)
+}
+
+func run(t *testing.T, o Options, fs []*vfs.MemFS, play func(*Cluster)) {
+	t.Helper()
+	if o.Shape == (memnet.Shape{}) {
+		o.Shape = memnet.Shape{Delay: 200 * time.Microsecond, Jitter: 300 * time.Microsecond}
+	}
+	c := &Cluster{T: t, opts: o, Net: memnet.Run(memnet.Options{Seed: o.Seed, Now: time.Now, Shape: o.Shape})}
+	c.Nodes = make([]*Node, o.Nodes)
+	for i := range c.Nodes {
+		c.Nodes[i] = &Node{Cluster: c, Index: i, FS: fs[i], addr: "node" + string(rune('a'+i))}
+		c.Nodes[i].Start()
+		time.Sleep(beatApart) // nodes that tick at the same time would repeatedly start elections at the same time
+	}
+	defer func() {
+		for _, n := range c.Nodes {
+			n.Stop()
 		}
-		c := &Cluster{T: t, opts: o, Net: memnet.Run(memnet.Options{Seed: o.Seed, Now: time.Now, Shape: o.Shape})}
-		c.Nodes = make([]*Node, o.Nodes)
-		for i := range c.Nodes {
-			c.Nodes[i] = &Node{Cluster: c, Index: i, FS: fs[i], addr: "node" + string(rune('a'+i))}
-			c.Nodes[i].Start()
-			time.Sleep(beatApart) // nodes that tick at the same time would repeatedly start elections at the same time
-		}
-		defer func() {
-			for _, n := range c.Nodes {
-				n.Stop()
-			}
-			c.Net.Close()
-		}()
-		c.Settle()
-		play(c)
-	})
+		c.Net.Close()
+	}()
+	c.Settle()
+	play(c)
 }
 
 // Shards returns the number of shards.

@@ -1,6 +1,7 @@
 package threenodes
 
 import (
+	"errors"
 	"io"
 	"sync"
 	"sync/atomic"
@@ -36,6 +37,8 @@ type Node struct {
 	Actors *actornode.Node
 	Links  *memnet.Node // nil while the node is stopped
 	Reg    *prometheus.Registry
+
+	Requests *member.PeerRequests
 
 	core           *core.Core
 	addr           string
@@ -79,7 +82,7 @@ func (n *Node) Start() {
 	jo := journaltest.Options(n.FS)
 	// Each sync of a disk that can crash copies the whole log of the memtable, which is slow under the race detector.
 	jo.MemTableBytes = testlevel.RaceSize(128<<10, jo.MemTableBytes)
-	jo.Now, jo.Rand = time.Now, random
+	jo.Now, jo.Rand, jo.RetainBytes = time.Now, random, n.opts.RetainBytes
 	jo.ReserveBytes, jo.FreeBytes = 1, n.freeBytes
 	jo.Faults.BeforeCommit = func() { time.Sleep(time.Duration(n.writeDelay.Load())) }
 	if n.wiped {
@@ -147,7 +150,15 @@ func (n *Node) assemble(store *journal.Store, random io.Reader) (err error) {
 		n.count(lane, msg)
 		receive(from, lane, msg)
 	}
-	n.Links = n.Net.Join(n.ID, memnet.Config{Addr: n.addr, Handler: h, Lanes: core.Lanes})
+	requests, stream := member.NewPeerRequests(n.logger(n)), h.Stream
+	h.Stream = func(from id.ID, kind string, header []byte, r io.Reader) error {
+		if err := requests.Stream(from, kind, header, r); !errors.Is(err, link.ErrUnknownKind) {
+			return err
+		}
+		return stream(from, kind, header, r)
+	}
+	n.Links, n.Requests = n.Net.Join(n.ID, memnet.Config{Addr: n.addr, Handler: h, Lanes: core.Lanes}), requests
+	n.Requests.Use(n.Links)
 	n.Use(n.Links)
 	pushLinks := pushes.Links(n.Relays)
 	if n.opts.Pushes != nil {
