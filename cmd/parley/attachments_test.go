@@ -10,12 +10,13 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"parley/cmd/parley/internal/seaweedtest"
 	"parley/internal/objectstore"
 )
 
 // cmdObjects is `objects PREFIX N`. It waits until the bucket "backups" has that many attachments below the prefix.
 func cmdObjects(ts *testscript.TestScript, _ bool, args []string) {
-	bucket, err := objectstore.Open("s3://backups", objectstore.Options{Endpoint: ts.Getenv("PARLEY_S3_ENDPOINT"), Region: "us-east-1", AccessKey: accessKey, SecretKey: secretKey})
+	bucket, err := objectstore.Open("s3://backups", objectstore.Options{Endpoint: ts.Getenv("PARLEY_S3_ENDPOINT"), Region: "us-east-1", AccessKey: seaweedtest.AccessKey, SecretKey: seaweedtest.SecretKey})
 	ts.Check(err)
 	defer bucket.Close()
 	ts.Check(await(func() error {

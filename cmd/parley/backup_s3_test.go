@@ -4,12 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -20,19 +17,13 @@ import (
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"parley/internal/objectstore"
+	"parley/cmd/parley/internal/seaweedtest"
 	"parley/internal/testlevel"
-)
-
-// The credentials of the stores in these tests.
-const (
-	accessKey = "parley"
-	secretKey = "a-secret-for-tests"
 )
 
 // s3Scripts runs the scripts against a store that has the buckets "backups" and "versioned".
 func s3Scripts(t *testing.T, endpoint string) {
-	scripts(t, "s3", "PARLEY_S3_ENDPOINT="+endpoint, "AWS_ACCESS_KEY_ID="+accessKey, "AWS_SECRET_ACCESS_KEY="+secretKey)
+	scripts(t, "s3", seaweedtest.Env(endpoint)...)
 }
 
 func TestBackupInS3(t *testing.T) {
@@ -43,7 +34,7 @@ func TestBackupInS3(t *testing.T) {
 	do(t, backend.SetVersioningConfiguration("versioned", gofakes3.VersioningConfiguration{Status: gofakes3.VersioningEnabled}))
 	store := gofakes3.New(backend).Server()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !strings.Contains(r.Header.Get("Authorization"), "Credential="+accessKey+"/") { // the fake checks no signatures
+		if !strings.Contains(r.Header.Get("Authorization"), "Credential="+seaweedtest.AccessKey+"/") { // the fake checks no signatures
 			http.Error(w, "<Error><Code>InvalidAccessKeyId</Code></Error>", http.StatusForbidden)
 			return
 		}
@@ -53,60 +44,9 @@ func TestBackupInS3(t *testing.T) {
 	s3Scripts(t, server.URL)
 }
 
-// TestBackupInSeaweedFS needs the program weed, which conda-forge has in the package seaweedfs.
 func TestBackupInSeaweedFS(t *testing.T) {
 	testlevel.Proof(t)
-	weed, dir := testlevel.Program(t, "weed"), t.TempDir()
-	identities := fmt.Sprintf(`{"identities": [{"name": "parley", "credentials": [{"accessKey": %q, "secretKey": %q}], "actions": ["Admin", "Read", "Write", "List"]}]}`, accessKey, secretKey)
-	do(t, os.WriteFile(filepath.Join(dir, "s3.json"), []byte(identities), 0o600))
-	args := []string{
-		"server", "-dir=.", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false", "-master.volumeSizeLimitMB=64", "-volume.max=64",
-		"-s3", "-s3.ip.bind=127.0.0.1", "-s3.config=s3.json", "-s3.port.iceberg=0", "-filer.localSocket=filer.sock", "-s3.localSocket=s3.sock",
-	}
-	ports := map[string]string{}
-	var taken []net.Listener
-	for _, part := range []string{"master", "volume", "filer", "s3"} {
-		for _, flag := range []string{part + ".port", part + ".port.grpc"} {
-			l, err := net.Listen("tcp", "127.0.0.1:0")
-			do(t, err)
-			ports[flag], taken = fmt.Sprint(l.Addr().(*net.TCPAddr).Port), append(taken, l)
-			args = append(args, "-"+flag+"="+ports[flag])
-		}
-	}
-	for _, l := range taken {
-		do(t, l.Close())
-	}
-	var log strings.Builder
-	server := exec.Command(weed, args...)
-	server.Dir, server.Env, server.Stdout, server.Stderr = dir, []string{"HOME=" + dir}, &log, &log
-	do(t, server.Start())
-	t.Cleanup(func() {
-		_ = server.Process.Kill()
-		_ = server.Wait()
-		if t.Failed() {
-			t.Log(log.String())
-		}
-	})
-
-	endpoint := "http://127.0.0.1:" + ports["s3.port"]
-	bucket, err := objectstore.Open("s3://backups", objectstore.Options{Endpoint: endpoint, Region: "us-east-1", AccessKey: accessKey, SecretKey: secretKey})
-	do(t, err)
-	defer bucket.Close()
-	do(t, await(func() error {
-		_, err := bucket.Folders(t.Context(), "")
-		if errors.Is(err, objectstore.ErrNoBucket) {
-			return nil
-		}
-		return err
-	}))
-	shell := exec.CommandContext(t.Context(), weed, "shell", "-master=127.0.0.1:"+ports["master.port"]+"."+ports["master.port.grpc"])
-	shell.Dir, shell.Env = dir, server.Env
-	shell.Stdin = strings.NewReader("s3.bucket.create -name backups\ns3.bucket.create -name versioned\ns3.bucket.versioning -name versioned -enable\n")
-	if out, err := shell.CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
-	do(t, await(func() error { return bucket.Put(t.Context(), "ready", []byte("the volume server has registered")) }))
-	s3Scripts(t, endpoint)
+	s3Scripts(t, seaweedtest.Start(t).Endpoint)
 }
 
 // await calls try until it succeeds, or has failed for too long.

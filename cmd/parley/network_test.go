@@ -17,6 +17,7 @@ import (
 
 	"parley/bench"
 	"parley/client"
+	"parley/cmd/parley/internal/seaweedtest"
 	"parley/demo"
 	"parley/engine/id"
 	"parley/gateway/protocol"
@@ -59,7 +60,7 @@ func TestCompanyNetwork(t *testing.T) {
 	for name, value := range map[string]string{
 		"POD_DNS": dns.dns, "PARLEY_OUTGOING_PROXY": "http://ida:hunter2@" + proxy, "PARLEY_OUTGOING_CA_FILE": configFile(t, string(internet.Authority)),
 		"PARLEY_ATTACHMENTS_STORE": "s3://files", "PARLEY_S3_ENDPOINT": "https://s3.example.com", "PARLEY_S3_REGION": "us-east-1",
-		"AWS_ACCESS_KEY_ID": accessKey, "AWS_SECRET_ACCESS_KEY": secretKey,
+		"AWS_ACCESS_KEY_ID": seaweedtest.AccessKey, "AWS_SECRET_ACCESS_KEY": seaweedtest.SecretKey,
 		"OTEL_EXPORTER_OTLP_ENDPOINT": "https://traces.example.com", "OTEL_BSP_SCHEDULE_DELAY": "50", "OTEL_TRACES_SAMPLER": "always_on",
 	} {
 		t.Setenv(name, value)
