@@ -41,6 +41,16 @@ func newNodes(t *testing.T, count int, network *network, env ...string) *nodes {
 // startNodes starts this many nodes, each with its additional environment variables.
 func startNodes(t *testing.T, count int, network *network, env func(i int) []string) *nodes {
 	t.Helper()
+	c := prepareNodes(t, count, network, env)
+	for _, n := range c.all {
+		n.start("--join", c.all[0].at.Gossip) // which is empty for the first one
+	}
+	return c
+}
+
+// prepareNodes returns nodes that have keys and are not started.
+func prepareNodes(t *testing.T, count int, network *network, env func(i int) []string) *nodes {
+	t.Helper()
 	dir, err := os.MkdirTemp("", "parley-nodes")
 	must(t, err)
 	c := &nodes{t: t, dir: dir, net: network}
@@ -61,11 +71,6 @@ func startNodes(t *testing.T, count int, network *network, env func(i int) []str
 			n.space, n.ip = network.spaces[i], addressOf(i+1)
 		}
 		c.all = append(c.all, n)
-		join := ""
-		if i > 0 {
-			join = c.all[0].at.Gossip
-		}
-		n.start("--join", join)
 	}
 	return c
 }
