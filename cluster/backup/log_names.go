@@ -28,8 +28,9 @@ const folderSegments = 500
 // segmentTime is the layout of the times in the name of a segment.
 const segmentTime = "20060102T150405.000Z"
 
-// LogName is the folder of one stored log, which has no gap: CLUSTER-ORIGIN-NUMBER-RANDOM. ORIGIN tells apart a cluster that was created
-// again with the same keys after it had lost its data. NUMBER rises with each gap.
+// LogName is the folder of one stored log, which has no gap: CLUSTER-ORIGIN-NUMBER-WRITER. ORIGIN tells apart a cluster that was created
+// again with the same keys after it had lost its data. NUMBER rises with each gap. WRITER is the term of shard 0 and random digits: a deposed
+// leader and its successor may each begin a log with the same number, and the successor's has to be sorted last.
 type LogName string
 
 // Source returns CLUSTER-ORIGIN.

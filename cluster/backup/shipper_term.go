@@ -186,7 +186,7 @@ func (w *logWriter) newSegment(cuts []queuedCut) (*segment, error) {
 		return nil, fmt.Errorf("backup: random bytes: %w", err)
 	}
 	if w.seq++; cuts[0].begins {
-		w.log, w.seq = LogName(fmt.Sprintf("%s-%06d-%x", w.opts.source(), w.log.number()+1, random)), 1
+		w.log, w.seq = LogName(fmt.Sprintf("%s-%06d-%08x%x", w.opts.source(), w.log.number()+1, w.term, random)), 1
 	}
 	return s, nil
 }

@@ -375,3 +375,21 @@ func TestLogOfADivergedClusterIsNotContinued(t *testing.T) {
 		}
 	})
 }
+
+// The first segment of a deposed leader arrives after its successor has looked for it. Later leaders, and a restore, take the last log.
+func TestLogOfADeposedLeaderComesBeforeThatOfItsSuccessor(t *testing.T) {
+	withShippers(t, func(t *testing.T, s *shipping) {
+		for round := range 8 { // the names have a random part
+			s.stop()
+			s.delay.Store(int64(1500 * time.Millisecond))
+			s.startShippers(s.newKey())
+			time.Sleep(500 * time.Millisecond)
+			s.moveLeader(0)
+			s.talk(6)
+			logs := s.logs(3 + 2*round)
+			if last, written := logs[len(logs)-1].Name, s.shippers[s.leader(0)].Anchor().Log; last != written {
+				t.Fatalf("the last log is %s, but %s is written", last, written)
+			}
+		}
+	})
+}
