@@ -211,13 +211,19 @@ test('the audit log has the erasures, and a look at a customer’s page opens no
 });
 
 test('a receipt names nodes and backups, and follows the erasure to its end', async () => {
-  const backups = [{ name: '2026-03-01', at: one.centre.now() - 86_400_000, path: 'node-a:/backups/nightly' }];
+  const at = one.centre.now() - 86_400_000;
+  const log = '5c1e07aa-9b3f12d0-000001-77e0c2a4';
+  const backups = [
+    { name: log, at, path: `s3://acme-backups/parley/log/${log}`, log: true },
+    { name: '2026-03-01', at, path: 'node-a:/backups/nightly' },
+  ];
   const cluster = (state) =>
     one.line.amend.set('erasures', ({ erasures }) => ({ erasures: [{ ...erasures[0], backups, ...state }] }));
   cluster({ done: false, nodes: ['node-b', 'node-c'] });
   await page.reload();
   await page.getByText('node-b, node-c').waitFor();
   await page.getByText('node-a:/backups/nightly').waitFor();
+  await page.getByText('Continuous backup since').waitFor();
   cluster({ done: true, nodes: [], lost: ['node-c'] });
   one.line.cut(); // the next connection brings a whole value
   await page.getByText('Erased on all nodes').waitFor();

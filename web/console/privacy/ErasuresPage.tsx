@@ -199,11 +199,9 @@ export function Receipt({ of: e, title }: { of: Erasure; title?: string }) {
             <dd>
               {e.backups.map((b) => (
                 <p key={b.name}>
-                  {full(b.at)}
+                  {b.log ? t('receiptLog', { time: full(b.at) }) : full(b.at)}
                   <br />
-                  <bdi className="meta">
-                    {b.name}, {b.path}
-                  </bdi>
+                  <bdi className="meta">{b.path.endsWith(b.name) ? b.path : `${b.name}, ${b.path}`}</bdi>
                 </p>
               ))}
               {e.older_backups ? <p>{t('receiptOlder', { n: number(e.older_backups) })}</p> : null}

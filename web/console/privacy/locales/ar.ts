@@ -61,6 +61,7 @@ export const words = {
   receiptNodes: 'العقد التي لم تنتهِ',
   receiptLost: 'عقد مُزالة ما زالت أقراصها تحوي البيانات',
   receiptBackups: 'نسخ احتياطية ما زالت تحوي البيانات',
+  receiptLog: 'نسخ احتياطي مستمر منذ {time}',
   receiptOlder: 'الأقدم: {n}',
   receiptCopies: 'توجد نسخ متبقية',
   whyOnRequest: 'بناءً على طلب',

@@ -66,6 +66,7 @@ export const words = {
   receiptNodes: 'Knoten, die noch nicht fertig sind',
   receiptLost: 'Entfernte Knoten, deren Platten die Daten noch enthalten',
   receiptBackups: 'Sicherungen, die die Daten noch enthalten',
+  receiptLog: 'Fortlaufende Sicherung seit {time}',
   receiptOlder: 'Ältere: {n}',
   receiptCopies: 'Kopien vorhanden',
   whyOnRequest: 'Auf Anforderung',

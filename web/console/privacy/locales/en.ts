@@ -66,6 +66,7 @@ export const words = {
   receiptNodes: 'Nodes that have not finished',
   receiptLost: 'Removed nodes whose disks still have the data',
   receiptBackups: 'Backups that still have the data',
+  receiptLog: 'Continuous backup since {time}',
   receiptOlder: 'Older ones: {n}',
   receiptCopies: 'Copies remain',
   whyOnRequest: 'On request',

@@ -65,6 +65,7 @@ export const words = {
   receiptNodes: 'Nodos que no han terminado',
   receiptLost: 'Nodos retirados cuyos discos aún tienen los datos',
   receiptBackups: 'Copias de seguridad que aún tienen los datos',
+  receiptLog: 'Copia de seguridad continua desde: {time}',
   receiptOlder: 'Anteriores: {n}',
   receiptCopies: 'Quedan copias',
   whyOnRequest: 'A petición',

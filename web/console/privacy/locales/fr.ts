@@ -66,6 +66,7 @@ export const words = {
   receiptNodes: 'Nœuds qui n’ont pas terminé',
   receiptLost: 'Nœuds retirés dont les disques contiennent encore les données',
   receiptBackups: 'Sauvegardes qui contiennent encore les données',
+  receiptLog: 'Sauvegarde continue depuis : {time}',
   receiptOlder: 'Plus anciennes : {n}',
   receiptCopies: 'Des copies subsistent',
   whyOnRequest: 'Sur demande',

@@ -64,6 +64,7 @@ export const words = {
   receiptNodes: 'Węzły, które nie skończyły',
   receiptLost: 'Usunięte węzły, których dyski nadal zawierają dane',
   receiptBackups: 'Kopie zapasowe, które nadal zawierają dane',
+  receiptLog: 'Ciągła kopia zapasowa od {time}',
   receiptOlder: 'Starsze: {n}',
   receiptCopies: 'Pozostały kopie',
   whyOnRequest: 'Na żądanie',
