@@ -26,6 +26,7 @@ const (
 	retryAfter  = 200 * time.Millisecond // also how often a node looks whether it leads shard 0
 	flushWithin = 3 * time.Second        // for the last cut of a node that stops
 	beginWithin = 10 * time.Second       // how long a backup waits for the log that is to continue it
+	checkEvery  = 5 * time.Minute        // how often the log's backup is looked for, because somebody may have removed it
 )
 
 // ShipperHost is what a Shipper needs of the replicas: replica.Host.
@@ -71,6 +72,7 @@ type Shipper struct {
 		sync.Mutex
 		next       Anchor    // the segment that this node writes next; zero while it has no log
 		based      LogName   // a log that is known to continue a finished backup
+		checked    time.Time // when that backup was last seen
 		note       cut.Note  // what is stored, as this node or the last leader knew it
 		restorable time.Time // the newest moment that can be restored, by this node's clock; zero: unknown
 	}
@@ -210,18 +212,22 @@ func (s *Shipper) NeedsBackup(ctx context.Context) (bool, error) {
 		}
 	}
 	s.mu.Lock()
-	based := s.mu.based == a.Log
+	based := s.mu.based == a.Log && s.opts.Now().Sub(s.mu.checked).Abs() < checkEvery
 	s.mu.Unlock()
 	if based {
 		return false, nil
 	}
 	based, err := hasBackup(ctx, s.opts.To, a.Log)
-	if err != nil || !based {
-		return err == nil, err
+	if err != nil {
+		return false, err
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.mu.based = a.Log; s.mu.next.Log == a.Log && s.mu.note.Current.After(s.mu.restorable) {
+	if !based {
+		s.mu.based = ""
+		return true, nil
+	}
+	if s.mu.based, s.mu.checked = a.Log, s.opts.Now(); s.mu.next.Log == a.Log && s.mu.note.Current.After(s.mu.restorable) {
 		s.mu.restorable = s.mu.note.Current
 	}
 	return false, nil

@@ -316,6 +316,23 @@ func TestGapBeginsANewLogAndNeedsABackup(t *testing.T) {
 	})
 }
 
+func TestShipperNoticesThatItsBackupWasRemoved(t *testing.T) {
+	withShippers(t, func(t *testing.T, s *shipping) {
+		s.backUp()
+		all, err := backup.List(t.Context(), s.Folder)
+		if err != nil || len(all) != 1 {
+			t.Fatal(all, err)
+		}
+		must(t, s.FS.RemoveAll(backup.Location(s.Folder, all[0].Name)))
+		time.Sleep(5 * time.Minute)
+		if needed, err := s.shippers[s.leader(0)].NeedsBackup(t.Context()); !needed || err != nil {
+			t.Fatalf("no backup is needed: %v", err)
+		}
+		time.Sleep(20 * time.Second)
+		s.wantAge(20*time.Second, 30*time.Second)
+	})
+}
+
 func TestStoppedShipperLeavesNothingOutAndOtherRecipientsGetANewLog(t *testing.T) {
 	withShippers(t, func(t *testing.T, s *shipping) {
 		s.talk(2)
