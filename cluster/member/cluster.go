@@ -41,8 +41,8 @@ var (
 	ErrPortTaken = errors.New("member: the gossip port is taken")
 )
 
-// errOutvoted is returned when several nodes of this cluster have another gossip key, and no node has this one. If only one has
-// another key, either of the two may be outdated, and the node with the right keys must not give up.
+// errOutvoted is returned when a majority of the known nodes has another gossip key, and no node has this one. A minority may be
+// outdated itself, and the node with the right keys must not give up.
 var errOutvoted = fmt.Errorf("%w", ErrOtherKey)
 
 // Cluster is this node's membership in the cluster. Its methods are safe for concurrent use.
@@ -145,14 +145,15 @@ func (c *Cluster) ask(addrs []string) error {
 	c.register.mu.trouble = nil
 	c.register.mu.Unlock()
 	slices.Sort(full)
-	_, err := c.list.Join(slices.Compact(full))
+	full = slices.Compact(full)
+	_, err := c.list.Join(full)
 	c.register.mu.Lock()
 	trouble := c.register.mu.trouble
 	c.register.mu.Unlock()
 	if trouble != nil {
 		return trouble
 	}
-	return explain(addrs, err)
+	return explain(addrs, len(full)+1, err)
 }
 
 func (c *Cluster) withPort(addr string) string {
@@ -162,14 +163,15 @@ func (c *Cluster) withPort(addr string) string {
 	return net.JoinHostPort(strings.Trim(addr, "[]"), strconv.Itoa(c.opts.Port))
 }
 
-// explain adds the remedy to an error of memberlist, which can be identified only by its text.
-func explain(addrs []string, err error) error {
+// explain adds the remedy to an error of memberlist, which can be identified only by its text. nodes counts those that were
+// asked, and this one.
+func explain(addrs []string, nodes int, err error) error {
 	if err == nil {
 		return nil
 	}
 	where, text := strings.Join(slices.Compact(slices.Sorted(slices.Values(addrs))), ", "), err.Error()
 	switch {
-	case strings.Count(text, "could decrypt") > 1: // nodes of other clusters close the connection instead
+	case strings.Count(text, "could decrypt") > nodes/2: // nodes of other clusters close the connection instead
 		return fmt.Errorf("%s: the other nodes use another gossip key: this node has missed a phase of parley cluster rotate-keys, or is more than one phase ahead. "+
 			"Copy ca.crt, gossip.key and its own two files of the cluster's phase to its folder of keys, and start it again. Keep its data folder: %w", where, errOutvoted)
 	case strings.Contains(text, "could decrypt"), strings.Contains(text, "ncrypt"):

@@ -23,22 +23,24 @@ func inPhase(o Options, step int) Options {
 	return o
 }
 
-// Nodes of successive phases find each other. A node that is further behind gives up, but only if several nodes refuse it: one
-// outdated node must not end those that have the right keys.
+// Nodes of successive phases find each other. A node that is further behind gives up, but only if a majority refuses it: a few
+// outdated nodes must not end those that have the right keys.
 func TestRotatedGossipKey(t *testing.T) {
 	for _, c := range []struct {
 		name             string
 		others           []int
 		step             int
+		down             int // further nodes that it knows
 		joins, abandoned bool
 	}{
-		{"before and trust", []int{1, 1}, 0, true, false},
-		{"trust and use", []int{2, 2}, 1, true, false},
-		{"use and drop", []int{3, 3}, 2, true, false},
-		{"before and use", []int{2, 2}, 0, false, true},
-		{"trust and drop", []int{3, 3}, 1, false, true},
-		{"before and drop", []int{3, 3}, 0, false, true},
-		{"only an outdated node runs", []int{0}, 3, false, false},
+		{"before and trust", []int{1, 1}, 0, 0, true, false},
+		{"trust and use", []int{2, 2}, 1, 0, true, false},
+		{"use and drop", []int{3, 3}, 2, 0, true, false},
+		{"before and use", []int{2, 2}, 0, 0, false, true},
+		{"trust and drop", []int{3, 3}, 1, 0, false, true},
+		{"before and drop", []int{3, 3}, 0, 0, false, true},
+		{"only an outdated node runs", []int{0}, 3, 0, false, false},
+		{"only an outdated zone runs", []int{0, 0}, 3, 2, false, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			inBubble(t, func(w *world) {
@@ -47,6 +49,9 @@ func TestRotatedGossipKey(t *testing.T) {
 				}
 				var reason atomic.Pointer[error]
 				o := inPhase(w.options(3, 3, "c", seed(1), seed(1), seed(2), seed(3)), c.step)
+				for i := range c.down {
+					o.Seeds = append(o.Seeds, seed(byte(4+i)))
+				}
 				o.Must, o.Abandoned = false, func(err error) { reason.Store(&err) }
 				node := w.join(o)
 				time.Sleep(time.Second)
