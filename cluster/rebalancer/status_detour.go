@@ -81,7 +81,11 @@ func (b *statusBuilder) tellDetours() {
 }
 
 func (s *Status) textDetours(w io.Writer) {
+	remedy := "look for the firewall or the cable between the two"
+	if s.Rotation != nil && !s.Rotation.Safe {
+		remedy = "compare their keys below, or " + remedy
+	}
 	for _, d := range s.Detours {
-		fmt.Fprintf(w, "%s and %s reach each other only by %s: look for the firewall or the cable between the two\n", d.Nodes[0], d.Nodes[1], strings.Join(d.By, ", "))
+		fmt.Fprintf(w, "%s and %s reach each other only by %s: %s\n", d.Nodes[0], d.Nodes[1], strings.Join(d.By, ", "), remedy)
 	}
 }

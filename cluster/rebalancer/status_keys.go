@@ -68,12 +68,14 @@ func (s *Status) rotation() *RotationStatus {
 		case n.State == "gone":
 			why = "is down: start it with the files of this phase, or run parley cluster replace if it is lost"
 		case n.Keys == nil && (n.Silent || n.State == "joining"):
-			why = "has not reported its keys"
+			why = "has not reported its keys: if that lasts, ask another node for the status"
 		case n.Keys == nil:
 			why = "runs a release that cannot replace keys: upgrade it"
 		default:
 			if least, _ := steps(n.Keys); least < 0 {
 				why = "has keys of another rotation: give all nodes the files of one folder"
+			} else if least < latest-1 {
+				why = "has missed a phase, and cannot reach the nodes that are in this one: copy all its files of this phase to it, and restart it before any other, even if no node can be lost"
 			} else if least < latest {
 				why = "is behind: copy all its files of this phase to it, and restart it"
 			}

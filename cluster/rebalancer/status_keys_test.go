@@ -31,6 +31,8 @@ func TestStatusOfKeys(t *testing.T) {
 		{"trust trust older", false, "c runs a release that cannot replace keys"},
 		{"trust trust other", false, "c has keys of another rotation"},
 		{"trust use use", false, "keys: phase use; the next phase is not safe yet: a is behind"},
+		{"use trust before", false, "b is behind"},
+		{"use trust before", false, "c has missed a phase"},
 		{"use use mixed", false, "c is behind"},
 		{"use use use", true, "the next one is safe: parley cluster rotate-keys drop\n"},
 		{"drop use drop", false, "a        2          -             2           -\nb        2          1             2           1\n"},
