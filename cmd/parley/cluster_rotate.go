@@ -22,12 +22,17 @@ func (c *rotateKeysCmd) Run(s streams) error {
 	if c.Lasts < 0 {
 		return errors.New("--lasts must not be negative")
 	}
-	nodes, err := c.rotate(keystore.Rotation(c.Dir, wallClock(), c.Lasts))
+	r := keystore.Rotation(c.Dir, wallClock(), c.Lasts)
+	before, _ := keys.LoadGossip(r.Folder) // rotate reports the error
+	nodes, err := c.rotate(r)
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%s is not a folder with the cluster's ca.crt and %s. If yours is lost, copy both from a node: %w", c.Dir, keys.GossipFile, err)
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", c.Dir, err)
+	}
+	if keys.Phase(c.Phase) == keys.Drop && before.Phase() == keys.Drop {
+		fmt.Fprintf(s.Out, "Nothing was changed. Unless you have run the phases trust and use in %s before, it still has the old keys: begin with trust.\n\n", c.Dir)
 	}
 	_, err = fmt.Fprint(s.Out, c.advice(nodes))
 	return err
@@ -65,7 +70,7 @@ func (c *rotateKeysCmd) advice(nodes []string) string {
 		return fmt.Sprintf("%s is in the phase use: the new authority and gossip key are used, and the old ones are still accepted.\n%s\n\n"+copyFiles+restart+next, c.Dir, certificates, keys.Drop, c.Dir)
 	case keys.Drop:
 		return c.Dir + " has one authority and one gossip key.\n\n" + copyFiles + restart +
-			"3. The old keys are refused when parley cluster status shows one authority and one gossip key on all nodes.\n"
+			"3. The old keys are refused when parley cluster status shows only the new authority and gossip key on all nodes.\n"
 	}
 	return c.Dir + " has a new authority and a new gossip key, and no old ones.\n" + certificates + "\n\n" + copyFiles +
 		"2. Stop all nodes, and then start them. Nodes with the new keys and nodes with the old ones refuse each other.\n"
