@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/base32"
 	"encoding/base64"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"slices"
@@ -12,8 +13,10 @@ import (
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
+	"parley/engine/org"
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
@@ -226,11 +229,28 @@ func TestTheConsoleIsToldToEnrolAgain(t *testing.T) {
 			s := done[protocol.SecondFactorSetup](desk, "begin_second_factor", protocol.Empty{})
 			done[protocol.RecoveryCodesOK](desk, "set_second_factor", protocol.SetSecondFactor{Setup: s.Setup, Code: appCode(s.Secret)})
 		}
+		shows := func(when string, want int64) {
+			h.t.Helper()
+			h.pass(time.Second)
+			var me protocol.Me
+			got, _ := desk.received()
+			for _, f := range got {
+				if f.Ev == "me" {
+					me = protocol.Me{}
+					h.ok(json.Unmarshal(f.Body, &me))
+				}
+			}
+			if me.SecondFactorUntil != want {
+				h.t.Errorf("%s, the console has the deadline %d, want %d", when, me.SecondFactorUntil, want)
+			}
+		}
 		enrol()
-		notice := fmt.Sprintf(`"second_factor_until":%d`, h.node.RotateSecretKey(time.Hour))
-		desk.until(func(f frame) bool { return f.Ev == "me" && strings.Contains(string(f.Body), notice) })
+		shows("before the rotation", 0)
+		shows("in the overlap", h.node.RotateSecretKey(time.Hour))
+		h.node.Do(event.Author{Kind: event.Actor_OPERATOR}, org.Self, &cfg.Command{Body: &cfg.Command_EndOverlap{EndOverlap: 2}})
+		shows("after the overlap was ended", h.node.Config().SecretKeys.Since)
 		enrol()
-		desk.until(func(f frame) bool { return f.Ev == "me" && !strings.Contains(string(f.Body), "second_factor_until") })
+		shows("with a new app", 0)
 	})
 }
 

@@ -52,9 +52,11 @@ type configChange struct {
 
 func compareConfigs(old, now *centre.Config, diff centre.Changes) *configChange {
 	keys := !maps.Equal(old.APIKeys, now.APIKeys)
+	secretKey := old.SecretKeys.GetVersion() != now.SecretKeys.GetVersion() || old.SecretKeys.GetOverlapUntil() != now.SecretKeys.GetOverlapUntil()
+	passwords := old.SignIn.GetRequired() != now.SignIn.GetRequired() || !bytes.Equal(old.SignIn.GetEmergencyAdministrator(), now.SignIn.GetEmergencyAdministrator())
 	x := &configChange{old: old, now: now,
 		access: keys || diff.Settings || diff.Roles || diff.Serving || len(diff.Teams)+len(diff.Inboxes) > 0,
-		me: keys || diff.Settings || diff.Rules || diff.Integrations || slices.ContainsFunc(diff.Queues, func(q id.ID) bool {
+		me: keys || secretKey || passwords || diff.Settings || diff.Rules || diff.Integrations || slices.ContainsFunc(diff.Queues, func(q id.ID) bool {
 			return old.Queue(q).MissesAllowed() != now.Queue(q).MissesAllowed()
 		}),
 	}
