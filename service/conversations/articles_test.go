@@ -63,6 +63,40 @@ func TestWhoReadArticlesKeepsThePlace(t *testing.T) {
 	})
 }
 
+// A proof of the previous key for secrets keeps the place only during the overlap. Afterwards the customer joins the end of the line.
+func TestAnArrivalEndsWithItsKey(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		admin := r.As(service.Administrator)
+		Do[protocol.OfArticle](admin, "put_article", protocol.PutArticle{Article: protocol.Article{Title: "Returning an item", Text: "Send it back."}})
+		Do[protocol.VersionOK](admin, "put_inbox", protocol.PutInbox{InboxConfig: protocol.InboxConfig{
+			ID: id.Format(id.Inbox, gatewaytest.Inbox), Name: "Shop", Style: "messaging", Queue: id.Format(id.Queue, gatewaytest.Queue), Anonymous: true, Articles: new(true)}})
+		asks := func(customer byte) string {
+			r.Pass(time.Second)
+			return Do[protocol.SuggestOK](r.Visitor(customer), "suggest", protocol.Suggest{Text: "Can I return my jacket?"}).Arrival
+		}
+		starts := func(customer byte, arrival string) string {
+			r.Pass(time.Second)
+			return Do[protocol.StartOK](r.Visitor(customer), "start", protocol.Start{Text: "Can I return my jacket?", Arrival: arrival}).Conv
+		}
+		early, late := asks(1), asks(2)
+		r.Node.RotateSecretKey(10 * time.Second)
+		fresh := asks(3)
+		without, inOverlap := starts(4, ""), starts(1, early)
+		r.Pass(10 * time.Second)
+		afterwards, ofNewKey := starts(2, late), starts(3, fresh)
+		r.Pass(time.Second)
+		d, err := r.Node.View(t.Context(), id.Ref{Kind: id.Queue, ID: gatewaytest.Queue})
+		r.NoError(err)
+		var line []string
+		for _, e := range d.(*que.Digest).First {
+			line = append(line, id.Format(id.Conversation, id.FromBytes(e.Conversation)))
+		}
+		if want := []string{inOverlap, ofNewKey, without, afterwards}; !slices.Equal(line, want) {
+			t.Errorf("the line is %v, want %v", line, want)
+		}
+	})
+}
+
 // Of two editors who have read the same version, the second one is refused.
 func TestPutArticleExpectsAVersion(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
