@@ -103,8 +103,9 @@ func (c *endOverlapCmd) Run(ctx context.Context, s streams) error {
 var credentialHeadings = map[string]string{
 	admin.SecondFactor: "Agents who have to set up their authenticator app again, in My settings. The console tells them. After the end their password does not\n" +
 		"sign them in: they need a sign-in link from an administrator, or from parley admin link",
-	admin.SigningSecret:  "Webhooks, bots, channels and sidebar apps whose receivers need a new secret. Choose \"Replace the secret\" on the page of each",
-	admin.DisplayLink:    "Wall displays that need a new link",
+	admin.SigningSecret: "Webhooks, bots, channels and sidebar apps whose receivers need a new secret. Choose \"Replace the secret\" on the page of each. The old\n" +
+		"secret ends 24 hours later, or with the overlap if that is earlier",
+	admin.DisplayLink:    "Wall displays that need a new link. The same person creates it on the live dashboard, with the same name",
 	admin.APIToken:       "Tokens of API keys, bots and channels",
 	admin.IdentitySecret: "Inboxes whose sites sign identities with a shared secret",
 	admin.MailAccount:    "Inboxes with e-mail accounts",
