@@ -186,10 +186,10 @@ func (s *site) restart(n *node, end func(*node)) {
 func (s *site) freezeStore() {
 	must(s.t, s.store.Process.Signal(syscall.SIGSTOP))
 	s.t.Cleanup(func() { _ = s.store.Process.Signal(syscall.SIGCONT) }) // after a failure
+	s.until(patience, "the age rises", func() bool { return s.age() > lossLimit+2*time.Second }, func() string { return s.age().String() })
+	late := time.Now() // the request that waits at the store may still succeed, but it has nothing from now on
 	s.call(s.all[0], "erase", map[string]any{"conv": s.erased.conv}, nil)
 	s.awaitErasure(s.nodes)
-	s.until(patience, "the age rises", func() bool { return s.age() > lossLimit+2*time.Second }, func() string { return s.age().String() })
-	late := time.Now()
 	s.until(patience, "messages are acknowledged without the store", func() bool { return s.ledger.ackedSince(late) >= 50 }, func() string { return "" })
 }
 
@@ -201,10 +201,12 @@ func (s *site) thawStore() {
 	s.t.Logf("the log was %v behind when the store went on, and caught up in %v", behind, time.Since(thawedAt).Round(100*time.Millisecond))
 }
 
-// awaitBackup waits for a finished backup that is not among the earlier ones, and for the log that continues it.
+// awaitBackup waits for a finished backup that is not among the earlier ones, and for the log that continues it. It also waits for the end
+// of the backup's lock, because that of a killed node holds up the next backup for ten minutes.
 func (s *site) awaitBackup(earlier []string) {
 	s.until(patience, "a full backup is made", func() bool {
-		return slices.ContainsFunc(s.backups(), func(name string) bool { return !slices.Contains(earlier, name) })
+		return slices.ContainsFunc(s.backups(), func(name string) bool { return !slices.Contains(earlier, name) }) &&
+			!slices.ContainsFunc(s.objects(), func(o objectstore.Object) bool { return path.Ext(o.Key) == ".lock" })
 	}, func() string { return fmt.Sprint(s.backups()) })
 	s.awaitAge()
 }
