@@ -53,6 +53,9 @@ func (c *Cutter) Read(ctx context.Context, from []journal.Position, cut Cut, max
 	for _, node := range others {
 		failed = errors.Join(failed, r.from(ctx, node, func(shard int) bool { return r.gone[shard] && cut.leaders[shard] != node }))
 	}
+	for _, node := range append(others, c.opts.Host.NodeID()) { // a follower may not have applied the last entries yet
+		failed = errors.Join(failed, r.from(ctx, node, func(shard int) bool { return r.gone[shard] && cut.leaders[shard] == node }))
+	}
 	if r.room < 0 {
 		return nil, fmt.Errorf("%w: they have more than %d MB", ErrGap, maxBytes>>20)
 	}
