@@ -7,18 +7,10 @@ import (
 	"path"
 	"slices"
 	"time"
-
-	"parley/internal/objectstore"
 )
 
 // cutLasts is how long after a cut its state still counts as that of the time, if nothing else is known.
 const cutLasts = 3 * time.Second
-
-// listedSegment is a segment with its stored size.
-type listedSegment struct {
-	segmentName
-	size int64
-}
 
 // chain is a sequence of segments without a missing number. It is found by their names alone.
 type chain struct {
@@ -38,7 +30,7 @@ func listChain(ctx context.Context, d Destination, l LogName, from, written uint
 	for some := range slices.Chunk(folders[first:], parallel) {
 		listed := make([][]listedSegment, len(some))
 		err := each(ctx, len(some), func(ctx context.Context, i int) (err error) {
-			listed[i], err = listFolder(ctx, d, l, some[i])
+			listed[i], err = segmentsIn(ctx, d, l, some[i])
 			return err
 		})
 		if err != nil {
@@ -61,17 +53,6 @@ func listChain(ctx context.Context, d Destination, l LogName, from, written uint
 		c.missing = next
 	}
 	return c, nil
-}
-
-// listFolder returns the segments in one of the folders of a log, in their order.
-func listFolder(ctx context.Context, d Destination, l LogName, folder string) (all []listedSegment, err error) {
-	err = d.Walk(ctx, l.folder()+"/"+folder, func(o objectstore.Object) {
-		if s, ok := parseSegment(l, o.Key); ok {
-			all = append(all, listedSegment{s, o.Size})
-		}
-	})
-	slices.SortFunc(all, func(a, b listedSegment) int { return cmp.Or(cmp.Compare(a.seq, b.seq), a.at.Compare(b.at)) })
-	return all, err
 }
 
 // numberAt returns the number of the segment in which a replay until a time ends, or 0 if the chain does not have that time.

@@ -102,14 +102,20 @@ func parseSegment(l LogName, key string) (s segmentName, ok bool) {
 	return s, s.key(l) == key
 }
 
+// listedSegment is a segment with its stored size.
+type listedSegment struct {
+	segmentName
+	size int64
+}
+
 // segmentsIn returns the segments in one of the folders of a log, in their order.
-func segmentsIn(ctx context.Context, d Destination, l LogName, folder string) (all []segmentName, err error) {
+func segmentsIn(ctx context.Context, d Destination, l LogName, folder string) (all []listedSegment, err error) {
 	err = d.Walk(ctx, l.folder()+"/"+folder, func(o objectstore.Object) {
 		if s, ok := parseSegment(l, o.Key); ok {
-			all = append(all, s)
+			all = append(all, listedSegment{s, o.Size})
 		}
 	})
-	slices.SortFunc(all, func(a, b segmentName) int { return cmp.Or(cmp.Compare(a.seq, b.seq), a.at.Compare(b.at)) })
+	slices.SortFunc(all, func(a, b listedSegment) int { return cmp.Or(cmp.Compare(a.seq, b.seq), a.at.Compare(b.at)) })
 	return all, err
 }
 
@@ -121,7 +127,7 @@ func newestSegment(ctx context.Context, d Destination, l LogName, folders []stri
 			return segmentName{}, err
 		}
 		if len(all) > 0 {
-			return all[len(all)-1], nil
+			return all[len(all)-1].segmentName, nil
 		}
 	}
 	return segmentName{}, nil

@@ -23,7 +23,7 @@ func ReadShipped(ctx context.Context, d Destination, keys Identities) (all []Shi
 		l := ShippedLog{Name: name, Files: map[journal.FileRef][]byte{}}
 		segments, err := segmentsIn(ctx, d, name, "00000000")
 		for n := 0; err == nil && n < len(segments); n++ {
-			err = l.add(ctx, d, keys, segments[n])
+			err = l.add(ctx, d, keys, segments[n].segmentName)
 		}
 		if err != nil {
 			return nil, err
