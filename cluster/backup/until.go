@@ -176,7 +176,7 @@ func (m Moment) laterData(ctx context.Context, h *History, b baseBackup) []strin
 	}
 	logs, _ := storedLogs(ctx, m.From) // the node is restored, so a failure must not end the command
 	for _, l := range logs {
-		if l.Source() == b.Log.Source() && l.number() > b.Log.number() {
+		if l.Source() == b.Log.Source() && l > b.Log {
 			return []string{fmt.Sprintf("the later log %s cannot be restored, because it follows a gap and has no backup yet", Location(m.From, l.folder()))}
 		}
 	}
