@@ -42,6 +42,12 @@ type backupSchedule struct {
 	shipper  *backup.Shipper // nil without backup.continuous
 	done     time.Time       // the latest due time that has its backup
 	savedSeq uint64          // of the register when the list of erasures was last saved
+
+	begun struct { // the last call of beginLog
+		sync.Mutex
+		log   backup.LogName
+		since time.Time
+	}
 }
 
 // startBackups starts the schedule, if there is one.
@@ -79,6 +85,7 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 	backups, lists, stopShipper := backupPoll, erasuresPoll, func() {}
 	if conf.Continuous {
 		backups, lists, stopShipper = continuousBackupPoll, continuousErasuresPoll, s.startShipper(r)
+		running.Go(func() { s.repeat(ctx, backupPoll, s.keepLogOpen, "the stored log cannot be recorded for receipts") })
 	}
 	running.Go(func() { s.repeat(ctx, backups, s.backUp, "the scheduled backup has failed") })
 	running.Go(func() {
