@@ -41,7 +41,11 @@ type logCut struct {
 type logFile struct {
 	shard uint16
 	ref   journal.FileRef
-	name  chunkID // random; zero if no node had the attachment any more
+	name  chunkID // random; zero if the attachment could not be read
+
+	// These fields are not stored.
+	index       uint64    // the shard has the reference from this entry on, at the latest
+	unreadSince time.Time // when a segment was written without the attachment; zero: never
 }
 
 // errSegment is wrapped by the errors of a segment that cannot be decoded.

@@ -35,7 +35,8 @@ type ShipperHost interface {
 	ClusterKey() [32]byte
 	Lineage() journal.Lineage
 	Term(shard uint16) uint64
-	OpenFile(shard uint16, conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error)
+	Positions() []journal.Position
+	OpenFileContext(ctx context.Context, shard uint16, conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error)
 	FileNamed(shard uint16, ref journal.FileRef) (bool, error)
 }
 

@@ -35,7 +35,7 @@ func (c *queuedCut) examine() error {
 			c.work = c.work || b.Entity.Kind != id.Shard || len(b.Rows)+len(b.Finished) > 0
 			for _, f := range b.Files {
 				if !f.Gone {
-					c.files = append(c.files, logFile{shard: run.Shard, ref: journal.FileRef{Conv: b.Entity.ID, Hash: f.Hash}})
+					c.files = append(c.files, logFile{shard: run.Shard, ref: journal.FileRef{Conv: b.Entity.ID, Hash: f.Hash}, index: run.End().Index})
 				}
 			}
 		}); err != nil {

@@ -3,13 +3,13 @@ package backup
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"parley/cluster/cut"
@@ -17,14 +17,14 @@ import (
 	"parley/internal/backoff"
 )
 
-// fileAttempts is how often an attachment is looked for before the log goes on without it.
-const fileAttempts = 4
-
 // logWriter is the work of a Shipper in one term of shard 0.
 type logWriter struct {
 	*Shipper
 	term  uint64
 	queue cutQueue
+
+	// Attachments that a segment lacks go to unread. retryFiles moves them to readable, from which the next cut takes them.
+	unread, readable chan logFile
 
 	// The last cut. Only takeCut uses these fields.
 	end []journal.Position // nil: the next cut begins a new log
@@ -50,6 +50,7 @@ func (o *ShipperOptions) epoch() [8]byte {
 // resume finds out where the stored log ends.
 func (s *Shipper) resume(ctx context.Context, term uint64) (*logWriter, error) {
 	w := &logWriter{Shipper: s, term: term, queue: cutQueue{changed: make(chan struct{}, 1)}}
+	w.unread, w.readable = make(chan logFile, maxUnreadFiles), make(chan logFile, maxUnreadFiles)
 	logs, err := storedLogs(ctx, s.opts.To)
 	source := s.opts.source()
 	if logs = slices.DeleteFunc(logs, func(l LogName) bool { return l.Source() != source }); err != nil || len(logs) == 0 {
@@ -140,11 +141,20 @@ func (w *logWriter) readCut(ctx context.Context) (c queuedCut, err error) {
 	if now.After(w.at) && (!c.work || now.Sub(w.at) <= promised) {
 		c.since = w.at
 	}
+	for range len(w.readable) {
+		c.files, c.work = append(c.files, <-w.readable), true
+	}
 	return c, nil
 }
 
-// storeAll stores the cuts of the queue until it is closed or ctx ends. A segment is repeated unchanged, because a failed request may have arrived.
+// storeAll stores the cuts of the queue until it is closed, or the term or ctx ends. A segment is repeated unchanged, because a failed
+// request may have arrived.
 func (w *logWriter) storeAll(ctx context.Context) {
+	ctx, cancel := context.WithCancel(ctx)
+	var retrying sync.WaitGroup
+	defer retrying.Wait()
+	defer cancel()
+	retrying.Go(func() { w.retryFiles(ctx) })
 	for cuts := w.queue.next(ctx); len(cuts) > 0; cuts = w.queue.next(ctx) {
 		s, err := w.newSegment(cuts)
 		if err != nil {
@@ -155,7 +165,7 @@ func (w *logWriter) storeAll(ctx context.Context) {
 			if err = w.store(ctx, s, done); err == nil {
 				break
 			}
-			if w.report(err); !backoff.Sleep(ctx, backoff.Delay(retryAfter, time.Second, failures)) {
+			if w.report(err); w.opts.Host.Term(0) != w.term || !backoff.Sleep(ctx, backoff.Delay(retryAfter, time.Second, failures)) {
 				return
 			}
 		}
@@ -168,12 +178,12 @@ func (w *logWriter) storeAll(ctx context.Context) {
 // newSegment moves on to the next segment, and names its attachments.
 func (w *logWriter) newSegment(cuts []queuedCut) (*segment, error) {
 	s := &segment{segmentHead: segmentHead{epoch: w.opts.epoch(), end: cuts[len(cuts)-1].end}}
-	seen := map[logFile]bool{}
+	seen := map[journal.FileRef]bool{}
 	for _, c := range cuts {
 		s.cuts = append(s.cuts, c.logCut)
 		for _, f := range c.files {
-			if !seen[f] {
-				seen[f], s.files = true, append(s.files, f)
+			if !seen[f.ref] {
+				seen[f.ref], s.files = true, append(s.files, f)
 			}
 		}
 	}
@@ -216,44 +226,4 @@ func (w *logWriter) store(ctx context.Context, s *segment, done []bool) error {
 		return context.Canceled
 	}
 	return w.opts.To.Put(ctx, name.key(w.log), data)
-}
-
-// storeFile writes an attachment. One that was erased meanwhile or cannot be read loses its name, because it must not hold up all messages.
-func (w *logWriter) storeFile(ctx context.Context, f *logFile) error {
-	data, err := w.readFile(f)
-	for attempt := 1; err != nil; attempt++ {
-		if named, unknown := w.opts.Host.FileNamed(f.shard, f.ref); unknown == nil && !named && errors.Is(err, journal.ErrNoFile) && attempt > 1 {
-			f.name = chunkID{}
-			return nil
-		}
-		if attempt == fileAttempts {
-			w.opts.Logger.Warn("the continuous backup lacks an attachment until the next full backup", "conv", f.ref.Conv.String(), "err", err)
-			f.name = chunkID{}
-			return nil
-		}
-		if !backoff.Sleep(ctx, retryAfter) {
-			return ctx.Err()
-		}
-		data, err = w.readFile(f)
-	}
-	if data, err = w.opts.Recipients.encrypt(data); err != nil {
-		return err
-	}
-	return w.opts.To.Put(ctx, w.log.fileKey(w.seq, f.name), data)
-}
-
-func (w *logWriter) readFile(f *logFile) ([]byte, error) {
-	r, size, err := w.opts.Host.OpenFile(f.shard, f.ref.Conv, f.ref.Hash)
-	if err != nil {
-		return nil, err
-	}
-	defer r.Close()
-	data := make([]byte, size)
-	if _, err := io.ReadFull(r, data); err != nil {
-		return nil, err
-	}
-	if sha256.Sum256(data) != f.ref.Hash {
-		return nil, journal.ErrBadFile
-	}
-	return data, nil
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"io"
 	"log/slog"
 	"strings"
 	"sync"
@@ -19,6 +20,7 @@ import (
 	"parley/cluster/cut"
 	"parley/cluster/journal"
 	"parley/engine/id"
+	"parley/internal/backoff"
 )
 
 // testRetainBytes is how much of their entries the nodes of a test keep in memory.
@@ -29,6 +31,7 @@ type shipping struct {
 	*testCluster
 	backup.Folder
 	down     atomic.Bool
+	hanging  atomic.Bool  // attachments cannot be read, and there is no error either
 	delay    atomic.Int64 // of a write, as a time.Duration
 	keys     backup.Identities
 	shippers []*backup.Shipper
@@ -41,6 +44,19 @@ func (s *shipping) Put(ctx context.Context, key string, data []byte) error {
 		return errors.New("the store is down")
 	}
 	return s.Folder.Put(ctx, key, data)
+}
+
+// hangingHost is a node whose store of attachments can be made to hang.
+type hangingHost struct {
+	backup.ShipperHost
+	hanging *atomic.Bool
+}
+
+func (h hangingHost) OpenFileContext(ctx context.Context, shard uint16, conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error) {
+	if h.hanging.Load() && !backoff.Sleep(ctx, time.Minute) {
+		return nil, 0, ctx.Err()
+	}
+	return h.ShipperHost.OpenFileContext(ctx, shard, conv, hash)
 }
 
 func withShippers(t *testing.T, test func(t *testing.T, s *shipping)) {
@@ -85,7 +101,7 @@ func (s *shipping) startShippers(to backup.Recipients) {
 			Noted: func(note cut.Note) { s.shippers[i].Noted(note) },
 		}))
 		s.shippers[i] = backup.NewShipper(backup.ShipperOptions{
-			Host: n.host, Cutter: cutters[i], To: s, Recipients: to, Active: func() bool { return true }, Now: time.Now, Rand: rand.Reader, Logger: slog.New(slog.DiscardHandler),
+			Host: hangingHost{n.host, &s.hanging}, Cutter: cutters[i], To: s, Recipients: to, Active: func() bool { return true }, Now: time.Now, Rand: rand.Reader, Logger: slog.New(slog.DiscardHandler),
 		})
 	}
 	for i, shipper := range s.shippers {
@@ -358,6 +374,39 @@ func TestShipperStoresAttachmentsAndGoesOnWithoutLostOnes(t *testing.T) {
 		files := s.complete().Files
 		if missing, ok := files[lost]; string(files[ref]) != picture || !ok || missing != nil {
 			t.Errorf("attachments %q", files)
+		}
+	})
+}
+
+func TestAttachmentThatCannotBeReadHoldsUpNothingAndIsStoredLater(t *testing.T) {
+	withShippers(t, func(t *testing.T, s *shipping) {
+		s.hanging.Store(true)
+		if _, _, err := s.nodes[2].host.PutFile(third, conv.ID, strings.NewReader(picture), 0); err != nil {
+			t.Fatal(err)
+		}
+		s.propose(&journal.Batch{Shard: third, Files: []journal.FileMark{{Hash: hash}}})
+		s.talk(1)
+		time.Sleep(4 * time.Second)
+		if got := s.complete().Files[ref]; got != nil {
+			t.Fatalf("the log has %q", got)
+		}
+		s.hanging.Store(false)
+		time.Sleep(70 * time.Second) // an attempt may still hang
+		if got := s.complete().Files[ref]; string(got) != picture {
+			t.Errorf("the log has %q", got)
+		}
+	})
+}
+
+// A node hands its shards over before it stops its shipper.
+func TestDeposedShipperStopsAtOnce(t *testing.T) {
+	withShippers(t, func(t *testing.T, s *shipping) {
+		time.Sleep(4 * time.Second) // idle cuts are in the queue
+		s.moveLeader(0)
+		time.Sleep(100 * time.Millisecond)
+		began := time.Now()
+		if s.stop(); time.Since(began) > time.Second {
+			t.Errorf("the stop has taken %s", time.Since(began))
 		}
 	})
 }

@@ -94,7 +94,7 @@ func (c *loggedCentre) say(text string, attachments ...string) {
 			hash, _, err := c.s.PutFile(shard, loggedConv.ID, strings.NewReader(content), 0)
 			c.check(err)
 			b.Files = append(b.Files, journal.FileMark{Hash: hash})
-			c.files[logFile{shard, journal.FileRef{Conv: loggedConv.ID, Hash: hash}, chunkID(hash[:16])}] = content
+			c.files[logFile{shard: shard, ref: journal.FileRef{Conv: loggedConv.ID, Hash: hash}, name: chunkID(hash[:16])}] = content
 		}
 		c.version[shard]++
 		c.apply(b, nil)

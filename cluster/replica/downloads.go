@@ -31,9 +31,14 @@ var (
 // OpenFile opens an attachment for reading. If this node has neither the file nor access to its object, it is fetched from another
 // node. Errors: ErrNoFile, ErrStoreUnavailable, ErrStopped.
 func (h *Host) OpenFile(shard uint16, conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error) {
+	return h.OpenFileContext(h.transfers.ctx, shard, conv, hash)
+}
+
+// OpenFileContext is OpenFile for a caller that ends ctx before the Host stops. ctx also bounds the reads of the result.
+func (h *Host) OpenFileContext(ctx context.Context, shard uint16, conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error) {
 	failure := journal.ErrNoFile
 	if h.holds(shard) {
-		f, size, err := h.openHeld(shard, journal.FileRef{Conv: conv, Hash: hash})
+		f, size, err := h.openHeld(ctx, shard, journal.FileRef{Conv: conv, Hash: hash})
 		if errors.Is(err, journal.ErrOtherStore) {
 			failure = err
 		} else if !errors.Is(err, journal.ErrNoFile) {
@@ -43,7 +48,7 @@ func (h *Host) OpenFile(shard uint16, conv id.ID, hash [32]byte) (io.ReadSeekClo
 	if h.stopped() {
 		return nil, 0, journal.ErrStopped
 	}
-	ctx, cancel := context.WithTimeout(h.transfers.ctx, moveWait)
+	ctx, cancel := context.WithTimeout(ctx, moveWait)
 	defer cancel()
 	var p spooledFile
 	err := h.fetch(ctx, shard, journal.FileRef{Conv: conv, Hash: hash}, func(r io.Reader) error {
@@ -209,7 +214,7 @@ func (h *Host) answerRequest(to id.ID, f fileHeader) error {
 	defer cancel()
 	answer := fileHeader{op: fileHave, shard: f.shard, ref: f.ref, want: f.want}
 	var open func() (io.ReadSeekCloser, error)
-	switch file, _, err := h.openHeld(f.shard, f.ref); { // a slow object store must not take a place of the senders
+	switch file, _, err := h.openHeld(h.transfers.ctx, f.shard, f.ref); { // a slow object store must not take a place of the senders
 	case errors.Is(err, journal.ErrNoFile):
 		answer.op = fileLack
 	case errors.Is(err, journal.ErrStoreUnavailable):

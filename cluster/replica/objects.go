@@ -141,7 +141,7 @@ func (h *Host) proposeObject(ctx context.Context, shard uint16, c *journal.Objec
 
 // openHeld opens an attachment of a shard that this node holds, from its disk or from the store.
 // Errors: journal.ErrNoFile, ErrStoreUnavailable, ErrOtherStore, ErrStopped.
-func (h *Host) openHeld(shard uint16, ref journal.FileRef) (io.ReadSeekCloser, int64, error) {
+func (h *Host) openHeld(ctx context.Context, shard uint16, ref journal.FileRef) (io.ReadSeekCloser, int64, error) {
 	f, size, err := h.Store.OpenFile(shard, ref.Conv, ref.Hash)
 	if !errors.Is(err, journal.ErrNoFile) {
 		return f, size, err
@@ -155,7 +155,7 @@ func (h *Host) openHeld(shard uint16, ref journal.FileRef) (io.ReadSeekCloser, i
 	case h.opts.Objects == nil:
 		return nil, 0, journal.ErrOtherStore
 	}
-	f, err = h.opts.Objects.Open(h.transfers.ctx, o)
+	f, err = h.opts.Objects.Open(ctx, o)
 	return f, o.Size, err
 }
 
