@@ -95,7 +95,9 @@ func (s *Store) setReplica(shard uint16, r replica, l logState, state applied, c
 	g.mu.replica, g.mu.log, g.mu.state, g.mu.conf = r, l, state, conf
 	g.mu.checks = fileChecks{all: true}
 	s.uncache(&g.mu.feed, g.mu.feed.upTo)
-	s.dropRetained(g, len(g.mu.retained))
+	if r.state != Gone { // the replicas that replace this one begin with snapshots, and may lack these entries
+		s.dropRetained(g, len(g.mu.retained))
+	}
 	g.mu.Unlock()
 	g.pending.reset(state)
 	g.writing.logState, g.writing.stored = l, l.hard

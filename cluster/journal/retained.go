@@ -84,7 +84,8 @@ func (s *Store) dropRetained(g *group, n int) {
 
 // ReleaseEntries tells the store that ReadRun is not expected to be asked for the entries of a shard up to an index.
 func (s *Store) ReleaseEntries(shard uint16, upTo uint64) {
-	if g, err := s.held(shard); err == nil {
+	if shard < s.shards {
+		g := &s.groups[shard]
 		g.mu.Lock()
 		defer g.mu.Unlock()
 		s.dropRetained(g, g.mu.retained.upTo(upTo))
@@ -106,18 +107,21 @@ func (s *Store) Positions() []Position {
 }
 
 // ReadRun returns applied entries that follow a position, up to an index. It returns at least one, and stops after about maxBytes of payload.
-// They come from memory if Options.RetainBytes has kept them, and otherwise from the log. The payloads must not be changed.
+// They come from memory if Options.RetainBytes has kept them, also after the node has left the shard, and otherwise from the log. The payloads must not be changed.
 //
 // Errors: ErrUnavailable (none is applied yet), ErrCompacted (the first one is gone), ErrDiverged, and those of Entries.
 func (s *Store) ReadRun(shard uint16, after Position, upTo, maxBytes uint64) (Run, error) {
-	g, err := s.held(shard)
-	if err != nil {
-		return Run{}, err
+	if shard >= s.shards {
+		return Run{}, fmt.Errorf("shard %d: %w", shard, ErrNotHeld)
 	}
+	g := &s.groups[shard]
 	g.mu.Lock()
-	state, kept := g.mu.state, g.mu.retained
+	applied, kept := g.mu.state.index, g.mu.retained
 	g.mu.Unlock()
-	if upTo = min(upTo, state.index); upTo <= after.Index {
+	if len(kept) > 0 {
+		applied = kept[len(kept)-1].Index
+	}
+	if upTo = min(upTo, applied); upTo <= after.Index {
 		return Run{}, ErrUnavailable
 	}
 	if term, err := s.Term(shard, after.Index); err == nil && term != after.Term {
@@ -137,8 +141,8 @@ func (s *Store) ReadRun(shard uint16, after Position, upTo, maxBytes uint64) (Ru
 	if len(kept) > 0 {
 		upTo = min(upTo, kept[0].Index-1)
 	}
-	run.Entries, err = s.Entries(shard, after.Index+1, upTo+1, maxBytes)
-	return run, err
+	entries, err := s.Entries(shard, after.Index+1, upTo+1, maxBytes)
+	return Run{Shard: shard, Entries: entries}, err
 }
 
 // Batches calls visit with the batch of each entry that has one, whether it was refused or not. The batch is valid during the call.
