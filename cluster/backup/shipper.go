@@ -97,6 +97,9 @@ func (s *Shipper) Run(ctx context.Context) {
 		if term := s.opts.Host.Term(0); term != 0 && s.opts.Active() {
 			err = s.lead(working, ctx.Done(), term)
 		}
+		if working.Err() != nil {
+			s.opts.Logger.Warn("the node stops before the continuous backup has its last changes; keep its data folder", "behind", s.Age().Round(time.Second).String())
+		}
 		if failures++; err == nil {
 			failures = 0
 		}

@@ -37,6 +37,7 @@ type shipping struct {
 	shippers []*backup.Shipper
 	stop     func()
 	written  map[uint16]uint64 // events by shard
+	logged   strings.Builder   // read it after stop
 }
 
 func (s *shipping) Put(ctx context.Context, key string, data []byte) error {
@@ -88,6 +89,7 @@ func (s *shipping) startShippers(to backup.Recipients) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	s.shippers, s.stop = make([]*backup.Shipper, len(s.nodes)), func() { cancel(); running.Wait() }
+	logger := slog.New(slog.NewTextHandler(&s.logged, nil))
 	var cutters []*cut.Cutter
 	for i, n := range s.nodes {
 		var others []id.ID
@@ -101,7 +103,7 @@ func (s *shipping) startShippers(to backup.Recipients) {
 			Noted: func(note cut.Note) { s.shippers[i].Noted(note) },
 		}))
 		s.shippers[i] = backup.NewShipper(backup.ShipperOptions{
-			Host: hangingHost{n.host, &s.hanging}, Cutter: cutters[i], To: s, Recipients: to, Active: func() bool { return true }, Now: time.Now, Rand: rand.Reader, Logger: slog.New(slog.DiscardHandler),
+			Host: hangingHost{n.host, &s.hanging}, Cutter: cutters[i], To: s, Recipients: to, Active: func() bool { return true }, Now: time.Now, Rand: rand.Reader, Logger: logger,
 		})
 	}
 	for i, shipper := range s.shippers {
@@ -360,6 +362,18 @@ func TestStoppedShipperLeavesNothingOutAndOtherRecipientsGetANewLog(t *testing.T
 		time.Sleep(time.Second)
 		s.logs(2)
 	})
+}
+
+func TestShipperWarnsIfItStopsWithoutTheLastChanges(t *testing.T) {
+	for _, down := range []bool{false, true} {
+		withShippers(t, func(t *testing.T, s *shipping) {
+			s.down.Store(down)
+			s.talk(1)
+			if s.stop(); strings.Contains(s.logged.String(), "keep its data folder") != down {
+				t.Errorf("store down: %t, log: %s", down, &s.logged)
+			}
+		})
+	}
 }
 
 func TestShipperStoresAttachmentsAndGoesOnWithoutLostOnes(t *testing.T) {
