@@ -18,7 +18,7 @@ type State string
 const (
 	Whole   State = "whole"
 	Part    State = "part"    // being written, or interrupted
-	Damaged State = "damaged" // a file is missing or has another length, or the manifest has changed
+	Damaged State = "damaged" // a file is missing or has another length, or the manifest or the anchor has changed
 	Newer   State = "newer"   // of a format that this program does not know
 )
 
@@ -48,6 +48,9 @@ func List(ctx context.Context, d Destination) ([]Entry, error) {
 			err = hasFiles(ctx, d, e)
 		default:
 			err = hasChunks(ctx, d, e, shared)
+		}
+		if err == nil {
+			_, err = readAnchor(ctx, d, e.Name)
 		}
 		if err := all[i].setState(d, err); err != nil {
 			return nil, err

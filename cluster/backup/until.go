@@ -25,6 +25,8 @@ type Moment struct {
 	Backup string    // the name of the backup to begin with; empty: the best one
 	Until  time.Time // zero: the latest state
 	Keys   Identities
+
+	Flags string // end the commands that an error suggests, each after a space
 }
 
 // IsBackup reports whether a destination is the folder of one backup, and not one that contains backups.
@@ -45,7 +47,7 @@ func (m Moment) Restore(ctx context.Context, t Target) (*Restored, error) {
 	if err := t.empty(); err != nil {
 		return nil, err
 	}
-	h, warnings, err := m.history(ctx, t.Dir)
+	h, warnings, err := m.history(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -82,8 +84,8 @@ func (m Moment) Restore(ctx context.Context, t Target) (*Restored, error) {
 	return nil, fmt.Errorf("%w: %s %s. Give --until latest, or one of these times:%s", ErrNoSuchTime, TimeText(m.Until), m.whyNot(h, t.Now()), h.periodsText())
 }
 
-// history returns the only history of the destination, or that of the named backup. dir is the data folder, for the commands in an error.
-func (m Moment) history(ctx context.Context, dir string) (h *History, warnings []string, err error) {
+// history returns the only history of the destination, or that of the named backup.
+func (m Moment) history(ctx context.Context) (h *History, warnings []string, err error) {
 	entries, err := readAll(ctx, m.From)
 	if err != nil {
 		return nil, nil, err
@@ -105,7 +107,7 @@ func (m Moment) history(ctx context.Context, dir string) (h *History, warnings [
 	case len(all) == 0:
 		return nil, nil, fmt.Errorf("%w: %s has no whole backup%s", ErrNoSuchTime, m.From, strings.Join(append([]string{""}, unusable...), "\n"))
 	case len(all) > 1:
-		return nil, nil, m.ambiguous(ctx, all, dir)
+		return nil, nil, m.ambiguous(ctx, all)
 	}
 	for _, why := range unusable {
 		warnings = append(warnings, "a backup was not considered: "+why)
@@ -179,6 +181,13 @@ func (m Moment) laterData(ctx context.Context, h *History, b baseBackup) []strin
 		if l.Source() == b.Log.Source() && l > b.Log {
 			return []string{fmt.Sprintf("the later log %s cannot be restored, because it follows a gap and has no backup yet", Location(m.From, l.folder()))}
 		}
+		if b.Log != "" || l[:8] != LogName(h.Name[:8]) || slices.ContainsFunc(h.backups, func(other baseBackup) bool { return other.Log == l }) {
+			continue
+		}
+		if last, _, _ := lastSegment(ctx, m.From, l); last.at.After(b.At) {
+			return []string{fmt.Sprintf("%s has changes until %s that were not replayed, because the backup has no file %s that names this log. If it had one, put it back from a copy",
+				Location(m.From, l.folder()), TimeText(last.at), anchorName)}
+		}
 	}
 	return nil
 }
@@ -215,7 +224,7 @@ func (h *History) periodsText() string {
 }
 
 // ambiguous returns an error with the times of each history, and the command that restores it.
-func (m Moment) ambiguous(ctx context.Context, all []*History, dir string) error {
+func (m Moment) ambiguous(ctx context.Context, all []*History) error {
 	var text strings.Builder
 	until := "latest"
 	if !m.Until.IsZero() {
@@ -237,7 +246,7 @@ func (m Moment) ambiguous(ctx context.Context, all []*History, dir string) error
 		}
 		for _, b := range best {
 			if _, _, err := m.logOf(ctx, h, b); b.State == Whole && !errors.Is(err, ErrNoSuchTime) {
-				fmt.Fprintf(&text, "\n  parley restore %s --until %s --data %s", Location(m.From, b.Name), until, dir)
+				fmt.Fprintf(&text, "\n  parley restore %s --until %s%s", Location(m.From, b.Name), until, m.Flags)
 				break
 			}
 		}
@@ -271,7 +280,7 @@ type VerifiedLog struct {
 // VerifyLog reads the log of the backup to its end: every segment and attachment, and that no entry of a shard is missing. It returns nil
 // if no log continues the backup. Errors: ErrLogDamaged, ErrNoKey, ErrWrongKey, ErrNewer, and those of the destination.
 func (m Moment) VerifyLog(ctx context.Context, p Progress) (*VerifiedLog, error) {
-	h, _, err := m.history(ctx, "")
+	h, _, err := m.history(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -215,7 +215,7 @@ func (c *loggedCentre) restore(backup string, until time.Time, change ...func(*T
 	for _, f := range change {
 		f(&t)
 	}
-	if r.Restored, err = (Moment{c.d, backup, until, c.keys}).Restore(c.t.Context(), t); err != nil {
+	if r.Restored, err = (Moment{From: c.d, Backup: backup, Until: until, Keys: c.keys}).Restore(c.t.Context(), t); err != nil {
 		if names, _ := r.fs.List(t.Dir); len(names) > 0 {
 			c.t.Errorf("a failed restore has left %v", names)
 		}

@@ -303,6 +303,25 @@ func TestADamagedBackupIsPassedOver(t *testing.T) {
 	refusedWith(t, err, ErrDamaged, Period{second(1), second(4)}.String())
 }
 
+func TestTheLossOfAnAnchorIsReported(t *testing.T) {
+	c := newLoggedCentre(t, nil)
+	anchor := c.backUp(1, true) + "/" + anchorName
+	c.talk("a", 2)
+	c.check(c.d.Put(t.Context(), anchor, []byte("{")))
+	all, err := List(t.Context(), c.d)
+	if c.check(err); all[0].State != Damaged || !strings.Contains(all[0].Why, anchorName) {
+		t.Errorf("listed as %s: %q", all[0].State, all[0].Why)
+	}
+	c.remove(anchor)
+	if r := c.expect(latestState, "", 1); !strings.Contains(fmt.Sprint(r.Warnings), "has changes until "+TimeText(second(2))) {
+		t.Errorf("warnings: %q", r.Warnings)
+	}
+	c.backUp(3, false)
+	if r := c.expect(latestState, "a", 3); len(r.Warnings) > 0 {
+		t.Errorf("warnings with a backup that is newer than the log: %q", r.Warnings)
+	}
+}
+
 // The times of the backups by hand are those of a wrong clock.
 func TestLatestConsidersBackupsWithoutALog(t *testing.T) {
 	c := newLoggedCentre(t, nil)

@@ -92,7 +92,20 @@ func (c *restoreCmd) source(ctx context.Context) (restoreSource, error) {
 		return restoreSource{}, err
 	}
 	m, err := c.moment(ctx, c.Config, until)
+	m.Flags = c.flags()
 	return restoreSource{m.From, m.Restore}, err
+}
+
+// flags returns the options of the command except --until, for a command that an error suggests.
+func (c *restoreCmd) flags() string {
+	text := flagText("data", c.Data) + flagText("name", c.Name) + flagText("keys", c.Keys) + flagText("identity", &c.Identity) + flagText("config", &c.Config)
+	if c.Erasures != nil {
+		text += fmt.Sprintf(" --erasures %q", *c.Erasures)
+	}
+	if c.Resume {
+		text += " --resume"
+	}
+	return text
 }
 
 func (c *restoreCmd) Run(ctx context.Context, s streams) error {
@@ -182,14 +195,19 @@ func (c *restoreCmd) erasures(ctx context.Context, in backup.Destination) (all [
 	return all, name, err
 }
 
+// flagText returns a flag with a space before it, or nothing if it has no value.
+func flagText(name string, value *string) string {
+	if value == nil || *value == "" {
+		return ""
+	}
+	return " --" + name + " " + *value
+}
+
 func (c *restoreCmd) tell(s streams, conf config.Config, name string, r restoreOutput) error {
 	if c.JSON {
 		return writeJSON(s.Out, r)
 	}
-	with := ""
-	if conf.Peers.Keys != "" {
-		with = " --keys " + conf.Peers.Keys
-	}
+	with := flagText("keys", &conf.Peers.Keys) + flagText("config", &c.Config)
 	_, err := fmt.Fprintf(s.Out, `%s is the data folder of the only node of the new cluster %s, as of %s.
 This cluster and cluster %s, of which the backup is, refuse each other's nodes.
 Start the node with:
@@ -208,7 +226,7 @@ Start the node with:
 		fmt.Fprintf(s.Out, "The attachments are in %s, so the node needs the same attachments.store. The objects of the old cluster stay until you remove them.\n", r.Store)
 	}
 	if r.Paused {
-		fmt.Fprintf(s.Out, "E-mail and Web Push are paused, as are webhooks, bots and channels, so this copy reaches no customer. If it replaces the original centre, stop that one, and then run:\n  parley admin resume --data %s\nThat also sends the e-mails that were waiting in the backup, unless you add --withhold.\n", r.Data)
+		fmt.Fprintf(s.Out, "E-mail and Web Push are paused, as are webhooks, bots and channels, so this copy reaches no customer. It makes no scheduled or continuous backup either. If it replaces the original centre, stop that one, and then run:\n  parley admin resume --data %s\nThat also sends the e-mails that were waiting in the backup, unless you add --withhold.\n", r.Data)
 	} else {
 		fmt.Fprintln(s.Out, "The node sends the e-mails that were waiting in the backup, and reads the mailboxes. Stop the original centre before you start it.")
 	}
