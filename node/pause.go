@@ -77,7 +77,7 @@ func (n *Node) pauseNote() string {
 	if !n.Paused() {
 		return ""
 	}
-	return "this centre was restored from a backup, and e-mail and Web Push are paused, as are integrations. If it replaces the original, run parley admin resume"
+	return "this centre was restored from a backup, and e-mail and Web Push are paused, as are integrations and scheduled or continuous backups. If it replaces the original, run parley admin resume"
 }
 
 func (n *Node) pauseStatus(ctx context.Context) admin.PauseStatus {

@@ -87,6 +87,6 @@ Make sure that the original centre is stopped, and run the command again with
 	if err := c.call(ctx, "/admin/resume", admin.OperatorRequest{Withhold: c.Withhold}, nil); err != nil {
 		return err
 	}
-	_, err := fmt.Fprintln(s.Out, "The centre sends and fetches e-mail, and sends Web Push.")
+	_, err := fmt.Fprintln(s.Out, "The centre sends and fetches e-mail, and sends Web Push. Integrations and automatic backups run.")
 	return err
 }

@@ -174,7 +174,7 @@ func (c *serveCmd) tell(w io.Writer, at serveOutput) error {
 	}
 	fmt.Fprintf(w, "parley serves %s\n  operations  %s\n  more nodes  parley serve --data DIR --join %s\n  data        %s\n", at.URL, at.OpsURL, at.Gossip, at.Data)
 	if at.Paused {
-		fmt.Fprintf(w, "  paused      e-mail and Web Push, until parley admin resume --data %s\n", at.Data)
+		fmt.Fprintf(w, "  paused      e-mail, Web Push, integrations and automatic backups, until parley admin resume --data %s\n", at.Data)
 	}
 	if at.AdminURL != "" {
 		fmt.Fprintf(w, "  first administrator (once, 30 minutes)  %s\n", at.AdminURL)
