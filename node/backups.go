@@ -93,18 +93,37 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 	})
 	n.stopShipper = func() {
 		stopShipper()
+		s.saveLastErasures()
 		to.Close()
 	}
 	return nil
 }
 
-// repeat calls step while this node leads shard 0, until ctx ends. A restored centre does nothing during its pause, because it may be
-// a copy that has the settings of the original.
+// acts reports whether this node does the work of the schedule. A restored centre does nothing during its pause, because it may be a copy
+// that has the settings of the original.
+func (s *backupSchedule) acts() bool {
+	leader, _ := s.node.replicas.Leader(0)
+	return leader == s.node.replicas.NodeID() && !s.node.Paused()
+}
+
+// saveLastErasures updates the list of erasures when a single node stops, because no other node would.
+func (s *backupSchedule) saveLastErasures() {
+	if !s.acts() {
+		return
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
+	defer cancel()
+	if err := s.saveErasures(ctx); err != nil {
+		s.node.log.Warn("the list of erasures beside the backups may lack the last ones until the next start", "err", err)
+	}
+}
+
+// repeat calls step while this node acts, until ctx ends.
 func (s *backupSchedule) repeat(ctx context.Context, poll polling, step func(context.Context) error, failure string) {
 	n := s.node
 	for failures := 1; ; failures++ {
 		var err error
-		if leader, _ := n.replicas.Leader(0); leader == n.replicas.NodeID() && !n.Paused() {
+		if s.acts() {
 			err = step(ctx)
 		}
 		wait := backoff.Delay(poll.interval, poll.longestRetry, failures)
