@@ -69,6 +69,7 @@ type Shipper struct {
 	started time.Time
 	cutting rate.Sometimes // limit the messages about failures
 	storing rate.Sometimes
+	lagging rate.Sometimes
 	mu      struct {
 		sync.Mutex
 		next       Anchor    // the segment that this node writes next; zero while it has no log
@@ -84,7 +85,9 @@ func NewShipper(o ShipperOptions) *Shipper {
 	if o.Begin == nil {
 		o.Begin = func(context.Context, LogName, time.Time) error { return nil }
 	}
-	return &Shipper{opts: o, started: o.Now(), cutting: rate.Sometimes{Interval: time.Minute}, storing: rate.Sometimes{Interval: time.Minute}}
+	s := &Shipper{opts: o, started: o.Now()}
+	s.cutting.Interval, s.storing.Interval, s.lagging.Interval = time.Minute, time.Minute, time.Minute
+	return s
 }
 
 // Run writes the log whenever this node leads shard 0. When ctx ends it writes what is missing, for a few seconds at most.

@@ -169,6 +169,11 @@ func (w *logWriter) storeAll(ctx context.Context) {
 				return
 			}
 		}
+		if late := w.opts.Now().Sub(cuts[0].at); cuts[0].due() && late > 2*promised {
+			w.lagging.Do(func() {
+				w.opts.Logger.Warn("the continuous backup has written changes late; the destination was slow or down", "late", late)
+			})
+		}
 		w.setNext(Anchor{Log: w.log, Segment: w.seq + 1})
 		w.stored(s.end, cuts[len(cuts)-1].at)
 		w.queue.drop(len(cuts))
