@@ -15,7 +15,6 @@ import (
 
 	"parley/actors"
 	"parley/actors/actornode"
-	"parley/actors/entityactor"
 	"parley/actors/internal/threenodes"
 	"parley/cluster/feed"
 	"parley/engine/articles"
@@ -156,7 +155,7 @@ func TestSlowReportsDoNotDelayConversations(t *testing.T) {
 func (d *reportDay) follow(n *threenodes.Node) {
 	r := &d.nodes[n.Index]
 	var err error
-	if r.feed, err = feed.New(feed.Options{Log: n.Host, HeadSeq: entityactor.HeadSeq, Now: time.Now}); err == nil {
+	if r.feed, err = feed.New(feed.Options{Log: n.Host, Now: time.Now}); err == nil {
 		err = r.feed.AddIndex(r.index)
 	}
 	if err != nil {

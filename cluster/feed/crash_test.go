@@ -42,7 +42,7 @@ func TestIndexThatIsAheadAfterACrashContinues(t *testing.T) {
 		if cursor, _ := w.Cursor(shard7); cursor <= g.Applied {
 			t.Fatalf("the cursor %d is not ahead of the state at %d", cursor, g.Applied)
 		}
-		if r.f, err = New(Options{Log: follower{s}, Now: time.Now, HeadSeq: func([]journal.Row) uint64 { return 0 }}); err != nil {
+		if r.f, err = New(Options{Log: follower{s}, Now: time.Now}); err != nil {
 			t.Fatal(err)
 		}
 		with(w)(r)

@@ -35,10 +35,9 @@ type Log interface {
 	Propose(journal.Proposal) error
 }
 
-// Options configures a Feed. Log, HeadSeq and Now have no default.
+// Options configures a Feed. Log and Now have no default.
 type Options struct {
 	Log        Log
-	HeadSeq    func(rows []journal.Row) uint64 // returns the seq that an entity's head row includes
 	Now        func() time.Time
 	Logger     *slog.Logger          // nil: messages are discarded
 	Registerer prometheus.Registerer // nil: metrics are collected but not published
@@ -81,8 +80,8 @@ const needsNothing = math.MaxUint64
 
 // New returns a feed without consumers. It follows the log from Start on.
 func New(o Options) (*Feed, error) {
-	if o.Log == nil || o.HeadSeq == nil || o.Now == nil {
-		return nil, errors.New("feed: Log, HeadSeq and Now are needed")
+	if o.Log == nil || o.Now == nil {
+		return nil, errors.New("feed: Log and Now are needed")
 	}
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
@@ -247,20 +246,31 @@ func guarded(do func() error) (err error) {
 // pinned is the state of a shard that is passed to consumers.
 type pinned struct {
 	*journal.View
-	headSeq func([]journal.Row) uint64
+	stop <-chan struct{}
 }
 
 // withPinned calls do with the state of a shard at one index, and returns that index.
-func (f *Feed) withPinned(shard uint16, do func(Pinned) error) (uint64, error) {
+func (f *Feed) withPinned(ctx context.Context, shard uint16, do func(Pinned) error) (uint64, error) {
 	v, err := f.opts.Log.View(shard)
 	if err != nil {
 		return 0, err
 	}
-	err = guarded(func() error { return do(pinned{v, f.opts.HeadSeq}) })
+	err = guarded(func() error { return do(pinned{v, ctx.Done()}) })
 	return v.Index(), errors.Join(err, v.Close())
 }
 
-// Entities returns the entities of a kind.
-func (p pinned) Entities(kind id.Kind) iter.Seq2[Entity, error] {
-	return p.View.Entities(kind, p.headSeq)
+// Entities implements Pinned. A large shard takes minutes, for which Close must not wait.
+func (p pinned) Entities(kind id.Kind) iter.Seq2[id.Ref, error] {
+	return func(yield func(id.Ref, error) bool) {
+		for e, err := range p.View.Entities(kind) {
+			select {
+			case <-p.stop:
+				err = journal.ErrStopped
+			default:
+			}
+			if !yield(e, err) || err != nil {
+				return
+			}
+		}
+	}
 }

@@ -41,17 +41,13 @@ type Index interface {
 type Pinned interface {
 	Index() uint64
 
-	// Entities returns the entities of a kind, sorted by id. An error ends the sequence.
-	Entities(kind id.Kind) iter.Seq2[Entity, error]
+	// Entities returns the entities of a kind, sorted by id. An error ends the sequence: journal.ErrStopped if the feed is closed.
+	Entities(kind id.Kind) iter.Seq2[id.Ref, error]
 
 	// Events returns at most limit events of an entity, starting with fromSeq; limit 0 = all. It may be called within Entities.
 	Events(e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
 }
 
-type (
-	// Entity is the stored state of one entity: its rows, and the events that its head row does not include.
-	Entity = journal.Entity
-	// Change contains the changes of one entity by one log entry. The events are encoded, see HeaderOf and event.Decode. An event whose
-	// text was erased appears again with the same seq, and contains the reason for the erasure instead of a body.
-	Change = journal.FeedEntry
-)
+// Change contains the changes of one entity by one log entry. The events are encoded, see HeaderOf and event.Decode. An event whose
+// text was erased appears again with the same seq, and contains the reason for the erasure instead of a body.
+type Change = journal.FeedEntry

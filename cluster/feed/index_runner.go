@@ -146,7 +146,7 @@ func (r *indexRunner) round(ctx context.Context) (next time.Time) {
 	}
 	for shard := range uint16(id.MaxShards) {
 		if due := r.again[shard]; ctx.Err() == nil && !due.IsZero() && !due.After(now) {
-			r.again[shard] = r.step(shard, now)
+			r.again[shard] = r.step(ctx, shard, now)
 		}
 		if due := r.again[shard]; !due.IsZero() && (next.IsZero() || due.Before(next)) {
 			next = due
@@ -156,11 +156,11 @@ func (r *indexRunner) round(ctx context.Context) (next time.Time) {
 }
 
 // step updates the index for one shard. It returns the time of the next call, or zero to wait until the shard changes.
-func (r *indexRunner) step(shard uint16, now time.Time) time.Time {
+func (r *indexRunner) step(ctx context.Context, shard uint16, now time.Time) time.Time {
 	r.mu.Lock()
 	at := r.mu.at[shard]
 	r.mu.Unlock()
-	again, err := r.advance(shard, &at, now)
+	again, err := r.advance(ctx, shard, &at, now)
 	if at.err = err; err == nil {
 		at.fails = 0
 	} else if errors.Is(err, journal.ErrStopped) {
@@ -178,7 +178,7 @@ func (r *indexRunner) step(shard uint16, now time.Time) time.Time {
 	return again
 }
 
-func (r *indexRunner) advance(shard uint16, at *indexed, now time.Time) (again time.Time, err error) {
+func (r *indexRunner) advance(ctx context.Context, shard uint16, at *indexed, now time.Time) (again time.Time, err error) {
 	if !at.known {
 		if err := guarded(func() (err error) { at.stored, err = r.index.Cursor(shard); return err }); err != nil {
 			return again, err
@@ -197,7 +197,7 @@ func (r *indexRunner) advance(shard uint16, at *indexed, now time.Time) (again t
 	case errors.Is(err, journal.ErrNotHeld):
 		return now, nil
 	case errors.Is(err, journal.ErrFeedGone):
-		return r.reset(shard, at, feed, now)
+		return r.reset(ctx, shard, at, feed, now)
 	case err != nil:
 		return again, err
 	}
@@ -226,7 +226,7 @@ func (r *indexRunner) drop(shard uint16, at *indexed) error {
 
 // reset makes the index read the whole shard. If there is no feed, this is the only way to follow the shard, and it is repeated
 // from time to time.
-func (r *indexRunner) reset(shard uint16, at *indexed, feed journal.Feed, now time.Time) (again time.Time, err error) {
+func (r *indexRunner) reset(ctx context.Context, shard uint16, at *indexed, feed journal.Feed, now time.Time) (again time.Time, err error) {
 	if feed.Floor == 0 && at.read > 0 && at.read <= feed.Last {
 		if at.read >= feed.Changed {
 			return again, nil
@@ -236,7 +236,7 @@ func (r *indexRunner) reset(shard uint16, at *indexed, feed journal.Feed, now ti
 		}
 		at.reread++
 	}
-	index, err := r.f.withPinned(shard, func(p Pinned) error { return r.index.Reset(shard, p) })
+	index, err := r.f.withPinned(ctx, shard, func(p Pinned) error { return r.index.Reset(shard, p) })
 	if errors.Is(err, journal.ErrNotHeld) {
 		return now, nil
 	}

@@ -54,6 +54,37 @@ func TestIndexContinuesAfterARestart(t *testing.T) {
 	})
 }
 
+// slowIndex needs a minute for each entity of a rebuild.
+type slowIndex struct{ *textIndex }
+
+func (s slowIndex) Reset(shard uint16, at Pinned) error {
+	for _, err := range at.Entities(id.Conversation) {
+		if err != nil {
+			return err
+		}
+		time.Sleep(time.Minute)
+	}
+	return s.textIndex.Reset(shard, at)
+}
+
+func TestCloseInterruptsARebuild(t *testing.T) {
+	w := newWords(t)
+	bubble(t, func(*rig) {}, func(r *rig) {
+		r.write(shard7, conv(1), "a")
+		r.write(shard7, conv(2), "b")
+		r.close()
+		r.open(with(slowIndex{w}))
+		began := time.Now()
+		r.close()
+		if took := time.Since(began); took > time.Minute {
+			r.t.Errorf("Close took %v", took)
+		}
+		r.want("completed resets", w.done())
+		r.open(with(w))
+		r.want("after the next start", w.of(shard7), "a", "b")
+	})
+}
+
 func TestIndexBeginsAnew(t *testing.T) {
 	tests := []struct {
 		name   string

@@ -52,7 +52,7 @@ func (r *rig) open(add func(*rig)) {
 		r.t.Fatal(err)
 	}
 	r.h = h
-	r.f, err = New(Options{Log: h, Now: r.now, HeadSeq: func([]journal.Row) uint64 { return 0 }, ClusterVersion: r.version.Load})
+	r.f, err = New(Options{Log: h, Now: r.now, ClusterVersion: r.version.Load})
 	if err != nil {
 		r.t.Fatal(err)
 	}
@@ -148,7 +148,11 @@ func (w *textIndex) Reset(shard uint16, at Pinned) error {
 		if err != nil {
 			return err
 		}
-		for _, ev := range e.Events {
+		events, err := at.Events(e, 1, 0)
+		if err != nil {
+			return err
+		}
+		for _, ev := range events {
 			w.text[shard] = append(w.text[shard], text(w.t, ev))
 		}
 	}

@@ -55,3 +55,5 @@ func VirtualTables(s *Store) (n int, err error) {
 func RewriteVirtual(ctx context.Context, s *Store) error {
 	return s.purger.Purge(ctx, s.db.DB, nil)
 }
+
+const EntityPage = entityPage

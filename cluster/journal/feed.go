@@ -225,47 +225,44 @@ func (v *View) Events(e id.Ref, fromSeq uint64, limit int) ([]Event, error) {
 	return v.c.events(e, fromSeq, limit)
 }
 
-// Entity is the stored state of one entity: its rows, and the events after its head row. The caller may keep the slices.
-type Entity struct {
-	Ref     id.Ref
-	Version uint64 // seq of its last event
-	Rows    []Row
-	Events  []Event
-}
+// entityPage is the number of ids that Entities reads at once. Between two pages the view's iterator is left to the caller, and moves
+// forward through the events. Reading the ids one by one would make it load its blocks again for each entity.
+const entityPage = 1024
 
-// Entities returns the entities of a kind, sorted by id. head has the same meaning as in Load. An error ends the sequence.
-func (v *View) Entities(kind id.Kind, head func(rows []Row) uint64) iter.Seq2[Entity, error] {
-	return func(yield func(Entity, error) bool) {
-		prefix := append(subKey(v.c.shard, subMeta), byte(kind))
-		for from := prefix; from != nil; {
+// Entities returns the entities of a kind, sorted by id. An error ends the sequence.
+func (v *View) Entities(kind id.Kind) iter.Seq2[id.Ref, error] {
+	return func(yield func(id.Ref, error) bool) {
+		for from := entityKey(v.c.shard, subMeta, id.Ref{Kind: kind}); ; {
+			page, err := v.idsFrom(kind, from, entityPage)
+			if err != nil {
+				yield(id.Ref{}, err)
+				return
+			}
 			e := id.Ref{Kind: kind}
-			found := false
-			err := v.c.each(prefix, from, func(rest, _ []byte) (bool, error) {
-				found, e.ID = true, id.FromBytes(rest)
-				return false, nil
-			})
-			if err == nil && !found {
+			for _, e.ID = range page {
+				if !yield(e, nil) {
+					return
+				}
+			}
+			if len(page) < entityPage {
 				return
 			}
-			var l Loaded
-			if err == nil {
-				l, err = v.c.state(e, head)
-			}
-			if !yield(Entity{Ref: e, Version: l.Version, Rows: l.Rows, Events: l.Events}, err) || err != nil {
-				return
-			}
-			from = after(entityKey(v.c.shard, subMeta, e))
+			from = v.keyAfter(e)
 		}
 	}
 }
 
 // IDs returns the lowest ids of the entities of a kind that are higher than last. limit must be positive.
-func (v *View) IDs(kind id.Kind, last id.ID, limit int) (all []id.ID, _ error) {
-	prefix := append(subKey(v.c.shard, subMeta), byte(kind))
-	err := v.c.each(prefix, entityKey(v.c.shard, subMeta, id.Ref{Kind: kind, ID: last}), func(rest, _ []byte) (bool, error) {
-		if i := id.FromBytes(rest); i != last {
-			all = append(all, i)
-		}
+func (v *View) IDs(kind id.Kind, last id.ID, limit int) ([]id.ID, error) {
+	return v.idsFrom(kind, v.keyAfter(id.Ref{Kind: kind, ID: last}), limit)
+}
+
+// keyAfter returns the lowest key that follows the meta row of an entity.
+func (v *View) keyAfter(e id.Ref) []byte { return append(entityKey(v.c.shard, subMeta, e), 0) }
+
+func (v *View) idsFrom(kind id.Kind, from []byte, limit int) (all []id.ID, _ error) {
+	err := v.c.each(append(subKey(v.c.shard, subMeta), byte(kind)), from, func(rest, _ []byte) (bool, error) {
+		all = append(all, id.FromBytes(rest))
 		return len(all) < limit, nil
 	})
 	return all, err

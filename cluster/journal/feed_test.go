@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -94,9 +95,7 @@ func TestFeedListsWhatEntriesChanged(t *testing.T) {
 func TestViewIsOfOneIndex(t *testing.T) {
 	h := journaltest.Open(t, nil)
 	for n := 1; n <= 3; n++ {
-		b := event(h, conv(n), 0)
-		b.Rows = []journal.Row{{Sub: journal.SubRows, Value: []byte{byte(n)}}}
-		journaltest.Commit(t, h, b)
+		journaltest.Commit(t, h, event(h, conv(n), 0))
 	}
 	v, err := h.View(shard7)
 	if err != nil {
@@ -105,20 +104,45 @@ func TestViewIsOfOneIndex(t *testing.T) {
 	defer v.Close()
 	journaltest.Commit(t, h, event(h, conv(1), 1))
 	journaltest.Commit(t, h, event(h, conv(4), 0))
-	var n byte
-	for e, err := range v.Entities(id.Conversation, none) {
-		n++
-		want := journal.Entity{Ref: conv(int(n)), Version: 1, Events: []journal.Event{{Seq: 1, Pub: 1, Data: []byte("event 1")}},
-			Rows: []journal.Row{{Sub: journal.SubRows, Value: []byte{n}}}}
-		if err != nil || !reflect.DeepEqual(e, want) {
-			t.Errorf("entity %d: %v\ngot  %+v\nwant %+v", n, err, e, want)
+	n, want := 0, []journal.Event{{Seq: 1, Pub: 1, Data: []byte("event 1")}}
+	for e, err := range v.Entities(id.Conversation) {
+		if n++; err != nil || e != conv(n) {
+			t.Errorf("entity %d: %v %v", n, err, e)
 		}
-		if events, err := v.Events(e.Ref, 1, 0); err != nil || !reflect.DeepEqual(events, want.Events) {
+		if events, err := v.Events(e, 1, 0); err != nil || !reflect.DeepEqual(events, want) {
 			t.Errorf("events of entity %d: %v %+v", n, err, events)
 		}
 	}
 	if n != 3 || v.Index() != 14 {
 		t.Errorf("%d entities at index %d, want 3 at 14", n, v.Index())
+	}
+}
+
+// The entities fill exactly two pages, and have the lowest and the highest id.
+func TestEntitiesOfSeveralPages(t *testing.T) {
+	h := journaltest.Open(t, nil)
+	want := make([]id.Ref, 2*journal.EntityPage)
+	for n := range want {
+		want[n] = id.Ref{Kind: id.Conversation, ID: id.ID{14: byte(n >> 8), 15: byte(n)}}
+	}
+	want[len(want)-1].ID = id.FromBytes(slices.Repeat([]byte{0xff}, 16))
+	for _, e := range want {
+		journaltest.Commit(t, h, event(h, e, 0))
+	}
+	v, err := h.View(shard7)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer v.Close()
+	var got []id.Ref
+	for e, err := range v.Entities(id.Conversation) {
+		if events, readErr := v.Events(e, 1, 0); err != nil || readErr != nil || len(events) != 1 {
+			t.Fatalf("%s: %v, %v, %d events", e, err, readErr, len(events))
+		}
+		got = append(got, e)
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("%d entities, want %d in the order of their ids", len(got), len(want))
 	}
 }
 

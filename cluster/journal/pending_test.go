@@ -64,8 +64,8 @@ var stateReaders = []struct {
 		if err != nil {
 			return results(err)
 		}
-		for e, err := range v.Entities(a.e.Kind, none) {
-			all = append(all, e, err)
+		for e, err := range v.Entities(a.e.Kind) {
+			all = append(all, e, err, results(v.Events(e, 1, 0)))
 		}
 		return append(all, v.Index(), v.Close())
 	}},

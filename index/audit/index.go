@@ -107,22 +107,25 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 			if err != nil {
 				return err
 			}
-			seq, err := w.read(e.Ref)
-			if err != nil {
-				return err
-			}
-			if seq >= e.Version || private(e.Ref) {
+			if private(e) {
 				continue
 			}
-			events, err := at.Events(e.Ref, seq+1, 0)
+			seq, err := w.read(e)
 			if err != nil {
 				return err
 			}
-			if err := w.apply(e.Ref, events); err != nil {
+			events, err := at.Events(e, seq+1, 0)
+			if err != nil {
+				return err
+			}
+			if len(events) == 0 {
+				continue
+			}
+			if err := w.apply(e, events); err != nil {
 				return err
 			}
 			if !hasFeed {
-				w.seqs[e.Ref] = e.Version
+				w.seqs[e] = events[len(events)-1].Seq
 			}
 			if n++; n%resetBatch == 0 {
 				if err := w.commit(0); err != nil {

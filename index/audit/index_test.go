@@ -38,10 +38,10 @@ func (l *agentLog) write(agent id.ID, body *agt.Event) {
 
 func (l *agentLog) Index() uint64 { return uint64(len(l.changes)) }
 
-func (l *agentLog) Entities(kind id.Kind) iter.Seq2[feed.Entity, error] {
-	return func(yield func(feed.Entity, error) bool) {
-		for a, events := range l.events {
-			if kind == id.Agent && !yield(feed.Entity{Ref: id.Ref{Kind: id.Agent, ID: a}, Version: uint64(len(events))}, nil) {
+func (l *agentLog) Entities(kind id.Kind) iter.Seq2[id.Ref, error] {
+	return func(yield func(id.Ref, error) bool) {
+		for a := range l.events {
+			if kind == id.Agent && !yield(id.Ref{Kind: id.Agent, ID: a}, nil) {
 				return
 			}
 		}

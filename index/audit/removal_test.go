@@ -56,10 +56,10 @@ func (l *shardLog) redact(entity id.Ref) {
 
 func (l *shardLog) Index() uint64 { return uint64(len(l.changes)) }
 
-func (l *shardLog) Entities(kind id.Kind) iter.Seq2[feed.Entity, error] {
-	return func(yield func(feed.Entity, error) bool) {
-		for ref, events := range l.events {
-			if ref.Kind == kind && !yield(feed.Entity{Ref: ref, Version: uint64(len(events))}, nil) {
+func (l *shardLog) Entities(kind id.Kind) iter.Seq2[id.Ref, error] {
+	return func(yield func(id.Ref, error) bool) {
+		for ref := range l.events {
+			if ref.Kind == kind && !yield(ref, nil) {
 				return
 			}
 		}

@@ -147,15 +147,11 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 		if err != nil {
 			return err
 		}
-		seq := known[e.Ref.ID]
-		if seq >= e.Version {
-			continue
-		}
-		events, err := at.Events(e.Ref, seq+1, 0)
+		events, err := at.Events(e, known[e.ID]+1, 0)
 		if err != nil {
 			return err
 		}
-		if err := s.apply(e.Ref.ID, events); err != nil {
+		if err := s.apply(e.ID, events); err != nil {
 			return err
 		}
 		if x.changed >= maxUnsaved {

@@ -206,10 +206,10 @@ type pinned struct {
 
 func (p pinned) Index() uint64 { return firstIndex + uint64(len(p.model.changes[p.shard])) }
 
-func (p pinned) Entities(id.Kind) iter.Seq2[feed.Entity, error] {
-	return func(yield func(feed.Entity, error) bool) {
+func (p pinned) Entities(id.Kind) iter.Seq2[id.Ref, error] {
+	return func(yield func(id.Ref, error) bool) {
 		for c := range p.model.log {
-			if shardOf(c) == p.shard && !yield(feed.Entity{Ref: ref(c), Version: uint64(len(p.model.log[c]))}, nil) {
+			if shardOf(c) == p.shard && !yield(ref(c), nil) {
 				return
 			}
 		}

@@ -108,18 +108,18 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 		if err != nil {
 			return err
 		}
-		p, err := w.find(e.Ref.ID)
+		p, err := w.find(e.ID)
 		if err != nil {
 			return err
 		}
-		if p.Seq >= e.Version {
+		events, err := at.Events(e, p.Seq+1, 0)
+		if err != nil {
+			return err
+		}
+		if len(events) == 0 {
 			continue
 		}
-		events, err := at.Events(e.Ref, p.Seq+1, 0)
-		if err != nil {
-			return err
-		}
-		if err := w.apply(e.Ref.ID, events); err != nil {
+		if err := w.apply(e.ID, events); err != nil {
 			return err
 		}
 		if n++; n%resetBatch == 0 {
@@ -133,7 +133,7 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 		if err != nil {
 			return err
 		}
-		events, err := at.Events(e.Ref, 1, 0)
+		events, err := at.Events(e, 1, 0)
 		if err != nil {
 			return err
 		}

@@ -54,10 +54,10 @@ func (l *centreLog) write(c id.ID, by event.Author, bodies ...*conv.Event) {
 // The log is also the state that the feed pins for Reset.
 func (l *centreLog) Index() uint64 { return uint64(len(l.changes)) }
 
-func (l *centreLog) Entities(kind id.Kind) iter.Seq2[feed.Entity, error] {
-	return func(yield func(feed.Entity, error) bool) {
-		for c, events := range l.events {
-			if kind != id.Conversation || !yield(feed.Entity{Ref: id.Ref{Kind: id.Conversation, ID: c}, Version: uint64(len(events))}, nil) {
+func (l *centreLog) Entities(kind id.Kind) iter.Seq2[id.Ref, error] {
+	return func(yield func(id.Ref, error) bool) {
+		for c := range l.events {
+			if kind != id.Conversation || !yield(id.Ref{Kind: id.Conversation, ID: c}, nil) {
 				return
 			}
 		}

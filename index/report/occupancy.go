@@ -66,21 +66,21 @@ func (x *Index) resetAgents(shard uint16, at feed.Pinned) error {
 			return err
 		}
 		w := x.writer(shard)
-		load, err := w.workload(e.Ref.ID)
+		load, err := w.workload(e.ID)
 		if err != nil {
 			return err
 		}
-		if load.Seq >= e.Version {
+		events, err := at.Events(e, load.Seq+1, 0)
+		if err != nil {
+			return err
+		}
+		if len(events) == 0 {
 			continue
 		}
-		events, err := at.Events(e.Ref, load.Seq+1, 0)
-		if err != nil {
+		if err := w.worked(e.ID, events); err != nil {
 			return err
 		}
-		if err := w.worked(e.Ref.ID, events); err != nil {
-			return err
-		}
-		load.Seq = e.Version
+		load.Seq = events[len(events)-1].Seq
 		if err := w.commit(0); err != nil {
 			return err
 		}

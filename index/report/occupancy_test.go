@@ -36,10 +36,10 @@ func (l *agentLog) write(at time.Time, body *agt.Event) event.Event {
 
 func (l *agentLog) Index() uint64 { return uint64(len(l.events)) }
 
-func (l *agentLog) Entities(kind id.Kind) iter.Seq2[feed.Entity, error] {
-	return func(yield func(feed.Entity, error) bool) {
+func (l *agentLog) Entities(kind id.Kind) iter.Seq2[id.Ref, error] {
+	return func(yield func(id.Ref, error) bool) {
 		if kind == id.Agent {
-			yield(feed.Entity{Ref: l.agent, Version: l.Index()}, nil)
+			yield(l.agent, nil)
 		}
 	}
 }

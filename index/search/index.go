@@ -280,7 +280,7 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 		if err != nil {
 			return err
 		}
-		all = append(all, e.Ref.ID)
+		all = append(all, e.ID)
 	}
 	x.change(shard, func(c *changes) {
 		since := x.opts.Now()

@@ -83,10 +83,10 @@ type pinned struct {
 
 func (p pinned) Index() uint64 { return p.index[p.shard] }
 
-func (p pinned) Entities(id.Kind) iter.Seq2[feed.Entity, error] {
-	return func(yield func(feed.Entity, error) bool) {
+func (p pinned) Entities(id.Kind) iter.Seq2[id.Ref, error] {
+	return func(yield func(id.Ref, error) bool) {
 		for c := range p.events {
-			if id.ShardOf(id.Conversation, c, id.MaxShards) == p.shard && !yield(feed.Entity{Ref: id.Ref{Kind: id.Conversation, ID: c}}, nil) {
+			if id.ShardOf(id.Conversation, c, id.MaxShards) == p.shard && !yield(id.Ref{Kind: id.Conversation, ID: c}, nil) {
 				return
 			}
 		}

@@ -14,7 +14,6 @@ import (
 
 	"parley/actors"
 	"parley/actors/actornode"
-	"parley/actors/entityactor"
 	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/engine/centre"
@@ -143,7 +142,7 @@ func (c *Core) hasWebhooks() bool {
 // openFeed opens the event feed with all its consumers. It follows the log from its first entry.
 func (c *Core) openFeed(o *Indexes, a *actornode.Options) (err error) {
 	c.Feed, err = feed.New(feed.Options{
-		Log: c.host, HeadSeq: entityactor.HeadSeq, Now: a.Now, Logger: a.Logger, Registerer: a.Registerer,
+		Log: c.host, Now: a.Now, Logger: a.Logger, Registerer: a.Registerer,
 		ClusterVersion: a.ClusterVersion, Lag: o.Lag, HasReaders: c.hasWebhooks,
 	})
 	if err != nil {

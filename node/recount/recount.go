@@ -175,15 +175,15 @@ func eachEntity(store *journal.Store, kind id.Kind, body func() event.Message, f
 		if err != nil {
 			return false, err
 		}
-		for e, found := range v.Entities(kind, entityactor.HeadSeq) {
+		for e, found := range v.Entities(kind) {
 			var events []event.Event
 			if err = found; err == nil {
-				events, err = eventsOf(v, e.Ref, body)
+				events, err = eventsOf(v, e, body)
 			}
 			if err != nil {
 				break
 			}
-			f(e.Ref.ID, events)
+			f(e.ID, events)
 		}
 		if err := errors.Join(err, v.Close()); err != nil {
 			return false, err
