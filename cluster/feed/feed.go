@@ -50,6 +50,8 @@ type Options struct {
 	Lag func(shard uint16) uint64
 	// HasReaders reports whether all shards keep their changes for ReadersFor, also without a call of Keep; nil: they do not.
 	HasReaders func() bool
+	// RebuildFirst names an index. After Start, the others rebuild nothing until it has had its turn in each shard; empty: none waits.
+	RebuildFirst string
 }
 
 // Version is the cluster version from which shards have a feed.
@@ -123,14 +125,14 @@ func (f *Feed) Start() {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	f.cancel = cancel
+	f.opts.Log.OnChange(f.changed)
+	for shard := range uint16(id.MaxShards) { // before the runners start, so that their first round has all shards
+		f.changed(shard)
+	}
 	for _, r := range f.indexes {
 		f.done.Go(func() { r.loop(ctx) })
 	}
 	f.done.Go(func() { f.trimmer.loop(ctx) })
-	f.opts.Log.OnChange(f.changed)
-	for shard := range uint16(id.MaxShards) {
-		f.changed(shard)
-	}
 }
 
 // CatchUp waits until an index includes everything that this node had applied before the call, or until ctx ends. It does not

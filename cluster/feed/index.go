@@ -9,7 +9,7 @@ import (
 
 // Index is a store that is derived from the log of the shards that this node holds, even if it does not lead them. All of its
 // methods are called from one goroutine, which belongs only to this index, so a slow index does not delay other consumers or
-// commands. Queries come from other goroutines, so the index has to guard its state itself.
+// commands (but see Options.RebuildFirst). Queries come from other goroutines, so the index has to guard its state itself.
 //
 // An error is logged and shown by `parley cluster status`, and the same call is repeated with a growing delay. Other shards are
 // not affected.

@@ -28,11 +28,12 @@ const (
 
 // indexRunner runs one Index.
 type indexRunner struct {
-	f      *Feed
-	index  Index
-	shards *shardSet
-	again  [id.MaxShards]time.Time // time at which a shard needs another step; zero: when it changes
-	asked  chan chan struct{}      // each channel is closed when the index has caught up
+	f       *Feed
+	index   Index
+	shards  *shardSet
+	again   [id.MaxShards]time.Time // time at which a shard needs another step; zero: when it changes
+	asked   chan chan struct{}      // each channel is closed when the index has caught up
+	started chan struct{}           // closed after the first round
 
 	restarted atomic.Bool // the cursors in at are those of an index that was emptied since
 	idle      atomic.Bool // no round is running, and the last one has left nothing to do
@@ -56,7 +57,7 @@ type indexed struct {
 }
 
 func newIndexRunner(f *Feed, i Index) *indexRunner {
-	return &indexRunner{f: f, index: i, shards: newShardSet(), asked: make(chan chan struct{})}
+	return &indexRunner{f: f, index: i, shards: newShardSet(), asked: make(chan chan struct{}), started: make(chan struct{})}
 }
 
 func (r *indexRunner) name() string { return r.index.Name() }
@@ -69,6 +70,8 @@ func (r *indexRunner) loop(ctx context.Context) {
 	defer timer.Stop()
 	var woken chan struct{} // nil while the timer is set for changes or for remaining work
 	var waiting []chan struct{}
+	started := sync.OnceFunc(func() { close(r.started) })
+	defer started()
 	for {
 		select {
 		case <-ctx.Done():
@@ -83,6 +86,7 @@ func (r *indexRunner) loop(ctx context.Context) {
 		}
 		r.idle.Store(false)
 		next := r.round(ctx)
+		started()
 		r.idle.Store(next.IsZero() && !r.stopped)
 		now := r.f.opts.Now()
 		if !next.IsZero() && !next.After(now) {
@@ -235,6 +239,11 @@ func (r *indexRunner) reset(ctx context.Context, shard uint16, at *indexed, feed
 			return due, nil
 		}
 		at.reread++
+	}
+	for _, first := range r.f.indexes {
+		if first != r && first.name() == r.f.opts.RebuildFirst {
+			<-first.started
+		}
 	}
 	index, err := r.f.withPinned(ctx, shard, func(p Pinned) error { return r.index.Reset(shard, p) })
 	if errors.Is(err, journal.ErrNotHeld) {

@@ -57,6 +57,8 @@ func TestIndexContinuesAfterARestart(t *testing.T) {
 // slowIndex needs a minute for each entity of a rebuild.
 type slowIndex struct{ *textIndex }
 
+func (slowIndex) Name() string { return "slow" }
+
 func (s slowIndex) Reset(shard uint16, at Pinned) error {
 	for _, err := range at.Entities(id.Conversation) {
 		if err != nil {
@@ -82,6 +84,28 @@ func TestCloseInterruptsARebuild(t *testing.T) {
 		r.want("completed resets", w.done())
 		r.open(with(w))
 		r.want("after the next start", w.of(shard7), "a", "b")
+	})
+}
+
+func TestOnlyRebuildsWaitForTheFirstIndex(t *testing.T) {
+	w := newWords(t)
+	behindSlowIndex := func(r *rig) {
+		r.f.opts.RebuildFirst = "slow"
+		with(w)(r)
+		with(slowIndex{newWords(t)})(r)
+	}
+	bubble(t, func(*rig) {}, func(r *rig) {
+		r.write(shard7, conv(1), "a")
+		r.close()
+		r.open(behindSlowIndex)
+		r.want("during the first rebuild", w.of(shard7))
+		time.Sleep(time.Minute)
+		r.want("after it", w.of(shard7), "a")
+		r.close()
+		r.open(behindSlowIndex)
+		r.write(shard7, conv(1), "b")
+		r.settle()
+		r.want("without a rebuild of its own", w.of(shard7), "a", "b")
 	})
 }
 

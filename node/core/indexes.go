@@ -143,7 +143,7 @@ func (c *Core) hasWebhooks() bool {
 func (c *Core) openFeed(o *Indexes, a *actornode.Options) (err error) {
 	c.Feed, err = feed.New(feed.Options{
 		Log: c.host, Now: a.Now, Logger: a.Logger, Registerer: a.Registerer,
-		ClusterVersion: a.ClusterVersion, Lag: o.Lag, HasReaders: c.hasWebhooks,
+		ClusterVersion: a.ClusterVersion, Lag: o.Lag, HasReaders: c.hasWebhooks, RebuildFirst: list.Name,
 	})
 	if err != nil {
 		return err
