@@ -50,7 +50,7 @@ func (s *backupSchedule) startShipper(r prometheus.Registerer) (stop func()) {
 	}
 	s.shipper = backup.NewShipper(backup.ShipperOptions{
 		Host: n.replicas, Cutter: n.cutter, To: s.opts.To, Recipients: s.opts.Recipients, Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log,
-		Active: func() bool { return n.clusterVersion() >= cut.Since && !n.Paused() }, Begin: s.beginLog,
+		Active: func() bool { return n.clusterVersion() >= cut.Since && !n.Paused() }, Origin: n.core.Origin, Begin: s.beginLog,
 	})
 	n.shipper.Store(s.shipper)
 	s.opts.Anchor = s.shipper.Anchor

@@ -49,7 +49,15 @@ func listChain(ctx context.Context, d Destination, l LogName, from, written uint
 			c.segments, next = append(c.segments, s), s.seq+1
 		}
 	}
-	if next < written {
+	lost := next < written
+	if !lost && len(c.segments) == 0 { // pruning keeps the newest segment, so a log without any was removed
+		newest, err := newestSegment(ctx, d, l, folders)
+		if err != nil {
+			return c, err
+		}
+		lost = newest.seq == 0
+	}
+	if lost {
 		c.missing = next
 	}
 	return c, nil

@@ -1,11 +1,11 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
 	"log/slog"
-	"slices"
 	"sync"
 	"time"
 
@@ -22,18 +22,17 @@ const RetainBytes = 64 << 20
 
 const (
 	cutEvery    = 2 * time.Second
-	promised    = 5 * time.Second        // a cut stands for the times until the next one, if that follows within this time
+	maxLag      = 5 * time.Second        // a cut stands for the times until the next one, if that follows within this time
 	retryAfter  = 200 * time.Millisecond // also how often a node looks whether it leads shard 0
 	flushWithin = 3 * time.Second        // for the last cut of a node that stops
 	beginWithin = 10 * time.Second       // how long a backup waits for the log that is to continue it
-	checkEvery  = 5 * time.Minute        // how often the log's backup is looked for, because somebody may have removed it
+	checkEvery  = 5 * time.Minute        // how often the log and its backup are looked for, because somebody may have removed them
 )
 
 // ShipperHost is what a Shipper needs of the replicas: replica.Host.
 type ShipperHost interface {
 	ClusterID() id.ID
 	ClusterKey() [32]byte
-	Lineage() journal.Lineage
 	Term(shard uint16) uint64
 	Positions() []journal.Position
 	OpenFileContext(ctx context.Context, shard uint16, conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error)
@@ -52,7 +51,8 @@ type ShipperOptions struct {
 	Cutter     Cutter
 	To         Destination
 	Recipients Recipients
-	Active     func() bool // nothing is written while it returns false
+	Active     func() bool   // nothing is written while it returns false
+	Origin     func() uint64 // changes with each restore and recovery
 	Now        func() time.Time
 	Rand       io.Reader
 	Logger     *slog.Logger
@@ -67,13 +67,13 @@ type ShipperOptions struct {
 type Shipper struct {
 	opts    ShipperOptions
 	started time.Time
-	cutting rate.Sometimes // limit the messages about failures
-	storing rate.Sometimes
-	lagging rate.Sometimes
-	mu      struct {
+
+	logCutFailure, logStoreFailure, logDelay rate.Sometimes
+
+	mu struct {
 		sync.Mutex
 		next       Anchor    // the segment that this node writes next; zero while it has no log
-		based      LogName   // a log that is known to continue a finished backup
+		backedUp   LogName   // a log that is known to continue a finished backup
 		checked    time.Time // when that backup was last seen
 		note       cut.Note  // what is stored, as this node or the last leader knew it
 		restorable time.Time // the newest moment that can be restored, by this node's clock; zero: unknown
@@ -86,35 +86,39 @@ func NewShipper(o ShipperOptions) *Shipper {
 		o.Begin = func(context.Context, LogName, time.Time) error { return nil }
 	}
 	s := &Shipper{opts: o, started: o.Now()}
-	s.cutting.Interval, s.storing.Interval, s.lagging.Interval = time.Minute, time.Minute, time.Minute
+	s.logCutFailure.Interval, s.logStoreFailure.Interval, s.logDelay.Interval = time.Minute, time.Minute, time.Minute
 	return s
 }
 
 // Run writes the log whenever this node leads shard 0. When ctx ends it writes what is missing, for a few seconds at most.
 func (s *Shipper) Run(ctx context.Context) {
-	working, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	defer cancel()
-	defer context.AfterFunc(ctx, func() { time.AfterFunc(flushWithin, cancel) })()
+	working, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
+	defer cancel(nil)
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(flushWithin, func() { cancel(context.DeadlineExceeded) }) })()
+	var err error
 	for failures := 0; ; {
-		var err error
+		err = nil
 		if term := s.opts.Host.Term(0); term != 0 && s.opts.Active() {
 			err = s.lead(working, ctx.Done(), term)
-		}
-		if working.Err() != nil {
-			s.opts.Logger.Warn("the node stops before the continuous backup has its last changes; keep its data folder", "behind", s.Age().Round(time.Second).String())
 		}
 		if failures++; err == nil {
 			failures = 0
 		}
-		if s.report(err); !backoff.Sleep(ctx, backoff.Delay(retryAfter, cutEvery, failures)) {
-			return
+		if ctx.Err() == nil {
+			s.report(err)
 		}
+		if !backoff.Sleep(ctx, backoff.Delay(retryAfter, cutEvery, failures)) {
+			break
+		}
+	}
+	if err = cmp.Or(err, context.Cause(working)); err != nil {
+		s.opts.Logger.Warn("the node stops before the continuous backup has its last changes; keep its data folder", "behind", s.Age().Round(time.Second).String(), "err", err)
 	}
 }
 
 func (s *Shipper) report(err error) {
 	if err != nil && !errors.Is(err, context.Canceled) {
-		s.storing.Do(func() {
+		s.logStoreFailure.Do(func() {
 			s.opts.Logger.Error("the continuous backup cannot be written; check the destination", "err", err)
 		})
 	}
@@ -135,10 +139,12 @@ func (s *Shipper) lead(ctx context.Context, stop <-chan struct{}, term uint64) e
 	for next := time.After(0); s.opts.Host.Term(0) == term && s.opts.Active(); {
 		select {
 		case <-stop:
-			_ = w.takeCut(ctx) // the entries stay in the log for the next start
+			err := w.takeCut(ctx)
 			w.queue.close()
-			storing.Wait()
-			return nil
+			if storing.Wait(); s.opts.Host.Term(0) != term {
+				return nil
+			}
+			return cmp.Or(err, s.checkBackup(ctx))
 		case <-next:
 		}
 		if next = time.After(cutEvery); w.takeCut(ctx) != nil {
@@ -146,6 +152,15 @@ func (s *Shipper) lead(ctx context.Context, stop <-chan struct{}, term uint64) e
 		}
 	}
 	return nil
+}
+
+// checkBackup returns an error if the present log cannot be restored for lack of a backup.
+func (s *Shipper) checkBackup(ctx context.Context) error {
+	needed, err := s.NeedsBackup(ctx)
+	if needed {
+		return errors.New("backup: the log has no finished full backup")
+	}
+	return err
 }
 
 func (s *Shipper) setNext(a Anchor) {
@@ -159,7 +174,7 @@ func (s *Shipper) stored(end []journal.Position, current time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.mu.note = cut.Note{Stored: end, Current: current}
-	if s.mu.next.Log == s.mu.based && s.mu.based != "" {
+	if s.mu.next.Log == s.mu.backedUp && s.mu.backedUp != "" {
 		s.mu.restorable = current
 	}
 }
@@ -219,47 +234,23 @@ func (s *Shipper) NeedsBackup(ctx context.Context) (bool, error) {
 		}
 	}
 	s.mu.Lock()
-	based := s.mu.based == a.Log && s.opts.Now().Sub(s.mu.checked).Abs() < checkEvery
+	backedUp := s.mu.backedUp == a.Log && s.opts.Now().Sub(s.mu.checked).Abs() < checkEvery
 	s.mu.Unlock()
-	if based {
+	if backedUp {
 		return false, nil
 	}
-	based, err := hasBackup(ctx, s.opts.To, a.Log)
+	backedUp, err := hasBackup(ctx, s.opts.To, *a)
 	if err != nil {
 		return false, err
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !based {
-		s.mu.based = ""
+	if !backedUp {
+		s.mu.backedUp = ""
 		return true, nil
 	}
-	if s.mu.based, s.mu.checked = a.Log, s.opts.Now(); s.mu.next.Log == a.Log && s.mu.note.Current.After(s.mu.restorable) {
+	if s.mu.backedUp, s.mu.checked = a.Log, s.opts.Now(); s.mu.next.Log == a.Log && s.mu.note.Current.After(s.mu.restorable) {
 		s.mu.restorable = s.mu.note.Current
-	}
-	return false, nil
-}
-
-// hasBackup reports whether a log continues a finished backup.
-func hasBackup(ctx context.Context, d Destination, log LogName) (bool, error) {
-	names, err := subfolders(ctx, d, "")
-	if err != nil {
-		return false, err
-	}
-	for _, name := range slices.Backward(names) {
-		if !isNameOf(name, log.Source()) {
-			continue
-		}
-		a, err := readAnchor(ctx, d, name)
-		if err == nil && (a == nil || a.Log != log) {
-			continue
-		}
-		if err == nil {
-			_, err = ReadIn(ctx, d, name)
-		}
-		if !errors.Is(err, ErrPart) && !errors.Is(err, ErrForeign) && !errors.Is(err, ErrDamaged) {
-			return err == nil, err
-		}
 	}
 	return false, nil
 }

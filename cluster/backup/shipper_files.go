@@ -69,7 +69,7 @@ func (w *logWriter) retryLater(f logFile) {
 		f.unreadSince = w.opts.Now()
 	}
 	if w.opts.Now().Sub(f.unreadSince) < retryFileFor {
-		offer(w.unread, f)
+		trySend(w.unread, f)
 	}
 }
 
@@ -83,14 +83,14 @@ func (w *logWriter) retryFiles(ctx context.Context) {
 			case err != nil:
 				w.retryLater(f)
 			default:
-				offer(w.readable, f)
+				trySend(w.readable, f)
 			}
 		}
 	}
 }
 
-// offer adds an attachment to a queue, unless that is full.
-func offer(queue chan<- logFile, f logFile) {
+// trySend adds an attachment to a queue, unless that is full.
+func trySend(queue chan<- logFile, f logFile) {
 	select {
 	case queue <- f:
 	default:

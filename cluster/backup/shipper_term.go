@@ -41,22 +41,21 @@ func (o *ShipperOptions) source() string {
 	return fmt.Sprintf("%.8s-%.4x", o.Host.ClusterID(), namer(key[:]).sum("parley log origin 1\n", nil))
 }
 
-// epoch is what must not change within a log: one key has to open all of it, and a recovery changes the state without an entry.
+// epoch is what must not change within a log: one key has to open all of it, a recovery changes the state without an entry, and two
+// restores with the same keys write different entries under the same indexes.
 func (o *ShipperOptions) epoch() [8]byte {
-	key, l := o.Host.ClusterKey(), o.Host.Lineage()
-	return [8]byte(namer(key[:]).sum("parley log epoch 1\n", fmt.Appendf(nil, "%d %d %s", l.Count, l.Mark, strings.Join(o.Recipients.texts, " "))))
+	key := o.Host.ClusterKey()
+	return [8]byte(namer(key[:]).sum("parley log epoch 1\n", fmt.Appendf(nil, "%d %s", o.Origin(), strings.Join(o.Recipients.texts, " "))))
 }
 
 // resume finds out where the stored log ends.
 func (s *Shipper) resume(ctx context.Context, term uint64) (*logWriter, error) {
 	w := &logWriter{Shipper: s, term: term, queue: cutQueue{changed: make(chan struct{}, 1)}}
 	w.unread, w.readable = make(chan logFile, maxUnreadFiles), make(chan logFile, maxUnreadFiles)
-	logs, err := storedLogs(ctx, s.opts.To)
-	source := s.opts.source()
-	if logs = slices.DeleteFunc(logs, func(l LogName) bool { return l.Source() != source }); err != nil || len(logs) == 0 {
+	var err error
+	if w.log, err = lastLog(ctx, s.opts.To, s.opts.source()); w.log == "" {
 		return w, err
 	}
-	w.log = logs[len(logs)-1]
 	last, head, err := lastSegment(ctx, s.opts.To, w.log)
 	switch {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, errSegment), errors.Is(err, ErrNewer):
@@ -65,7 +64,7 @@ func (s *Shipper) resume(ctx context.Context, term uint64) (*logWriter, error) {
 	case err != nil:
 		return nil, err
 	case head.epoch != s.opts.epoch():
-		s.opts.Logger.Info("the recipients have changed or the cluster was recovered, so a new log and a full backup begin")
+		s.opts.Logger.Info("the recipients have changed or the cluster was restored or recovered, so a new log and a full backup begin")
 		return w, nil
 	}
 	if err := s.opts.Begin(ctx, w.log, last.at); err != nil {
@@ -111,8 +110,8 @@ func (w *logWriter) takeCut(ctx context.Context) error {
 		w.end = nil
 	}
 	if err != nil {
-		if w.opts.Now().Sub(w.at) > 2*promised && w.end != nil && ctx.Err() == nil {
-			w.cutting.Do(func() { w.opts.Logger.Warn("the continuous backup waits for the cluster", "err", err) })
+		if w.opts.Now().Sub(w.at) > 2*maxLag && w.end != nil && ctx.Err() == nil {
+			w.logCutFailure.Do(func() { w.opts.Logger.Warn("the continuous backup waits for the cluster", "err", err) })
 		}
 		return err
 	}
@@ -138,7 +137,7 @@ func (w *logWriter) readCut(ctx context.Context) (c queuedCut, err error) {
 	if err := c.examine(); err != nil {
 		return c, err
 	}
-	if now.After(w.at) && (!c.work || now.Sub(w.at) <= promised) {
+	if now.After(w.at) && (!c.work || now.Sub(w.at) <= maxLag) {
 		c.since = w.at
 	}
 	for range len(w.readable) {
@@ -169,8 +168,8 @@ func (w *logWriter) storeAll(ctx context.Context) {
 				return
 			}
 		}
-		if late := w.opts.Now().Sub(cuts[0].at); cuts[0].due() && late > 2*promised {
-			w.lagging.Do(func() {
+		if late := w.opts.Now().Sub(cuts[0].at); cuts[0].due() && late > 2*maxLag {
+			w.logDelay.Do(func() {
 				w.opts.Logger.Warn("the continuous backup has written changes late; the destination was slow or down", "late", late)
 			})
 		}

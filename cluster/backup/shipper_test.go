@@ -33,6 +33,7 @@ type shipping struct {
 	down     atomic.Bool
 	hanging  atomic.Bool  // attachments cannot be read, and there is no error either
 	delay    atomic.Int64 // of a write, as a time.Duration
+	origin   atomic.Uint64
 	keys     backup.Identities
 	shippers []*backup.Shipper
 	stop     func()
@@ -103,7 +104,8 @@ func (s *shipping) startShippers(to backup.Recipients) {
 			Noted: func(note cut.Note) { s.shippers[i].Noted(note) },
 		}))
 		s.shippers[i] = backup.NewShipper(backup.ShipperOptions{
-			Host: hangingHost{n.host, &s.hanging}, Cutter: cutters[i], To: s, Recipients: to, Active: func() bool { return true }, Now: time.Now, Rand: rand.Reader, Logger: logger,
+			Host: hangingHost{n.host, &s.hanging}, Cutter: cutters[i], To: s, Recipients: to, Active: func() bool { return true },
+			Origin: s.origin.Load, Now: time.Now, Rand: rand.Reader, Logger: logger,
 		})
 	}
 	for i, shipper := range s.shippers {
@@ -351,6 +353,43 @@ func TestShipperNoticesThatItsBackupWasRemoved(t *testing.T) {
 	})
 }
 
+func TestShipperNoticesThatItsLogWasRemoved(t *testing.T) {
+	withShippers(t, func(t *testing.T, s *shipping) {
+		s.backUp()
+		s.talk(4)
+		time.Sleep(5 * time.Second)
+		must(t, s.FS.RemoveAll(backup.Location(s.Folder, "log")))
+		time.Sleep(5 * time.Minute)
+		s.backUp() // fails unless a backup is needed
+	})
+}
+
+func TestNumberOfARemovedLogIsNotUsedAgain(t *testing.T) {
+	withShippers(t, func(t *testing.T, s *shipping) {
+		s.backUp()
+		s.stop()
+		must(t, s.FS.RemoveAll(backup.Location(s.Folder, "log")))
+		s.startShippers(s.newKey())
+		time.Sleep(time.Second)
+		if name := s.logs(1)[0].Name; !strings.Contains(string(name), "-000002-") {
+			t.Errorf("the second log is %s", name)
+		}
+	})
+}
+
+func TestSecondRestoreWithTheSameKeysGetsANewLog(t *testing.T) {
+	withShippers(t, func(t *testing.T, s *shipping) {
+		to := s.newKey()
+		for n, origin := range []uint64{1, 1, 2} {
+			s.stop()
+			s.origin.Store(origin)
+			s.startShippers(to)
+			time.Sleep(time.Second)
+			s.logs([]int{2, 2, 3}[n])
+		}
+	})
+}
+
 func TestStoppedShipperLeavesNothingOutAndOtherRecipientsGetANewLog(t *testing.T) {
 	withShippers(t, func(t *testing.T, s *shipping) {
 		s.talk(2)
@@ -365,12 +404,15 @@ func TestStoppedShipperLeavesNothingOutAndOtherRecipientsGetANewLog(t *testing.T
 }
 
 func TestShipperWarnsIfItStopsWithoutTheLastChanges(t *testing.T) {
-	for _, down := range []bool{false, true} {
+	for _, c := range []struct{ backedUp, down, want bool }{{true, false, false}, {true, true, true}, {false, false, true}} {
 		withShippers(t, func(t *testing.T, s *shipping) {
-			s.down.Store(down)
+			if c.backedUp {
+				s.backUp()
+			}
+			s.down.Store(c.down)
 			s.talk(1)
-			if s.stop(); strings.Contains(s.logged.String(), "keep its data folder") != down {
-				t.Errorf("store down: %t, log: %s", down, &s.logged)
+			if s.stop(); strings.Contains(s.logged.String(), "keep its data folder") != c.want {
+				t.Errorf("%+v, log: %s", c, &s.logged)
 			}
 		})
 	}

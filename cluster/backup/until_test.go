@@ -190,6 +190,7 @@ func TestADamagedLogOffersTheLastGoodTime(t *testing.T) {
 	}{
 		{"missing segment", func(c *loggedCentre, s []string) { c.remove(s[1]) }, "segment 3 is missing", "a", 2},
 		{"missing first segment", func(c *loggedCentre, s []string) { c.remove(s[0]) }, "segment 2 is missing", "", 1},
+		{"missing log", func(c *loggedCentre, _ []string) { c.check(c.d.FS.RemoveAll(c.d.path(logsName))) }, "segment 2 is missing", "", 1},
 		{"changed segment", func(c *loggedCentre, s []string) { c.damage(s[2]) }, "/0000000004-", "ab", 4},
 		{"changed first segment", func(c *loggedCentre, s []string) { c.damage(s[0]) }, "/0000000002-", "", 1},
 		{"missing attachment", func(c *loggedCentre, _ []string) { c.remove(fileKey(c, 4, "kept")) }, "the attachment", "ab", 4},
