@@ -34,7 +34,7 @@ func errLate(addr string, after time.Duration) error {
 	return fmt.Errorf("%s: no answer within %s: %w", addr, after, ErrDown)
 }
 
-const sameRotation = "one of them has missed a phase of parley cluster rotate-keys. Copy the current files to it, and restart it"
+const missedPhaseHint = "one of them has missed a phase of parley cluster rotate-keys. Copy the current files to it, and restart it"
 
 // handshakes contains the error texts of TLS for certificates that are not accepted. gRPC returns these errors only as text: the
 // alerts of the other end ("remote error") and the results of the checks on this side.
@@ -46,8 +46,8 @@ var handshakes = []struct {
 	{"has expired or is not yet valid", "that node's certificate has expired or is not valid yet: make it a new one with parley cluster init-keys, and compare the clocks", ErrCertificate},
 	{"certificate is valid for", "that node belongs to another cluster: correct the address, or give it keys of this one", ErrOtherCluster},
 	// The cluster's name is checked before the signature, so these are nodes of the same cluster.
-	{"remote error: tls: unknown certificate authority", "that node does not trust the authority of this node's certificate: " + sameRotation, ErrCertificate},
-	{"signed by unknown authority", "this node does not trust the authority of that node's certificate: " + sameRotation, ErrCertificate},
+	{"remote error: tls: unknown certificate authority", "that node does not trust the authority of this node's certificate: " + missedPhaseHint, ErrCertificate},
+	{"signed by unknown authority", "this node does not trust the authority of that node's certificate: " + missedPhaseHint, ErrCertificate},
 	{"remote error: tls:", "that node refuses this node's certificate: make both with the same parley cluster init-keys", ErrCertificate},
 	{"x509:", "that node's certificate is not good: make it with parley cluster init-keys", ErrCertificate},
 	{"first record does not look like a TLS handshake", "that address does not speak TLS: is it the port for links?", ErrOtherNode},
