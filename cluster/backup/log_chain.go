@@ -15,7 +15,7 @@ const cutLasts = 3 * time.Second
 // chain is a sequence of segments without a missing number. It is found by their names alone.
 type chain struct {
 	segments []listedSegment
-	missing  uint64 // the number after them if that segment is known to have existed; otherwise 0
+	missing  uint64 // the number after them if that segment is known to have existed, or the whole log is gone; otherwise 0
 }
 
 // listChain lists a log from a segment on, until its end, a missing number, or a segment for which enough returns true. All segments

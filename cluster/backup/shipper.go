@@ -52,7 +52,7 @@ type ShipperOptions struct {
 	To         Destination
 	Recipients Recipients
 	Active     func() bool   // nothing is written while it returns false
-	Origin     func() uint64 // changes with each restore and recovery
+	Origin     func() uint64 // changes with each recovery, and each restore that pauses the centre
 	Now        func() time.Time
 	Rand       io.Reader
 	Logger     *slog.Logger

@@ -8,7 +8,7 @@ import (
 )
 
 // newestAnchor returns the anchor of the newest finished backup of a source for which wanted returns true, or nil.
-func newestAnchor(ctx context.Context, d Destination, source string, wanted func(LogName) bool) (*Anchor, error) {
+func newestAnchor(ctx context.Context, d Destination, source string, wanted func(Anchor) bool) (*Anchor, error) {
 	names, err := subfolders(ctx, d, "")
 	if err != nil {
 		return nil, err
@@ -18,7 +18,7 @@ func newestAnchor(ctx context.Context, d Destination, source string, wanted func
 			continue
 		}
 		a, err := readAnchor(ctx, d, name)
-		if err == nil && (a == nil || !wanted(a.Log)) {
+		if err == nil && (a == nil || !wanted(*a)) {
 			continue
 		}
 		if err == nil {
@@ -37,28 +37,32 @@ func newestAnchor(ctx context.Context, d Destination, source string, wanted func
 // hasBackup reports whether a log continues a finished backup, and still has the segment that follows the backup. next is the segment
 // that is written next.
 func hasBackup(ctx context.Context, d Destination, next Anchor) (bool, error) {
-	a, err := newestAnchor(ctx, d, next.Log.Source(), func(l LogName) bool { return l == next.Log })
-	if a == nil || a.Segment >= next.Segment {
-		return a != nil, err
+	for lost := uint64(0); ; { // after a clock was wrong, a later backup may have an earlier name
+		a, err := newestAnchor(ctx, d, next.Log.Source(), func(a Anchor) bool { return a.Log == next.Log && a.Segment > lost })
+		if a == nil || a.Segment >= next.Segment {
+			return a != nil, err
+		}
+		segments, err := segmentsIn(ctx, d, a.Log, path.Base(a.Log.folderOf(a.Segment)))
+		if err != nil || slices.ContainsFunc(segments, func(s listedSegment) bool { return s.seq == a.Segment }) {
+			return err == nil, err
+		}
+		lost = a.Segment
 	}
-	segments, err := segmentsIn(ctx, d, a.Log, path.Base(a.Log.folderOf(a.Segment)))
-	return slices.ContainsFunc(segments, func(s listedSegment) bool { return s.seq == a.Segment }), err
 }
 
 // lastLog returns the newest log of a source, or "" if it has had none. Logs that somebody has removed are known by the anchors of their
 // backups. Their numbers must not be used again, because a restore takes the highest number for the latest state.
 func lastLog(ctx context.Context, d Destination, source string) (LogName, error) {
-	own := func(l LogName) bool { return l.Source() == source }
 	logs, err := storedLogs(ctx, d)
 	if err != nil {
 		return "", err
 	}
 	for _, l := range slices.Backward(logs) {
-		if own(l) {
+		if l.Source() == source {
 			return l, nil
 		}
 	}
-	a, err := newestAnchor(ctx, d, source, own)
+	a, err := newestAnchor(ctx, d, source, func(a Anchor) bool { return a.Log.Source() == source })
 	if a == nil {
 		return "", err
 	}

@@ -34,6 +34,7 @@ type shipping struct {
 	hanging  atomic.Bool  // attachments cannot be read, and there is no error either
 	delay    atomic.Int64 // of a write, as a time.Duration
 	origin   atomic.Uint64
+	skew     time.Duration // of the clock that names backups
 	keys     backup.Identities
 	shippers []*backup.Shipper
 	stop     func()
@@ -214,7 +215,7 @@ func (s *shipping) backUp() {
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	m, anchor := backup.Manifest{Began: time.Now(), Ended: time.Now(), Cluster: host.ClusterID().String()}, shipper.Anchor()
+	m, anchor := backup.Manifest{Began: time.Now().Add(s.skew), Ended: time.Now().Add(s.skew), Cluster: host.ClusterID().String()}, shipper.Anchor()
 	for shard := range host.Shards() {
 		m.Shards = append(m.Shards, backup.Shard{Shard: shard})
 	}
@@ -355,7 +356,9 @@ func TestShipperNoticesThatItsBackupWasRemoved(t *testing.T) {
 
 func TestShipperNoticesThatItsLogWasRemoved(t *testing.T) {
 	withShippers(t, func(t *testing.T, s *shipping) {
+		s.skew = 24 * time.Hour // the backup that loses its log keeps the last name
 		s.backUp()
+		s.skew = 0
 		s.talk(4)
 		time.Sleep(5 * time.Second)
 		must(t, s.FS.RemoveAll(backup.Location(s.Folder, "log")))
@@ -380,12 +383,12 @@ func TestNumberOfARemovedLogIsNotUsedAgain(t *testing.T) {
 func TestSecondRestoreWithTheSameKeysGetsANewLog(t *testing.T) {
 	withShippers(t, func(t *testing.T, s *shipping) {
 		to := s.newKey()
-		for n, origin := range []uint64{1, 1, 2} {
+		for _, step := range []struct{ origin, logs int }{{1, 2}, {1, 2}, {2, 3}} {
 			s.stop()
-			s.origin.Store(origin)
+			s.origin.Store(uint64(step.origin))
 			s.startShippers(to)
 			time.Sleep(time.Second)
-			s.logs([]int{2, 2, 3}[n])
+			s.logs(step.logs)
 		}
 	})
 }
