@@ -23,8 +23,8 @@ async function quiet({ context, complaints, strangers }) {
   assert.deepEqual(strangers, []);
 }
 
-/** One page of each make: text and tables, code, one long table, rules. The template around them is one. */
-const LOOKED_AT = ['/help', '/help/integrate/page-api', '/help/guides/administration'];
+/** One page of each make: text and tables, code, pictures, long tables. The template around them is one. */
+const LOOKED_AT = ['/help', '/help/integrate/page-api', '/help/guides/administration', '/help/reference/settings'];
 
 test('every page opens from the list and has one title; axe has nothing to say', async () => {
   const one = await reader();

@@ -13,6 +13,6 @@ var folders = []struct {
 	}},
 	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "go-client", "webhooks", "bots", "channels", "panels"}},
 	{"operate", "Operate", []string{"operations", "cluster", "keys", "sizing", "overload", "tracing", "kubernetes", "network", "backup", "attachments", "alerts", "losses", "repair", "troubleshooting"}},
-	{"reference", "Reference", []string{"configuration", "performance"}},
+	{"reference", "Reference", []string{"settings", "configuration", "performance"}},
 	{"internals", "Internals", []string{"architecture", "development", "rules", "formats", "fault-tests", "benchmarks"}},
 }

@@ -1,5 +1,5 @@
 // Command settings generates code and documentation from the lists of settings in engine/centre: the types of the protocol,
-// the table of the settings pages and the tables in docs/guides/administration.md. It runs in the root of the repository (make gen).
+// the table of the settings pages and the tables in docs/reference/settings.md. It runs in the root of the repository (make gen).
 package main
 
 import (
@@ -20,7 +20,7 @@ func main() {
 	}{
 		{"gateway/protocol/settings_gen.go", goTypes},
 		{"web/console/settings/gen/settings.ts", table},
-		{"docs/guides/administration.md", page},
+		{"docs/reference/settings.md", page},
 	} {
 		if err := rewrite(file.name, file.write); err != nil {
 			fmt.Fprintf(os.Stderr, "settings: %s: %v\n", file.name, err)
