@@ -50,6 +50,18 @@ func (m *Inbox) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.RememberOnSite {
+		i--
+		if m.RememberOnSite {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x76
+		i--
+		dAtA[i] = 0xe0
+	}
 	if len(m.PublicName) > 0 {
 		i -= len(m.PublicName)
 		copy(dAtA[i:], m.PublicName)
@@ -3227,6 +3239,9 @@ func (m *Inbox) SizeVT() (n int) {
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	if m.RememberOnSite {
+		n += 3
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -5892,6 +5907,26 @@ func (m *Inbox) UnmarshalVT(dAtA []byte) error {
 			}
 			m.PublicName = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
+		case 1900:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RememberOnSite", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.RememberOnSite = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
