@@ -12,7 +12,10 @@ var folders = []struct {
 		"sign-in", "roles", "privacy", "redaction", "changing-settings", "centre-files", "moving", "chatwoot-zendesk",
 	}},
 	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "go-client", "webhooks", "bots", "channels", "panels"}},
-	{"operate", "Operate", []string{"operations", "cluster", "keys", "sizing", "overload", "tracing", "kubernetes", "network", "backup", "attachments", "alerts", "losses", "repair", "troubleshooting"}},
+	{"operate", "Operate", []string{
+		"operations", "cluster", "upgrading", "keys", "sizing", "overload", "tracing", "kubernetes", "network",
+		"backup", "attachments", "alerts", "losses", "repair", "troubleshooting",
+	}},
 	{"reference", "Reference", []string{"settings", "configuration", "performance"}},
 	{"internals", "Internals", []string{"architecture", "development", "rules", "formats", "fault-tests", "benchmarks"}},
 }
