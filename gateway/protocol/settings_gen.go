@@ -81,6 +81,7 @@ type InboxConfig struct {
 	Anonymous         bool      `json:"anonymous,omitempty" doc:"Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them."`
 	VerifiedOnly      *bool     `json:"verified_only,omitempty" doc:"Only visitors whom your site has signed in with a token can chat. A change without this field leaves it as it is."`
 	Issuer            *string   `json:"issuer,omitempty" doc:"Only tokens with this value in the claim iss are accepted. Up to 300 characters. Default: none. A change without this field leaves it as it is."`
+	RememberOnSite    *bool     `json:"remember_on_site,omitempty" doc:"Your site stores the key to an anonymous visitor’s conversations, so that Safari keeps them when it is quit. Every script on your site can read that key. A change without this field leaves it as it is."`
 	Peek              bool      `json:"peek,omitempty" doc:"Agents see a customer’s text before it is sent, and the form says so. Not every country allows this."`
 	Rating            bool      `json:"rating,omitempty" doc:"Customers are asked once for a rating, with three faces and an optional comment, if an agent has replied."`
 	Greeting          string    `json:"greeting,omitempty" doc:"Sent once when a conversation starts, unless its queue has a greeting. It can have variables and a version for each language. Up to 10000 characters. Default: none."`

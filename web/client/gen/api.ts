@@ -9219,6 +9219,8 @@ export interface components {
             redact?: string[];
             /** @description Regular expressions (RE2) whose matches are masked before a text is stored. A pattern must not match the empty text, and cannot look ahead or behind. Up to 10. Default: none. A change without this field leaves it as it is. */
             redact_patterns?: string[];
+            /** @description Your site stores the key to an anonymous visitor’s conversations, so that Safari keeps them when it is quit. Every script on your site can read that key. A change without this field leaves it as it is. */
+            remember_on_site?: boolean;
             /**
              * Format: int32
              * @description Closed conversations are erased permanently this long after they ended, and a customer with the last of them. Reports keep their metrics. 1 to 36500. Default: forever. A change without this field leaves it as it is.
@@ -11086,6 +11088,8 @@ export interface components {
             redact?: string[];
             /** @description Regular expressions (RE2) whose matches are masked before a text is stored. A pattern must not match the empty text, and cannot look ahead or behind. Up to 10. Default: none. A change without this field leaves it as it is. */
             redact_patterns?: string[];
+            /** @description Your site stores the key to an anonymous visitor’s conversations, so that Safari keeps them when it is quit. Every script on your site can read that key. A change without this field leaves it as it is. */
+            remember_on_site?: boolean;
             /**
              * Format: int32
              * @description Closed conversations are erased permanently this long after they ended, and a customer with the last of them. Reports keep their metrics. 1 to 36500. Default: forever. A change without this field leaves it as it is.
