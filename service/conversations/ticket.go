@@ -1,11 +1,8 @@
 package conversations
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"maps"
-	"slices"
 	"strings"
 
 	"google.golang.org/protobuf/proto"
@@ -97,7 +94,7 @@ func createTicket(ctx context.Context, x *service.Exec, b *protocol.Ticket) (ser
 
 // ticketFor creates a ticket for a customer without a conversation.
 func ticketFor(ctx context.Context, x *service.Exec, b *protocol.Ticket, c *conv.CreateTicket, r *service.Reader) (service.Plan, *protocol.Error) {
-	create := &ctc.CreateTicket{Ticket: c, Name: r.LimitText("name", b.Name, 200), Inbox: inboxFor(x.Backend.Config(), id.FromBytes(c.Queue), x.Caller.ID).Bytes()}
+	create := &ctc.CreateTicket{Ticket: c, Name: r.LimitText("name", b.Name, 200)}
 	if b.Inbox != "" {
 		create.Inbox = r.IDBytes(id.Inbox, "inbox", b.Inbox)
 	}
@@ -109,6 +106,13 @@ func ticketFor(ctx context.Context, x *service.Exec, b *protocol.Ticket, c *conv
 	}
 	if r.Err != nil {
 		return service.Plan{}, r.Err
+	}
+	if b.Inbox == "" {
+		inbox, err := inboxFor(ctx, x, b)
+		if err != nil {
+			return service.Plan{}, err
+		}
+		create.Inbox = inbox.Bytes()
 	}
 	var err *protocol.Error
 	if b.Contact == "" {
@@ -144,25 +148,3 @@ func ticketFor(ctx context.Context, x *service.Exec, b *protocol.Ticket, c *conv
 
 // maxJoins is how many records are followed whose customers have signed in as others.
 const maxJoins = 5
-
-// inboxFor returns the inbox from which a new ticket is answered: one that sends e-mails rather than another, then one of the queue, or
-// of the agent's queues if none is given. Without a queue the ticket waits in that of the inbox, so a program's key must have it.
-func inboxFor(c *centre.Config, queue, agent id.ID) (best id.ID) {
-	most := -1
-	for _, i := range slices.SortedFunc(maps.Keys(c.Inboxes), func(a, b id.ID) int { return bytes.Compare(a[:], b[:]) }) {
-		n, of := 0, id.FromBytes(c.Inboxes[i].Queue)
-		if c.Mailboxes[i].GetSmtp() != nil {
-			n = 2
-		}
-		if queue.IsZero() && c.APIKeys[agent].Covers(of) {
-			n += 3
-		}
-		if _, serves := c.Serves(agent, of); of == queue || queue.IsZero() && serves {
-			n++
-		}
-		if n > most {
-			best, most = i, n
-		}
-	}
-	return best
-}
