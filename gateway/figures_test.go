@@ -19,7 +19,7 @@ import (
 // figures are the counts of conversations on the wall, by queue and by agent.
 type figures map[string]int
 
-// recount counts the figures as docs/guides/supervisors.md defines them, from the log of each conversation.
+// recount counts the figures as docs/reference/reports.md defines them, from the log of each conversation.
 func recount(h *testCentre, convs []string) figures {
 	out := figures{}
 	for _, name := range convs {

@@ -1,5 +1,5 @@
 // Package report defines the figures of the reports: what an event of a conversation adds to them, and how they are counted.
-// docs/guides/supervisors.md describes each of them for people.
+// docs/reference/reports.md describes each of them for people.
 package report
 
 import "slices"
@@ -8,7 +8,7 @@ import "slices"
 type Metric struct {
 	Name    string
 	Unit    Unit
-	Means   string // its definition, as in docs/guides/supervisors.md
+	Means   string // its definition, as in docs/reference/reports.md
 	NoAgent bool   // it happens before an agent has the conversation, so there is none to group by
 	counts  Kind
 	good    int64  // only values from this one on are counted; 0 = all

@@ -318,13 +318,13 @@ func TestADayStartsOnItsDate(t *testing.T) {
 
 // People read the same definitions as programs.
 func TestDefinitionsAreDocumented(t *testing.T) {
-	page, err := os.ReadFile("../../docs/guides/supervisors.md")
+	page, err := os.ReadFile("../../docs/reference/reports.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, m := range append([]*report.Metric{report.Occupancy}, report.Metrics...) {
 		if row := fmt.Sprintf("| %s | %s |", strings.ReplaceAll(m.Name, "_", " "), m.Means); !strings.Contains(string(page), row) {
-			t.Errorf("docs/guides/supervisors.md has no row %s", row)
+			t.Errorf("docs/reference/reports.md has no row %s", row)
 		}
 	}
 }

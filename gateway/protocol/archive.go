@@ -1,7 +1,7 @@
 package protocol
 
 // ArchivedConversation is a conversation in an export or an import. It refers to the configuration by names and logins, so that it fits
-// another centre. docs/guides/moving.md describes it.
+// another centre. docs/reference/export-format.md describes it.
 type ArchivedConversation struct {
 	ID           string           `json:"id" doc:"cnv_…, or up to 500 characters that identify it in another product"`
 	Number       uint64           `json:"number,omitempty" doc:"an import gives it a new one"`

@@ -1,6 +1,6 @@
 package protocol
 
-// Report asks for one figure. docs/guides/supervisors.md defines the figures.
+// Report asks for one figure. docs/reference/reports.md defines the figures.
 type Report struct {
 	Metric   string `json:"metric" enum:"volume,waiting,service_level,abandoned,first_response,handling,resolution,messages,reopened,transfers,overflow_out,overflow_in,satisfaction,deflected,program_replies,bot_resolved,bot_handovers,bot_satisfaction,first_reply_target,next_reply_target,resolution_target,sla_attainment,rule_runs,occupancy"`
 	By       string `json:"by,omitempty" enum:"queue,agent,team,topic,label,style,hour,reason,inbox,channel,priority,policy" doc:"one row for each; policy is the SLA policy, hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent and no team, deflected only queue and hour, and occupancy only these, agent and team"`

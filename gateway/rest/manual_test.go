@@ -42,8 +42,9 @@ var (
 func TestExamplesOfTheManual(t *testing.T) {
 	guides, _ := filepath.Glob("../../docs/guides/*.md")
 	forPrograms, _ := filepath.Glob("../../docs/integrate/*.md")
+	reference, _ := filepath.Glob("../../docs/reference/*.md")
 	checked := 0
-	for _, name := range slices.Concat(guides, forPrograms) {
+	for _, name := range slices.Concat(guides, forPrograms, reference) {
 		data, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)

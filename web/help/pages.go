@@ -16,6 +16,9 @@ var folders = []struct {
 		"operations", "cluster", "upgrading", "keys", "sizing", "overload", "tracing", "kubernetes", "network",
 		"backup", "attachments", "alerts", "losses", "repair", "troubleshooting",
 	}},
-	{"reference", "Reference", []string{"settings", "configuration", "performance"}},
+	{"reference", "Reference", []string{
+		"settings", "rule-fields", "reports", "csv", "mail", "simulate", "export-format", "import-fields",
+		"configuration", "performance",
+	}},
 	{"internals", "Internals", []string{"architecture", "development", "rules", "formats", "fault-tests", "benchmarks"}},
 }

@@ -31,7 +31,7 @@ func TestTheDocumentedScript(t *testing.T) {
 		testlevel.Program(t, program)
 	}
 	const secret, message = "a secret of the inbox", "Subject: x\r\n\r\nHello\n"
-	script := regexp.MustCompile(`(?m)^    #!/bin/sh\n(    .*\n)+`).FindString(contents(t, "docs/guides/email.md"))
+	script := regexp.MustCompile(`(?m)^    #!/bin/sh\n(    .*\n)+`).FindString(contents(t, "docs/reference/mail.md"))
 	for status, want := range map[int]int{204: 0, 413: 65, 422: 65, 401: 75, 502: 75, 503: 75, 0: 75} {
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			body, _ := io.ReadAll(r.Body)

@@ -10,7 +10,7 @@ import (
 )
 
 // leftOut lists the fields of one kind of object that an import knows and does not take. A field of a nested object has a name with dots,
-// and a "*" at the end stands for any text. docs/guides/chatwoot-zendesk.md has the same lists.
+// and a "*" at the end stands for any text. docs/reference/import-fields.md has the same lists.
 type leftOut struct {
 	object string
 	into   reflect.Type

@@ -85,9 +85,9 @@ var products = []struct {
 // documentedLeftOut returns the manual's lists for a product.
 func documentedLeftOut(t *testing.T, product string) map[string][]string {
 	t.Helper()
-	page, err := os.ReadFile("../../../../docs/guides/chatwoot-zendesk.md")
+	page, err := os.ReadFile("../../../../docs/reference/import-fields.md")
 	must(t, err)
-	_, section, _ := strings.Cut(string(page), "### Fields of "+product+" that are left out\n")
+	_, section, _ := strings.Cut(string(page), "## Fields of "+product+" that are left out\n")
 	section, _, _ = strings.Cut(section, "\n#")
 	all := map[string][]string{}
 	for _, row := range regexp.MustCompile("(?m)^\\| (.*) \\| `(.*)` \\|$").FindAllStringSubmatch(section, -1) {

@@ -1,5 +1,5 @@
 // Package moving exports a centre, and imports an export or the history of another product, through the public API. Sources produce
-// records, and Import is the only writer. docs/guides/moving.md describes the format.
+// records, and Import is the only writer. docs/reference/export-format.md describes the format.
 package moving
 
 import (

@@ -103,7 +103,7 @@ export const words = {
     program_replies: 'API replies',
     states: 'Agent status',
   } as Record<string, string>,
-  /** As docs/guides/supervisors.md defines the figures. */
+  /** As docs/reference/reports.md defines the figures. */
   figureMeans: {
     volume:
       'Chats and tickets that started in the period. A queue also counts those that came from another queue; the total counts each once.',
