@@ -1,11 +1,14 @@
 //go:build linux
 
-// Command figures runs scenarios of parley bench, and writes docs/reference/performance.md, its chart, and the figures of README.md
-// and docs/operate/sizing.md.
-// make figures runs it in the root of the repository. If a scenario fails, the page says so and the command ends with 1.
+// Command figures runs scenarios of parley bench and keeps their figures in results.json. From that file it writes
+// docs/reference/performance.md, its chart, and the figures of README.md and docs/operate/sizing.md.
+//
+// make figures runs it in the root of the repository. If a scenario fails, the page says so and the command ends
+// with 1.
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -13,43 +16,102 @@ import (
 	"os"
 	"os/signal"
 	"runtime"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
 )
 
+const (
+	defaultSteps = "500,1000,2000,3000,4000,5000,7500,10000,15000,20000"
+	quickSteps   = "25,50"
+)
+
+// options say what is measured.
+type options struct {
+	origin
+	parts  string // all, capacity or none
+	agents string // the steps of the search; empty means the default
+	quick  bool
+}
+
 func main() {
+	o := options{origin: origin{Date: time.Now().UTC().Format(time.DateOnly), Machine: machine()}}
 	program := flag.String("parley", "bin/parley", "The program to measure.")
-	commit := flag.String("commit", "unknown", "The commit from which it was built.")
-	quick := flag.Bool("quick", false, "Measure tiny sizes, to try this command.")
+	flag.StringVar(&o.Commit, "commit", "unknown", "The commit from which it was built.")
+	flag.StringVar(&o.parts, "measure", "all", "What to measure: all, capacity, or none to only write the pages.")
+	flag.StringVar(&o.agents, "agents", "", "The steps of the search for the capacity. Default: "+defaultSteps+".")
+	flag.BoolVar(&o.quick, "quick", false, "Measure tiny sizes, to try this command.")
 	flag.Parse()
-	if err := run(*program, *commit, *quick); err != nil {
+	if err := run(*program, o); err != nil {
 		fmt.Fprintln(os.Stderr, "figures:", err)
 		os.Exit(1)
 	}
 }
 
-func run(program, commit string, quick bool) error {
+func run(program string, o options) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if _, err := os.Stat(program); err != nil {
+	if _, err := os.Stat(program); err != nil && o.parts != "none" {
 		return err
 	}
-	for _, file := range markedFiles { // before the long measurements
-		if _, _, err := split(file); err != nil {
-			return err
+	return publish(ctx, o, func(args string, report any) error {
+		if o.quick {
+			args += " --quick"
+		}
+		return runScenario(ctx, program, args, report)
+	})
+}
+
+// publish measures what o asks for, and writes it together with the stored figures of the other parts.
+func publish(ctx context.Context, o options, run runFunc) error {
+	if !slices.Contains([]string{"all", "capacity", "none"}, o.parts) {
+		return errors.New("--measure must be all, capacity or none")
+	}
+	steps := defaultSteps
+	if o.quick {
+		steps = quickSteps
+	}
+	agents, err := parseSteps(cmp.Or(o.agents, steps))
+	if err != nil {
+		return err
+	}
+	r, err := readResults()
+	if err != nil {
+		return err
+	}
+	if _, err := r.render(); err != nil { // before the long measurements
+		return err
+	}
+	var faults []error
+	if o.parts != "none" {
+		s := search{o.origin, raise(ctx, agents, run)}
+		if len(s.Steps) > 0 {
+			r.putSearch(s)
+		}
+		if last := s.Failed(); last != nil && last.Error != "" {
+			faults = append(faults, fmt.Errorf("%d agents: %s", last.Agents, last.Error))
+		} else if s.Largest() == nil {
+			faults = append(faults, errors.New("no step has passed"))
 		}
 	}
-	f := &figures{Commit: commit, Date: time.Now().UTC().Format(time.DateOnly), Machine: machine()}
-	f.measure(quick, func(args string, report any) error { return runScenario(ctx, program, args, report) })
-	if ctx.Err() != nil {
-		return errors.New("interrupted, so nothing was written")
+	if o.parts == "all" && ctx.Err() == nil {
+		d := measureDetails(o.origin, o.quick, run)
+		if ctx.Err() == nil {
+			r.Details = d
+			for _, f := range d.Failures {
+				faults = append(faults, fmt.Errorf("%s: %s", f.Command, f.Reason))
+			}
+		}
 	}
-	if err := f.write(); err != nil {
+	if ctx.Err() != nil {
+		faults = append(faults, errors.New("interrupted, so only the finished steps of the search are new"))
+	}
+	if err := r.write(); err != nil {
 		return err
 	}
-	if len(f.Failures) > 0 {
-		return fmt.Errorf("%s is written, but %d of its scenarios failed", pageFile, len(f.Failures))
+	if len(faults) > 0 {
+		return fmt.Errorf("%s is written, but:\n%w", pageFile, errors.Join(faults...))
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ package main
 import (
 	"bytes"
 	"embed"
+	"encoding/json"
 	"fmt"
 	"math"
 	"os"
@@ -12,8 +13,6 @@ import (
 	"strconv"
 	"strings"
 	"text/template"
-
-	"parley/bench"
 )
 
 const (
@@ -33,15 +32,20 @@ var templateFiles embed.FS
 
 var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"number": number,
-	"count":  func(n int) string { return number(float64(n)) },
+	"count":  count,
 	"whole":  func(n int) string { return rounded(float64(n), 3) },
 	"ms":     milliseconds,
 	"MB":     func(bytes float64) string { return number(bytes/1e6) + " MB" },
-	"memory": func(m bench.Memory) string { return number((m.Heap+m.Stacks)/1024) + " KB" },
 }).ParseFS(templateFiles, "*.tmpl"))
 
 // number rounds to two significant digits, because no figure is more exact, and separates thousands.
 func number(x float64) string { return rounded(x, 2) }
+
+// allDigits is more digits than any number of agents has.
+const allDigits = 9
+
+// count formats a number that was chosen and not measured.
+func count(n int) string { return rounded(float64(n), allDigits) }
 
 func rounded(x float64, digits int) string {
 	x, _ = strconv.ParseFloat(fmt.Sprintf("%.*g", digits, x), 64)
@@ -59,16 +63,6 @@ func milliseconds(ms float64) string {
 	return number(ms) + " ms"
 }
 
-// Query returns the p99 of a kind of query of the scenario history.
-func (f *figures) Query(name string) string {
-	for _, q := range f.History.Queries {
-		if q.Name == name {
-			return milliseconds(q.Page.P99)
-		}
-	}
-	return "not measured"
-}
-
 // chart has a heading and a bar for each centre, for each of its figures. Lengths are in pixels.
 type chart struct {
 	Height int
@@ -81,29 +75,29 @@ type chartRow struct {
 	Overloaded   bool
 }
 
-func (f *figures) Chart() (c chart) {
+func (d details) Chart() (c chart) {
 	const rowHeight, longestBar = 24, 170
 	add := func(row chartRow) {
 		row.Y = c.Height
 		c.Rows, c.Height = append(c.Rows, row), c.Height+rowHeight
 	}
-	panel := func(heading string, value func(centre) float64) {
+	panel := func(heading string, value func(load) float64) {
 		add(chartRow{Label: heading})
 		most := math.SmallestNonzeroFloat64
-		for _, ce := range f.Centres {
+		for _, ce := range d.Centres {
 			most = max(most, value(ce))
 		}
-		for _, ce := range f.Centres {
+		for _, ce := range d.Centres {
 			row := chartRow{Label: ce.Name(), Value: number(value(ce)), Width: int(math.Ceil(value(ce) / most * longestBar)), Overloaded: ce.Overloaded()}
-			if ce.NoResult {
+			if ce.Error != "" {
 				row.Value = "failed"
 			}
 			add(row)
 		}
 		c.Height += rowHeight / 2
 	}
-	panel("Cores in use", func(ce centre) float64 { return ce.Cores })
-	panel("Seconds until all consoles are back after a kill", func(ce centre) float64 { return ce.ResumeSeconds })
+	panel("Cores in use", func(ce load) float64 { return ce.Cores })
+	panel("Seconds until all consoles are back after a kill", func(ce load) float64 { return ce.ResumeSeconds })
 	return c
 }
 
@@ -121,19 +115,38 @@ func split(file string) (before, after string, err error) {
 	return before + beginMark, endMark + after, nil
 }
 
-func (f *figures) write() (err error) {
-	for file, name := range map[string]string{chartFile: "chart.tmpl", pageFile: "page.tmpl", readmeFile: "readme.tmpl", sizingFile: "sizing.tmpl"} {
+// render returns the text of each file that has figures.
+func (r *results) render() (map[string][]byte, error) {
+	stored, err := json.MarshalIndent(r, "", "  ")
+	if err != nil {
+		return nil, err
+	}
+	files := map[string][]byte{resultsFile: append(stored, '\n')}
+	for file, name := range map[string]string{
+		chartFile: "chart.tmpl", pageFile: "page.tmpl", readmeFile: "readme.tmpl", sizingFile: "sizing.tmpl",
+	} {
 		var before, after string
 		if slices.Contains(markedFiles, file) {
 			if before, after, err = split(file); err != nil {
-				return err
+				return nil, err
 			}
 		}
 		text := bytes.NewBufferString(before)
-		if err := templates.ExecuteTemplate(text, name, f); err != nil {
-			return err
+		if err := templates.ExecuteTemplate(text, name, r); err != nil {
+			return nil, err
 		}
-		if err := os.WriteFile(file, append(text.Bytes(), after...), 0o644); err != nil {
+		files[file] = append(text.Bytes(), after...)
+	}
+	return files, nil
+}
+
+func (r *results) write() error {
+	files, err := r.render()
+	if err != nil {
+		return err
+	}
+	for file, text := range files {
+		if err := os.WriteFile(file, text, 0o644); err != nil {
 			return err
 		}
 	}
