@@ -24,7 +24,7 @@ import (
 
 var hrQueue, hrInbox = id.ID{1: 2, 15: 9}, id.ID{1: 1, 15: 9}
 
-// hrCentre has the queue HR beside Support, at cluster version 4. agent and apiKey have access to Support only.
+// hrCentre has the queue HR beside Support. agent and apiKey have access to Support only.
 type hrCentre struct {
 	*rig
 	t                    *testing.T
@@ -32,25 +32,35 @@ type hrCentre struct {
 	createOnly           string // a key for all queues that can only create tickets
 }
 
+// withHR has cluster version 4, in which every ticket is put on the record of its address, as in the data of releases up to 0.4.0.
 func withHR(t *testing.T, f func(h *hrCentre)) { withHRAt(t, 4, f) }
 
 // withHRAt is withHR at another cluster version; 0 is the newest.
 func withHRAt(t *testing.T, version uint32, f func(h *hrCentre)) {
-	bubble(t, func(t *testing.T) {
-		n := gatewaytest.Start(t, gatewaytest.Options{Lists: true, ClusterVersion: version})
-		r := newRigOn(t, n)
-		r.backend = n
-		r.configure(&cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: hrQueue.Bytes(), Name: "HR", Pool: gatewaytest.Pool.Bytes()}}})
-		r.configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{
-			Id: hrInbox.Bytes(), Name: "HR", Queue: hrQueue.Bytes(), Anonymous: true, Style: centre.Style_LIVE_RETURN}}})
-		bo := gatewaytest.People()[1]
-		bo.Queues[0].Queue = hrQueue.Bytes()
-		r.backend.Put(bo)
-		h := &hrCentre{rig: r, t: t, admin: r.as(service.Administrator), agent: r.as(service.Agent)}
-		_, h.apiKey = r.program(t, protocol.CreateAPIKey{Name: "Orders", Role: "agent", Queues: []string{id.Format(id.Queue, gatewaytest.Queue)}})
-		_, h.createOnly = r.program(t, protocol.CreateAPIKey{Name: "Form", Role: "agent", Permissions: []string{"conversation.create"}})
-		f(h)
-	})
+	bubble(t, func(t *testing.T) { f(newHRCentre(t, version)) })
+}
+
+func newHRCentre(t *testing.T, version uint32) *hrCentre {
+	n := gatewaytest.Start(t, gatewaytest.Options{Lists: true, ClusterVersion: version})
+	r := newRigOn(t, n)
+	r.backend = n
+	r.configure(&cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: hrQueue.Bytes(), Name: "HR", Pool: gatewaytest.Pool.Bytes()}}})
+	r.configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{
+		Id: hrInbox.Bytes(), Name: "HR", Queue: hrQueue.Bytes(), Anonymous: true, Style: centre.Style_LIVE_RETURN}}})
+	bo := gatewaytest.People()[1]
+	bo.Queues[0].Queue = hrQueue.Bytes()
+	r.backend.Put(bo)
+	h := &hrCentre{rig: r, t: t, admin: r.as(service.Administrator), agent: r.as(service.Agent)}
+	_, h.apiKey = r.program(t, protocol.CreateAPIKey{Name: "Orders", Role: "agent", Queues: []string{id.Format(id.Queue, gatewaytest.Queue)}})
+	_, h.createOnly = r.program(t, protocol.CreateAPIKey{Name: "Form", Role: "agent", Permissions: []string{"conversation.create"}})
+	return h
+}
+
+// supervisorKey creates a key that supervises Support.
+func (h *hrCentre) supervisorKey() string {
+	support := id.Format(id.Queue, gatewaytest.Queue)
+	_, key := h.program(h.t, protocol.CreateAPIKey{Name: "Lead", Role: "supervisor", Queues: []string{support}})
+	return key
 }
 
 // ask waits first, so that effects have arrived and no rate limit applies.
@@ -74,7 +84,7 @@ func (h *hrCentre) newKey() id.ID { return h.backend.Derive("key", []byte(h.key(
 
 func (h *hrCentre) sender(inbox id.ID, address string) *integrations.Sender {
 	h.t.Helper()
-	s, err := h.gateway.Service().Integrations.Sender(h.t.Context(), inbox, address, nil)
+	s, err := h.gateway.Service().Integrations.Sender(h.t.Context(), integrations.Envelope{Inbox: inbox, Address: address})
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -124,8 +134,7 @@ func TestAnEnteredTicketGivesNoAccessToTheCustomer(t *testing.T) {
 		h.pick(own)
 		h.expect("", h.agent, "send", protocol.Send{Conv: own, Text: "You have called."})
 		h.ticket(h.createOnly, protocol.Ticket{Email: eva, Name: "Other"})
-		_, supervisor := h.program(t, protocol.CreateAPIKey{Name: "Lead", Role: "supervisor", Queues: []string{id.Format(id.Queue, gatewaytest.Queue)}})
-		h.expect(protocol.Forbidden, supervisor, "export_contact", protocol.ExportContact{Contact: her})
+		h.expect(protocol.Forbidden, h.supervisorKey(), "export_contact", protocol.ExportContact{Contact: her})
 		for _, who := range []string{h.agent, h.apiKey} {
 			h.expect(protocol.NotFound, who, "history", protocol.History{Conv: hr})
 			h.ticket(who, protocol.Ticket{Conv: own, Email: "other@example.org"})
@@ -229,6 +238,7 @@ func TestACardWithoutItsEarlierConversationsStaysProtected(t *testing.T) {
 		for _, address := range []string{imported, eva} {
 			h.expect(protocol.Forbidden, h.apiKey, "edit_contact", protocol.EditContact{Contact: h.record(address).String(), Name: "Other"})
 		}
+		h.expect(protocol.Forbidden, h.supervisorKey(), "erase", protocol.Erase{Contact: h.record(imported).String()})
 	})
 }
 

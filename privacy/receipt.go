@@ -114,7 +114,7 @@ func (x *Eraser) redact(ctx context.Context, e *era.Erasure) error {
 		records = append(records, id.Ref{Kind: id.Contact, ID: id.FromBytes(c)})
 	}
 	// The records come first. Then no conversation begins with the customer's name any more, and the index has all that did.
-	if err := x.eraseAll(ctx, &ctc.Command{Body: &ctc.Command_Erase{Erase: &ctc.Erase{At: e.At}}}, records...); err != nil {
+	if err := x.eraseAll(ctx, &ctc.Command{Body: &ctc.Command_Erase{Erase: &ctc.Erase{At: e.At, By: e.By}}}, records...); err != nil {
 		return err
 	}
 	for _, c := range e.Contacts {

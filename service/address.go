@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"parley/actors"
 	"parley/engine/channel"
 	"parley/engine/contact"
 	"parley/engine/id"
@@ -24,6 +25,37 @@ func RecordOf(ctx context.Context, b backend.Backend, derived id.ID) (record id.
 	record = id.FromBytes(card.Joined)
 	card, err = ViewOf[*ctc.View](ctx, b, id.Ref{Kind: id.Contact, ID: record})
 	return record, card, err
+}
+
+// LeadsTo reports whether a derived contact is a record, or still leads to it after an erasure has removed its list of imported addresses.
+func LeadsTo(ctx context.Context, b backend.Backend, derived, self id.ID, card *ctc.View) (bool, *protocol.Error) {
+	if derived == self || card.ErasedAt == 0 {
+		return derived == self, nil
+	}
+	record, _, err := RecordOf(ctx, b, derived)
+	return record == self, err
+}
+
+// DerivedFrom returns the e-mail address from which the id of a record is derived, or "". If an agent has changed the address since, the
+// first event has it.
+func DerivedFrom(ctx context.Context, b backend.Backend, self id.ID, card *ctc.View) (string, *protocol.Error) {
+	if card.Email == "" || card.Entered {
+		return "", nil
+	}
+	if leads, err := LeadsTo(ctx, b, contact.ByEmail(b.Derive, card.Email), self, card); leads || err != nil {
+		return card.Email, err
+	}
+	if len(card.Device) > 0 || card.External != nil { // it is that of a browser or a messaging channel
+		return "", nil
+	}
+	events, err := b.History(ctx, actors.History{Target: id.Ref{Kind: id.Contact, ID: self}, Limit: 1})
+	for _, e := range events {
+		body, _ := e.Body.(*ctc.Event)
+		if first := cmp.Or(body.GetStarting().GetEmail(), body.GetUpdated().GetEmail()); contact.ByEmail(b.Derive, first) == self {
+			return first, nil
+		}
+	}
+	return "", Fault(err)
 }
 
 // ImportedSender returns the imported record of a sender who is new to a messaging channel, or zero. A record serves one messaging channel,

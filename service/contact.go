@@ -7,8 +7,10 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"parley/engine/contact"
 	"parley/engine/id"
 	"parley/engine/msg/ctc"
+	"parley/engine/msg/idn"
 	"parley/gateway/protocol"
 )
 
@@ -57,6 +59,25 @@ func (e *Env) LoadContact(ctx context.Context, ref id.Ref) (*ctc.View, *protocol
 // LoadRecord reads a contact as it is stored.
 func (e *Env) LoadRecord(ctx context.Context, ref id.Ref) (*ctc.View, *protocol.Error) {
 	return Load[*ctc.View](ctx, e.Backend, ref)
+}
+
+// MaybeSame returns the other records that have given the address of a card. It may block. Errors: those of the backend.
+func (e *Env) MaybeSame(ctx context.Context, card *ctc.View) ([]id.ID, *protocol.Error) {
+	var claims *idn.View
+	if card.Email != "" {
+		var err *protocol.Error
+		claims, err = ViewOf[*idn.View](ctx, e.Backend, contact.Claimed(e.Backend.Derive, card.Email))
+		if err != nil {
+			return nil, err
+		}
+	}
+	var others []id.ID
+	for _, other := range id.ListFromBytes(slices.Concat(card.MaybeSame, claims.GetContacts(), claims.GetEntered())) {
+		if other != id.FromBytes(card.Id) && !slices.Contains(others, other) {
+			others = append(others, other)
+		}
+	}
+	return others, nil
 }
 
 // ContactRows checks the newest looks conversations of a contact and returns those that the caller may read, newest first and not more

@@ -58,23 +58,38 @@ func (x *Exec) CheckCard(ctx context.Context, card *ctc.View) *protocol.Error {
 }
 
 // CheckAddress returns forbidden if only entered tickets connect the caller with an address that a customer outside the caller's scope has
-// given too. A ban of the address would refuse the e-mails of that customer.
+// given too. A ban of the address would refuse the e-mails of that customer, which the ban of an entered record does not.
 func (x *Exec) CheckAddress(ctx context.Context, card *ctc.View) *protocol.Error {
 	groups, err := x.unrelatedGroups(ctx, card)
 	for _, g := range groups {
 		if !g.entered {
 			continue
 		}
-		for _, same := range id.ListFromBytes(g.maybeSame) {
-			other, err := x.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: same})
-			if err == nil && HasDetails(other) {
-				if err = x.MayReadOf(ctx, other); err != nil && Passing(err) == nil {
-					return outsideScope()
-				}
-			}
-			if Passing(err) != nil {
+		for _, record := range g.records {
+			if err := x.checkSame(ctx, record); err != nil {
 				return err
 			}
+		}
+	}
+	return err
+}
+
+// checkSame returns forbidden if a customer outside the caller's scope has given the address of a record.
+func (x *Exec) checkSame(ctx context.Context, record *ctc.View) *protocol.Error {
+	if record.Entered {
+		return nil
+	}
+	others, err := x.MaybeSame(ctx, record)
+	for _, same := range others {
+		other, err := x.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: same})
+		if err == nil && HasDetails(other) && !other.Entered {
+			err = x.MayReadOf(ctx, other)
+			if err != nil && Passing(err) == nil {
+				return outsideScope()
+			}
+		}
+		if Passing(err) != nil {
+			return err
 		}
 	}
 	return err
@@ -123,10 +138,10 @@ func (e *Env) groupOf(card *ctc.View, record []byte) id.ID {
 
 // recordGroup is the records of a group together.
 type recordGroup struct {
-	lines     []*ctc.Line
-	maybeSame [][]byte
-	entered   bool // it has an entered ticket
-	hidden    bool // it has a conversation that the caller may not read, or is older than the conversations that it lists
+	lines   []*ctc.Line
+	records []*ctc.View
+	entered bool // it has an entered ticket
+	hidden  bool // it has a conversation that the caller may not read, or is older than the conversations that it lists
 }
 
 // groups reads the records of a card.
@@ -148,7 +163,7 @@ func (x *Exec) groups(ctx context.Context, card *ctc.View) (map[id.ID]*recordGro
 			groups[key] = &recordGroup{}
 		}
 		g := groups[key]
-		g.lines, g.maybeSame = append(g.lines, v.Conversations...), append(g.maybeSame, v.MaybeSame...)
+		g.lines, g.records = append(g.lines, v.Conversations...), append(g.records, v)
 		// The customer was imported without a conversation, or new tickets have displaced the older conversations.
 		older := len(v.Conversations) == 0 || v.Since < v.Conversations[0].At
 		g.hidden = g.hidden || older && (contact.MayHaveDropped(v) || !x.keyHasUser(v))

@@ -79,6 +79,7 @@ type Exec struct {
 	Follow FollowedConversation
 
 	Inbound *conv.Post // the message of a Sender; nil for a command of a client
+	Entered bool       // the caller of a Sender is an entered record
 	Loading bool       // the command loads a saved object into a Draft, so it is not checked again
 
 	Timer stages.Timer // started by Command.BeginTrace

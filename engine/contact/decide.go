@@ -124,7 +124,7 @@ func (s *State) update(c *ctc.Update, in entity.Input, env *entity.Env) (entity.
 		return entity.Outcome{}, nil
 	}
 	out := wrote(&ctc.Event{Body: &ctc.Event_Updated{Updated: &ctc.Updated{Name: name, Email: email}}})
-	link(&out, email, env)
+	link(&out, email, s.entered, env)
 	if env.ClusterVersion < 3 {
 		return out, nil
 	}
@@ -158,12 +158,16 @@ func (s *State) maybeSame(contacts [][]byte, env *entity.Env) entity.Outcome {
 
 // link informs the identity of an e-mail address that it belongs to this card. The identity's id is derived from the address, so
 // it is the same on all nodes.
-func link(out *entity.Outcome, email string, env *entity.Env) {
+func link(out *entity.Outcome, email string, entered bool, env *entity.Env) {
 	if email == "" {
 		return
 	}
-	out.Effects = append(out.Effects, entity.Send{Target: Claimed(env.Derive, email), Subject: env.Self.ID,
-		Body: &idn.Command{Body: &idn.Command_Link{Link: &idn.Link{Contact: env.Self.ID.Bytes()}}}})
+	self := &idn.Link{Contact: env.Self.ID.Bytes()}
+	command := &idn.Command{Body: &idn.Command_Link{Link: self}}
+	if entered {
+		command.Body = &idn.Command_Enter{Enter: self}
+	}
+	out.Effects = append(out.Effects, entity.Send{Target: Claimed(env.Derive, email), Subject: env.Self.ID, Body: command})
 }
 
 // Clean returns the normalised forms of a name and an e-mail address. Errors: ErrNameInvalid, ErrEmailInvalid.

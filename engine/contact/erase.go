@@ -28,7 +28,7 @@ func (s *State) erase(c *ctc.Erase, in entity.Input, env *entity.Env) (entity.Ou
 	case in.By == event.System && s.erasedAt >= c.At:
 		return entity.Outcome{}, nil // what the card has since then is newer than the request
 	case in.By == event.System:
-		return s.erased(s.eraseSetAside(env), max(now, c.At), env), nil
+		return s.erased(s.eraseSetAside(c.By, env), max(now, c.At), env), nil
 	case !env.Config.Staff(in.By).Leads():
 		return entity.Outcome{}, entity.ErrForbidden
 	}
@@ -36,20 +36,26 @@ func (s *State) erase(c *ctc.Erase, in entity.Input, env *entity.Env) (entity.Ou
 	for _, m := range s.merged {
 		entry.Contacts = append(entry.Contacts, m.Contact)
 	}
-	out := s.erased(s.eraseSetAside(env), now, env)
+	entry.Contacts = append(entry.Contacts, c.Entered...)
+	out := s.erased(s.eraseSetAside(entry.By, env), now, env)
 	out.Await = env.NextEffect + uint64(len(out.Effects))
 	out.Effects = append(out.Effects, erasures.Record(entry))
 	return out, nil
 }
 
-// eraseSetAside returns an outcome that erases the set-aside e-mail of the customer and of the card's address.
-func (s *State) eraseSetAside(env *entity.Env) (out entity.Outcome) {
+// eraseSetAside returns an outcome that erases the set-aside e-mail of the customer and of the card's address. Anybody
+// can put any address on a card, so only those e-mails of the address are erased that the requester by sees.
+func (s *State) eraseSetAside(by []byte, env *entity.Env) (out entity.Outcome) {
 	if env.ClusterVersion < setaside.Since {
 		return out
 	}
 	forget := &asd.Forget{Contacts: [][]byte{env.Self.ID.Bytes()}}
-	if s.email != "" {
+	switch {
+	case s.email == "":
+	case len(by) == 0 || env.Config.SeesAll(env.Config.Principal(id.FromBytes(by))):
 		forget.Contacts = append(forget.Contacts, ByEmail(env.Derive, s.email).Bytes())
+	default:
+		forget.Unproven, forget.By = ByEmail(env.Derive, s.email).Bytes(), by
 	}
 	out.Effects = []entity.Send{{Target: setaside.All, Subject: env.Self.ID, Body: &asd.Command{Body: &asd.Command_Forget{Forget: forget}}}}
 	return out
@@ -108,5 +114,6 @@ func (s *State) applyErased(at int64) {
 		s.touch(id.FromBytes(l.Conversation))
 	}
 	s.trimReceived(at)
-	*s = State{since: s.since, erasedAt: at, verified: s.verified, browsers: s.browsers, joined: s.joined, received: s.received, dirty: s.dirty, dirtyReceived: s.dirtyReceived}
+	*s = State{since: s.since, erasedAt: at, verified: s.verified, browsers: s.browsers, joined: s.joined, entered: s.entered,
+		received: s.received, dirty: s.dirty, dirtyReceived: s.dirtyReceived}
 }

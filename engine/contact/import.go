@@ -10,6 +10,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/identity"
 	"parley/engine/msg/ctc"
 )
 
@@ -58,6 +59,7 @@ func Missing(card *ctc.View, c *ctc.Import) *ctc.Import {
 	i := &ctc.Identified{
 		Verified: from.GetVerified() && !card.GetVerified(), Banned: from.GetBanned() && !card.GetBanImported(),
 		EmailProven: from.GetEmailProven() && !card.GetEmailProven() && c.Email != "" && cmp.Or(card.GetEmail(), c.Email) == c.Email,
+		Entered:     from.GetEntered() && card.GetSince() == 0,
 	}
 	if card.GetSiteId() == "" {
 		i.SiteId = from.GetSiteId()
@@ -88,6 +90,8 @@ func (s *State) importCustomer(c *ctc.Import, in entity.Input, env *entity.Env) 
 	switch {
 	case env.ClusterVersion < conversation.ImportSince, env.ClusterVersion < IdentifiedSince && (c.Identified != nil || len(c.Into) > 0):
 		return out, entity.ErrClusterVersion
+	case env.ClusterVersion < identity.EnteredSince && c.Identified.GetEntered():
+		return out, entity.ErrClusterVersion
 	case in.By != event.System:
 		return out, entity.ErrForbidden
 	case len(c.Into) > 0:
@@ -101,7 +105,7 @@ func (s *State) importCustomer(c *ctc.Import, in entity.Input, env *entity.Env) 
 		return out, entity.ErrUnknownEntity
 	}
 	old, m := s.find(id.FromBytes(l.GetConversation())), cmp.Or(Missing(s.View(), c), &ctc.Import{})
-	link(&out, m.Email, env)
+	link(&out, m.Email, s.entered || m.Identified.GetEntered(), env)
 	if l != nil && old == nil {
 		add(&ctc.Event{Body: &ctc.Event_Starting{Starting: &ctc.Starting{Conversation: l.Conversation, Inbox: l.Inbox, Name: m.Name, Email: m.Email}}})
 	} else if m.Name+m.Email != "" || s.since == 0 {
@@ -129,5 +133,6 @@ func (s *State) importCustomer(c *ctc.Import, in entity.Input, env *entity.Env) 
 func (s *State) applyIdentified(e *ctc.Identified) {
 	s.siteID, s.receiving = cmp.Or(s.siteID, e.SiteId), cmp.Or(id.FromBytes(e.Receiving), s.receiving)
 	s.verified, s.emailProven, s.banImported = s.verified || e.Verified, s.emailProven || e.EmailProven, s.banImported || e.Banned
+	s.entered = s.entered || e.Entered
 	s.addresses = slices.Concat(s.addresses, e.Addresses)
 }

@@ -109,7 +109,7 @@ func (s *State) takeOver(c *ctc.TakeOver, in entity.Input, env *entity.Env) (ent
 	}
 	out := wrote(&ctc.Event{Body: &ctc.Event_TakenOver{TakenOver: took}})
 	out.Reply = reply
-	link(&out, took.Email, env)
+	link(&out, took.Email, s.entered, env)
 	return out, nil
 }
 

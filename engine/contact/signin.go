@@ -53,7 +53,7 @@ func (s *State) signIn(c *ctc.SignIn, in entity.Input, env *entity.Env) (entity.
 		Browser: &ctc.Browser{Id: c.Browser, Token: c.Token, TokenUntil: c.TokenUntil, Until: now + c.ValidMs}, Name: newName, Email: newEmail,
 		SiteId: newSiteID, Device: c.Device, Network: c.Network,
 	}}})
-	link(&out, newEmail, env)
+	link(&out, newEmail, s.entered, env)
 	return out, nil
 }
 

@@ -13,6 +13,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/identity"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/idn"
@@ -54,6 +55,8 @@ func (s *State) startAfter(c *ctc.Start, after, key id.ID, env *entity.Env) (ent
 		return entity.Outcome{}, err
 	case !s.joined.IsZero():
 		return entity.Outcome{}, ErrSignedIn
+	case c.Entered && env.ClusterVersion < identity.EnteredSince:
+		return entity.Outcome{}, entity.ErrClusterVersion
 	case inbox.VerifiedOnly && !s.verified && c.Created == nil && via.SignIn:
 		return entity.Outcome{}, ErrIdentityRequired
 	}
@@ -106,24 +109,24 @@ func (s *State) begin(c *ctc.Start, conversation, after id.ID, f *filled, inbox 
 	}
 	starting := &ctc.Starting{
 		Conversation: conversation.Bytes(), Inbox: c.Inbox, Key: c.Key, Name: newName, Email: newEmail,
-		Effect: env.NextEffect, After: c.After,
+		Effect: env.NextEffect, After: c.After, Entered: c.Entered,
 	}
 	if env.ClusterVersion >= 3 {
 		starting.Device, starting.Network = c.Device, c.Network
 	}
 	out.Events = append(out.Events, entity.New{Body: &ctc.Event{Body: &ctc.Event_Starting{Starting: starting}}})
 	out = s.ask(out, conversation, f, inbox, c, env)
+	link(&out, newEmail, s.entered || c.Entered, env)
 	s.learn(&out, f, newName, newEmail, env)
 	return out
 }
 
-// learn stores the answers that are about the customer, and passes on what is new. The caller stores name and e-mail address.
+// learn stores the answers that are about the customer, and passes on what is new. The caller stores name and e-mail address, and links the address.
 func (s *State) learn(out *entity.Outcome, f *filled, newName, newEmail string, env *entity.Env) {
 	change, _ := env.Config.Revalue(centre.Subject_CONTACT, s.attributes, &centre.ValueChange{Values: f.ofContact}, false)
 	if change != nil {
 		out.Events = append(out.Events, entity.New{Body: &ctc.Event{Body: &ctc.Event_AttributesSet{AttributesSet: change}}})
 	}
-	link(out, newEmail, env)
 	if newName != "" || newEmail != "" || change != nil {
 		s.pass(out, &ctc.Merge{Name: newName, Email: newEmail, Attributes: change}, env)
 	}

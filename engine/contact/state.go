@@ -53,6 +53,7 @@ type State struct {
 
 	addresses   []*ctc.Address // that an import or a program has made lead to this card; entries are never changed
 	banImported bool
+	entered     bool // as in ctc.View
 
 	dirty         map[id.ID]bool
 	dirtyReceived []id.ID
@@ -109,6 +110,7 @@ func (s *State) Evolve(e *event.Event) {
 	switch b := body.GetBody().(type) {
 	case *ctc.Event_Starting:
 		s.rename(b.Starting.Name, b.Starting.Email)
+		s.entered = s.entered || b.Starting.Entered
 		s.put(&ctc.Line{Conversation: b.Starting.Conversation, Inbox: b.Starting.Inbox, At: e.At.UnixMilli(), Key: b.Starting.Key})
 		s.forgetOldest()
 		s.cameFrom(b.Starting.Device, b.Starting.Network)
@@ -269,7 +271,7 @@ func (s *State) Head() []byte {
 	m := &ctc.State{Name: s.name, Email: s.email, Since: s.since, MaybeSame: id.ListBytes(s.same), Labels: id.ListBytes(s.labels), Attributes: s.attributes,
 		Verified: s.verified, SiteId: s.siteID, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
 		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt, External: s.external, Receiving: s.receiving.Bytes(),
-		Addresses: s.addresses, BanImported: s.banImported}
+		Addresses: s.addresses, BanImported: s.banImported, Entered: s.entered}
 	m.ProtoReflect().SetUnknown(s.unknown)
 	return entity.EncodeRow(m)
 }
@@ -285,6 +287,7 @@ func (s *State) LoadHead(head []byte) error {
 	s.verified, s.siteID, s.emailProven, s.browsers, s.joined = m.Verified, m.SiteId, m.EmailProven, m.Browsers, id.FromBytes(m.Joined)
 	s.device, s.network, s.merged, s.into, s.erasedAt = m.Device, m.Network, m.Merged, m.Into, m.ErasedAt
 	s.external, s.receiving, s.addresses, s.banImported = m.External, id.FromBytes(m.Receiving), m.Addresses, m.BanImported
+	s.entered = m.Entered
 	s.unknown = m.ProtoReflect().GetUnknown()
 	return nil
 }
@@ -296,6 +299,6 @@ func (s *State) View() *ctc.View {
 		MaybeSame: id.ListBytes(s.same), Labels: id.ListBytes(s.labels), Attributes: s.attributes,
 		Verified: s.verified, SiteId: s.siteID, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
 		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt, External: s.external, Receiving: s.receiving.Bytes(),
-		Addresses: s.addresses, BanImported: s.banImported,
+		Addresses: s.addresses, BanImported: s.banImported, Entered: s.entered,
 	}
 }

@@ -3,6 +3,7 @@ package contact
 import (
 	"bytes"
 	"cmp"
+	"slices"
 
 	"parley/engine/conversation"
 	"parley/engine/entity"
@@ -35,6 +36,7 @@ func (s *State) becomeTicket(c *ctc.Start, f *filled, env *entity.Env) (entity.O
 	out.Effects = append(out.Effects, toConversation(of, &conv.Command{Body: &conv.Command_Ticket{Ticket: &conv.Ticket{
 		Subject: c.Subject, Email: cmp.Or(f.email, s.email), Name: cmp.Or(f.name, s.name), Message: c.Message, Key: c.Key, Attributes: f.ofConv, Form: f.labelled,
 	}}}))
+	link(&out, email, s.entered, env)
 	s.learn(&out, f, name, email, env)
 	return out, nil
 }
@@ -62,7 +64,7 @@ func (s *State) createTicket(c *ctc.CreateTicket, in entity.Input, env *entity.E
 	}
 	return s.startAfter(&ctc.Start{
 		Inbox: c.Inbox, Name: c.Name, Email: c.Ticket.Email, Message: note, Key: in.Key.Bytes(), Kind: conv.Kind_KIND_TICKET,
-		Subject: c.Ticket.Subject, Created: created,
+		Subject: c.Ticket.Subject, Created: created, Entered: c.Entered,
 	}, id.ID{}, in.Key, env)
 }
 
@@ -83,6 +85,11 @@ func creates(c *ctc.Command) bool {
 // An address proves nothing, so it is not the contact of a browser with the same address.
 func ByEmail(derive func(purpose string, value []byte) id.ID, address string) id.ID {
 	return derive("contact by e-mail", []byte(address)) // must never change
+}
+
+// ByEntry returns the entered record for the tickets that one source creates for an address. place is their queue or inbox.
+func ByEntry(derive func(purpose string, value []byte) id.ID, source, place id.ID, address string) id.ID {
+	return derive("entered record", slices.Concat(source[:], place[:], []byte(address))) // must never change
 }
 
 // Claimed names the entity that lists the records of everybody who has given an e-mail address (package identity).

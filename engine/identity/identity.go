@@ -23,6 +23,7 @@ const maxContacts = 20
 // State is the contacts that use one key. It implements entity.Machine; make it with New.
 type State struct {
 	contacts []id.ID // oldest first
+	entered  []id.ID // the newest entered records, oldest first
 	lease    *idn.Lease
 	unknown  []byte // fields of a head row that a newer version wrote
 }
@@ -43,14 +44,14 @@ func Type() entity.Type {
 		View:      func(m entity.Machine, _ id.ID, _ *centre.Config) event.Message { return m.(*State).View() },
 		Creates: func(cmd event.Message) bool {
 			c, ok := cmd.(*idn.Command)
-			return ok && (c.GetLink() != nil || c.GetClaim() != nil || c.GetLease() != nil)
+			return ok && (c.GetLink() != nil || c.GetClaim() != nil || c.GetLease() != nil || c.GetEnter() != nil)
 		},
-		Since: entity.SinceOf(&idn.Event{}, map[protoreflect.Name]uint32{"leased": LeaseSince}),
+		Since: entity.SinceOf(&idn.Event{}, map[protoreflect.Name]uint32{"leased": LeaseSince, "entered": EnteredSince}),
 	}
 }
 
-// Decide links a contact, and tells it and the others of each other. A repeated link changes nothing and gets the same
-// answer. A full key answers too, but adds no contact.
+// Decide links a contact. A repeated link changes nothing, and a full key adds no contact. Before EnteredSince it also tells
+// the contacts of each other, because older nodes read that from the cards.
 //
 // Errors: entity.ErrForbidden, entity.ErrInvalid, entity.ErrUnknownCommand.
 func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error) {
@@ -64,6 +65,9 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	if c := cmd.GetLease(); c != nil {
 		return s.takeLease(c, in, env)
 	}
+	if c := cmd.GetEnter(); c != nil {
+		return s.enter(id.FromBytes(c.Contact), in, env)
+	}
 	if !ok || cmd.GetLink() == nil {
 		return entity.Outcome{}, entity.ErrUnknownCommand
 	}
@@ -74,12 +78,16 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	case contact.IsZero():
 		return entity.Outcome{}, entity.ErrInvalid
 	}
-	out := entity.Outcome{Reply: &idn.Reply{Contacts: s.others(contact)}}
+	var told [][]byte
+	if env.ClusterVersion < EnteredSince {
+		told = s.others(contact)
+	}
+	out := entity.Outcome{Reply: &idn.Reply{Contacts: told}}
 	if slices.Contains(s.contacts, contact) || len(s.contacts) >= maxContacts {
 		return out, nil
 	}
 	out.Events = []entity.New{{Body: &idn.Event{Body: &idn.Event_Linked{Linked: &idn.Linked{Contact: contact.Bytes()}}}}}
-	for _, other := range s.contacts {
+	for _, other := range id.ListFromBytes(told) {
 		out.Effects = append(out.Effects, entity.Send{
 			Target: id.Ref{Kind: id.Contact, ID: other}, Subject: env.Self.ID,
 			Body: &ctc.Command{Body: &ctc.Command_SameAs{SameAs: &ctc.SameAs{Contacts: [][]byte{contact.Bytes()}}}},
@@ -126,6 +134,9 @@ func (s *State) Evolve(e *event.Event) {
 	if l := body.GetLeased(); l != nil {
 		s.lease = l
 	}
+	if l := body.GetEntered(); l != nil {
+		s.applyEntered(id.FromBytes(l.Contact))
+	}
 	if c := id.FromBytes(body.GetLinked().GetContact()); !c.IsZero() && !slices.Contains(s.contacts, c) {
 		s.contacts = append(s.contacts, c)
 	}
@@ -139,7 +150,7 @@ func (s *State) Dirty() []entity.Row { return nil }
 
 // Head encodes the state.
 func (s *State) Head() []byte {
-	m := &idn.State{Contacts: s.others(id.ID{}), Lease: s.lease}
+	m := &idn.State{Contacts: s.others(id.ID{}), Lease: s.lease, Entered: id.ListBytes(s.entered)}
 	m.ProtoReflect().SetUnknown(s.unknown)
 	b, err := m.MarshalVT()
 	if err != nil {
@@ -154,10 +165,8 @@ func (s *State) LoadHead(head []byte) error {
 	if err := m.UnmarshalVT(head); err != nil {
 		return fmt.Errorf("identity: head row: %w", err)
 	}
-	s.contacts, s.lease = nil, m.Lease
-	for _, c := range m.Contacts {
-		s.contacts = append(s.contacts, id.FromBytes(c))
-	}
+	s.contacts, s.entered = id.ListFromBytes(m.Contacts), id.ListFromBytes(m.Entered)
+	s.lease = m.Lease
 	s.unknown = m.ProtoReflect().GetUnknown()
 	return nil
 }
@@ -168,4 +177,6 @@ func (s *State) LoadRow(rest, _ []byte, _ bool) error {
 }
 
 // View lists the contacts that use the key.
-func (s *State) View() *idn.View { return &idn.View{Contacts: s.others(id.ID{})} }
+func (s *State) View() *idn.View {
+	return &idn.View{Contacts: id.ListBytes(s.contacts), Entered: id.ListBytes(s.entered)}
+}

@@ -175,6 +175,9 @@ func TestGolden(t *testing.T) {
 	}
 	leased, _ := s.Decide(entity.Input{By: event.System, Body: lease("a", time.Second)}, &entity.Env{Self: self, Now: now, ClusterVersion: identity.LeaseSince})
 	log = append(log, event.Event{Seq: 3, At: now, Version: 1, By: event.System, Body: leased.Events[0].Body})
+	enter := &idn.Command{Body: &idn.Command_Enter{Enter: &idn.Link{Contact: name("c").Bytes()}}}
+	entered, _ := s.Decide(entity.Input{By: fromContact(name("c")), Body: enter}, &entity.Env{ClusterVersion: identity.EnteredSince})
+	log = append(log, event.Event{Seq: 4, At: now, Version: 1, By: fromContact(name("c")), Body: entered.Events[0].Body})
 	stage.Golden(t, identity.Type(), log, "identity")
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -54,7 +55,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	case *asd.Command_Add:
 		return s.add(c.Add, env)
 	case *asd.Command_Forget:
-		return s.forget(c.Forget), nil
+		return s.forget(c.Forget, env.Config), nil
 	case *asd.Command_Find:
 		return s.find(c.Find, v)
 	case *asd.Command_FindSenders:
@@ -218,11 +219,16 @@ func (s *State) removeSenders(ids [][]byte, v viewer) (entity.Outcome, error) {
 }
 
 // forget erases what belongs to a customer or a conversation that is erased.
-func (s *State) forget(c *asd.Forget) entity.Outcome {
+func (s *State) forget(c *asd.Forget, config *centre.Config) entity.Outcome {
+	requester := viewer{config.Author(id.FromBytes(c.By)), config}
 	mails := newestFirst(s.mails, func(m *asd.Mail) bool {
-		return concerns(m, c.Contacts) || answers(m, c.Conversation)
+		return concerns(m, c.Contacts) || answers(m, c.Conversation) ||
+			len(c.Unproven) > 0 && contains(m.Contacts, c.Unproven) && requester.sees(m)
 	})
-	senders := newestFirst(s.senders, func(m *asd.Sender) bool { return contains(c.Contacts, m.Contact) })
+	senders := newestFirst(s.senders, func(m *asd.Sender) bool {
+		return contains(c.Contacts, m.Contact) ||
+			len(c.Unproven) > 0 && bytes.Equal(m.Contact, c.Unproven) && requester.seesInbox(m.Inbox)
+	})
 	return removal(mails, senders, nil, "with a customer or a conversation")
 }
 

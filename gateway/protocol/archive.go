@@ -42,6 +42,7 @@ type ArchivedCustomer struct {
 	EmailVerified bool              `json:"email_verified,omitempty" doc:"email is proven to be the customer's"`
 	Addresses     []ArchivedAddress `json:"addresses,omitempty" doc:"messages from these reach this customer"`
 	Ban           *ArchivedBan      `json:"ban,omitempty"`
+	Entered       bool              `json:"entered,omitempty" doc:"somebody has entered email for a ticket; the record is exported and erased with the customer of that address"`
 
 	Name       string   `json:"name,omitempty"`
 	Email      string   `json:"email,omitempty"`

@@ -26,7 +26,7 @@ type CustomerData struct {
 // DataRecord is one record of a customer.
 type DataRecord struct {
 	Contact     string      `json:"contact"`
-	Relation    string      `json:"relation,omitempty" enum:"merged,signed_in" doc:"of another record: an agent has merged it, or the customer has signed in with its browser"`
+	Relation    string      `json:"relation,omitempty" enum:"merged,signed_in,entered" doc:"of another record: an agent has merged it, the customer has signed in with its browser, or somebody has entered the address for a ticket"`
 	Name        string      `json:"name,omitempty"`
 	Email       string      `json:"email,omitempty"`
 	Verified    bool        `json:"verified,omitempty" doc:"the site has signed who it is"`

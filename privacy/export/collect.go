@@ -49,6 +49,11 @@ func (x Exporter) Collect(ctx context.Context, r archive.ExportRequest) (*protoc
 	if err := c.addRecord(ctx, main, ""); err != nil {
 		return nil, err
 	}
+	for _, record := range r.Entered {
+		if err := c.addRecord(ctx, record, "entered"); err != nil {
+			return nil, err
+		}
+	}
 	c.data.Customer, c.data.Records = c.data.Records[0], c.data.Records[1:]
 	for conversation := range c.begun {
 		if err := c.addConversation(ctx, conversation); err != nil {

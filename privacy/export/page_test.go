@@ -23,7 +23,7 @@ func TestAPageShowsEverything(t *testing.T) {
 			Contact: "ctc_1", Name: v("name"), Email: v("email"), ExternalIDs: []string{"4917"}, SiteID: v("site id"), Since: 1, Labels: []string{v("label")}, Attributes: values("attribute"),
 			EarlierNames: []string{v("earlier name")}, EarlierEmails: []string{v("earlier email")}, EarlierAttributes: values("earlier attribute"),
 		},
-		Records:  []protocol.DataRecord{{Relation: "merged", Name: v("merged")}, {Relation: "signed_in", Name: v("signed in")}},
+		Records:  []protocol.DataRecord{{Relation: "merged", Name: v("merged")}, {Relation: "signed_in", Name: v("signed in")}, {Relation: "entered"}},
 		SetAside: []protocol.DataSetAside{{At: 1, Email: "ann@example.org", Name: v("sender"), Subject: "Away", Preview: v("preview"), Size: 900}},
 		Bans:     []protocol.DataBan{{Reason: v("reason"), Range: v("range"), Until: 1}, {EndedAt: 1}},
 		Conversations: []protocol.DataConversation{{Kind: "live"}, {

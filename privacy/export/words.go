@@ -28,6 +28,7 @@ var texts = map[string][len(languages)]string{
 	"record":        {"Customer record", "Kundendatensatz", "Rekord klienta", "Fiche client", "Ficha del cliente", "سجل العميل"},
 	"merged":        {"Record that was merged into it", "Damit zusammengeführter Datensatz", "Rekord scalony z tym rekordem", "Fiche fusionnée avec celle-ci", "Ficha combinada con esta", "سجل دُمج فيه"},
 	"signed_in":     {"Record from before signing in", "Datensatz von vor der Anmeldung", "Rekord sprzed zalogowania", "Fiche antérieure à la connexion", "Ficha anterior al inicio de sesión", "سجل سابق لتسجيل الدخول"},
+	"entered":       {"Record of tickets for the same address", "Datensatz mit Tickets für dieselbe Adresse", "Rekord zgłoszeń dla tego samego adresu", "Fiche des tickets pour la même adresse", "Ficha de los tickets para la misma dirección", "سجل تذاكر للعنوان نفسه"},
 	"id":            {"Identifier of the record", "Kennung des Datensatzes", "Identyfikator rekordu", "Identifiant de la fiche", "Identificador de la ficha", "معرّف السجل"},
 	"name":          {"Name", "Name", "Imię i nazwisko", "Nom", "Nombre", "الاسم"},
 	"email":         {"E-mail", "E-Mail", "E-mail", "E-mail", "Correo electrónico", "البريد الإلكتروني"},

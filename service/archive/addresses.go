@@ -6,7 +6,6 @@ import (
 	"context"
 	"slices"
 
-	"parley/actors"
 	"parley/engine/channel"
 	"parley/engine/contact"
 	"parley/engine/id"
@@ -26,14 +25,14 @@ func addressesOf(ctx context.Context, b backend.Backend, self id.ID, card *ctc.V
 	var all []*ctc.Address
 	if card.SiteId != "" {
 		for inbox := range b.Config().Inboxes {
-			if leads, err := leadsTo(ctx, b, contact.BySiteID(b.Derive, inbox, card.SiteId), self, card); err != nil {
+			if leads, err := service.LeadsTo(ctx, b, contact.BySiteID(b.Derive, inbox, card.SiteId), self, card); err != nil {
 				return nil, err
 			} else if leads {
 				all = append(all, &ctc.Address{Channel: conv.Channel_WEB, Inbox: inbox.Bytes(), Id: card.SiteId})
 			}
 		}
 	}
-	email, err := derivedFrom(ctx, b, self, card)
+	email, err := service.DerivedFrom(ctx, b, self, card)
 	if email != "" {
 		all = append(all, &ctc.Address{Channel: conv.Channel_EMAIL, Id: email})
 	}
@@ -60,37 +59,6 @@ func addressesOf(ctx context.Context, b backend.Backend, self id.ID, card *ctc.V
 
 func hasAddress(all []*ctc.Address, a *ctc.Address) bool {
 	return slices.ContainsFunc(all, func(o *ctc.Address) bool { return contact.SameAddress(o, a) })
-}
-
-// leadsTo reports whether a derived contact is a record, or still leads to it after an erasure has removed its list of imported addresses.
-func leadsTo(ctx context.Context, b backend.Backend, derived, self id.ID, card *ctc.View) (bool, *protocol.Error) {
-	if derived == self || card.ErasedAt == 0 {
-		return derived == self, nil
-	}
-	record, _, err := service.RecordOf(ctx, b, derived)
-	return record == self, err
-}
-
-// derivedFrom returns the e-mail address from which the id of a record is derived, or "". If an agent has changed the address since, the
-// first event has it.
-func derivedFrom(ctx context.Context, b backend.Backend, self id.ID, card *ctc.View) (string, *protocol.Error) {
-	if card.Email == "" {
-		return "", nil
-	}
-	if leads, err := leadsTo(ctx, b, contact.ByEmail(b.Derive, card.Email), self, card); leads || err != nil {
-		return card.Email, err
-	}
-	if len(card.Device) > 0 || card.External != nil { // it is that of a browser or a messaging channel
-		return "", nil
-	}
-	events, err := b.History(ctx, actors.History{Target: id.Ref{Kind: id.Contact, ID: self}, Limit: 1})
-	for _, e := range events {
-		body, _ := e.Body.(*ctc.Event)
-		if first := cmp.Or(body.GetStarting().GetEmail(), body.GetUpdated().GetEmail()); contact.ByEmail(b.Derive, first) == self {
-			return first, nil
-		}
-	}
-	return "", service.Fault(err)
 }
 
 // holder is the record to which an address leads.

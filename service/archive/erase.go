@@ -32,30 +32,59 @@ func erase(ctx context.Context, x *service.Exec, b *protocol.Erase) (service.Pla
 	if r.Err != nil {
 		return service.Plan{}, r.Err
 	}
-	v, err := x.LoadContact(ctx, target)
-	if err == nil && len(v.Joined) > 0 {
-		v, err = x.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Joined)})
-	}
+	v, err := loadCustomer(ctx, x, target.ID)
 	if err != nil {
 		return service.Plan{}, err
 	}
 	target.ID = id.FromBytes(v.Id)
-	return service.Plan{Target: target, Body: &ctc.Command{Body: &ctc.Command_Erase{Erase: &ctc.Erase{}}}}, mayErase(ctx, x, v)
+	if err := mayErase(ctx, x, v); err != nil {
+		return service.Plan{}, err
+	}
+	entered, err := x.AllEntered(ctx, v)
+	if err != nil {
+		return service.Plan{}, err
+	}
+	c := &ctc.Erase{}
+	for _, record := range entered {
+		c.Entered = append(c.Entered, record.Id)
+	}
+	_, hidden, err := countLed(ctx, x, c.Entered)
+	if hidden > 0 {
+		err = alsoElsewhere()
+	}
+	return service.Plan{Target: target, Body: &ctc.Command{Body: &ctc.Command_Erase{Erase: c}}}, err
 }
 
-// mayErase checks that the caller could erase each conversation of a customer. Errors: forbidden, not_found if the caller sees none of them,
-// busy while part of the cluster does not answer.
+// mayErase checks that the caller could erase each conversation of a customer, and has access to the card. Errors: forbidden, not_found if
+// the caller sees none of them, and those of countLed.
 func mayErase(ctx context.Context, x *service.Exec, customer *ctc.View) *protocol.Error {
 	records := [][]byte{customer.Id}
 	for _, m := range customer.Merged {
 		records = append(records, m.Contact)
 	}
-	seen, hidden := 0, 0
+	seen, hidden, err := countLed(ctx, x, records)
+	switch {
+	case err != nil:
+		return err
+	case seen == 0 && service.WithoutConversation(customer) && !x.ReadsWithoutConversation(customer):
+		return protocol.NewError(protocol.NotFound)
+	case hidden == 0:
+		return x.CheckCard(ctx, customer)
+	case seen == 0:
+		return protocol.NewError(protocol.NotFound)
+	}
+	return alsoElsewhere()
+}
+
+// countLed counts the conversations of records that the caller could erase, and the others. Errors: busy while part of the cluster does
+// not answer.
+func countLed(ctx context.Context, x *service.Exec, records [][]byte) (seen, hidden int, _ *protocol.Error) {
+	ask := func(q *listing.Query) (*listing.Page, bool) { return index.List.Ask(ctx, x.Backend, q) }
 	for _, record := range records {
-		for v, err := range listing.All(&listing.Query{All: true, Contact: record}, func(q *listing.Query) (*listing.Page, bool) { return index.List.Ask(ctx, x.Backend, q) }) {
+		for v, err := range listing.All(&listing.Query{All: true, Contact: record}, ask) {
 			switch {
 			case err != nil:
-				return service.Fault(actors.ErrBusy)
+				return 0, 0, service.Fault(actors.ErrBusy)
 			case v.ErasedAt != 0:
 			case conversation.LedBy(v, x.Backend.Config(), x.Caller.ID):
 				seen++
@@ -64,14 +93,10 @@ func mayErase(ctx context.Context, x *service.Exec, customer *ctc.View) *protoco
 			}
 		}
 	}
-	switch {
-	case seen == 0 && service.WithoutConversation(customer) && !x.ReadsWithoutConversation(customer):
-		return protocol.NewError(protocol.NotFound)
-	case hidden == 0:
-		return nil
-	case seen == 0:
-		return protocol.NewError(protocol.NotFound)
-	}
+	return seen, hidden, nil
+}
+
+func alsoElsewhere() *protocol.Error {
 	return protocol.NewError(protocol.Forbidden).Say("This customer also has conversations in queues that you do not see. Ask somebody who sees all queues.")
 }
 

@@ -81,7 +81,7 @@ func (c *customerImport) check(ctx context.Context, known id.ID) (err *protocol.
 	i := cmp.Or(c.Card.Identified, &ctc.Identified{})
 	// In other products the address alone says who writes an e-mail.
 	if email := (&ctc.Address{Channel: conv.Channel_EMAIL, Id: c.Card.Email}); c.foreign && email.Id != "" && !hasAddress(i.Addresses, email) &&
-		(i.SiteId == "" || i.EmailProven) {
+		(i.SiteId == "" || i.EmailProven) && !i.Entered {
 		i.Addresses = append(i.Addresses, email)
 	}
 	slices.SortStableFunc(i.Addresses, func(a, b *ctc.Address) int { return cmp.Compare(a.Channel, b.Channel) }) // the site, e-mail, the others

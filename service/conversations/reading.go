@@ -89,8 +89,9 @@ func find(ctx context.Context, x *service.Exec, b *protocol.Find) (*protocol.Row
 // maxCardConversations is how many conversations a card shows.
 const maxCardConversations = 20
 
-// maxSameLooks is that limit for each contact who may be the same person.
-const maxSameLooks = 5
+// maxSameLooks is how many conversations of each other record a card checks. It does not depend on the number of these records, which
+// would show how many of them are hidden.
+const maxSameLooks = 10
 
 // card returns a customer if the caller may read one of the newest conversations, with all of these that the caller may read.
 func card(ctx context.Context, x *service.Exec, b *protocol.OfContact) (*protocol.CardOK, *protocol.Error) {
@@ -120,16 +121,40 @@ func card(ctx context.Context, x *service.Exec, b *protocol.OfContact) (*protoco
 	if !x.Caller.Can(service.ConversationRead) { // a row has the subject and the last message
 		return ok, nil
 	}
-	ok.Conversations = append(ok.Conversations, rows...)
-	others := v.MaybeSame[:min(maxCardConversations, len(v.MaybeSame))]
+	entered, err := x.NewestEntered(ctx, v)
+	if err != nil {
+		return nil, err
+	}
+	same, err := maybeSame(ctx, x, v, entered)
+	if err != nil {
+		return nil, err
+	}
+	ok.Conversations = newestRows(ctx, x, append(ok.Conversations, rows...), entered)
+	ok.MaybeSame = newestRows(ctx, x, ok.MaybeSame, same)
+	return ok, nil
+}
+
+// maybeSame returns the other customers who have given the address of a card, without its own entered records.
+func maybeSame(ctx context.Context, x *service.Exec, card *ctc.View, entered []*ctc.View) ([]*ctc.View, *protocol.Error) {
+	others, err := x.MaybeSame(ctx, card)
+	listed := append([]*ctc.View{card}, entered...)
 	for _, other := range others {
-		if o, err := x.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(other)}); err == nil && !bytes.Equal(o.Id, v.Id) {
-			newest, _ := x.ContactRows(ctx, o, max(1, maxCardConversations/len(others)), max(maxSameLooks, service.MaxCardLooks/len(others)))
-			ok.MaybeSame = append(ok.MaybeSame, newest...)
+		v, err := x.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: other})
+		if err == nil && !slices.ContainsFunc(listed, func(l *ctc.View) bool { return bytes.Equal(l.Id, v.Id) }) {
+			listed = append(listed, v)
 		}
 	}
-	slices.SortStableFunc(ok.MaybeSame, func(a, b protocol.Row) int { return cmp.Compare(b.StartedAt, a.StartedAt) })
-	return ok, nil
+	return listed[1+len(entered):], err
+}
+
+// newestRows adds the conversations of records that the caller may read to rows, and keeps as many as a card shows, newest first.
+func newestRows(ctx context.Context, x *service.Exec, rows []protocol.Row, records []*ctc.View) []protocol.Row {
+	for _, v := range records {
+		newest, _ := x.ContactRows(ctx, v, maxSameLooks, maxSameLooks)
+		rows = append(rows, newest...)
+	}
+	slices.SortStableFunc(rows, func(a, b protocol.Row) int { return cmp.Compare(b.StartedAt, a.StartedAt) })
+	return rows[:min(len(rows), maxCardConversations)]
 }
 
 // mergedContacts returns the records that were merged into a customer's.

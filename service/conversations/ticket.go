@@ -34,6 +34,7 @@ func (svc *Service) ticket(ctx context.Context, x *service.Exec, b *protocol.Tic
 		Key: x.Key.Bytes(), Message: newPost(x, b.Text), Topic: b.Topic, Consent: b.Consent, Answers: readValues(&r, b.Fields),
 		Device: x.Caller.Device.Bytes(), Network: x.Caller.Network.Bytes(), Proactive: r.LimitText("proactive", b.Proactive, centre.MaxProactive),
 	}
+	s.Entered = x.Entered
 	r.Text(b.Text, 1, x.TextLimit) // the contact names it among the missing fields
 	s.Conversation = r.OptionalID(id.Conversation, "conv", b.Conv)
 	if r.Err != nil {
@@ -98,7 +99,7 @@ func ticketFor(ctx context.Context, x *service.Exec, b *protocol.Ticket, c *conv
 	if b.Inbox != "" {
 		create.Inbox = r.IDBytes(id.Inbox, "inbox", b.Inbox)
 	}
-	target := id.Ref{Kind: id.Contact, ID: contact.ByEmail(x.Backend.Derive, c.Email)}
+	target := id.Ref{Kind: id.Contact}
 	if b.Contact != "" {
 		target.ID = r.ID(id.Contact, "contact", b.Contact)
 	} else if c.Email == "" {
@@ -107,6 +108,7 @@ func ticketFor(ctx context.Context, x *service.Exec, b *protocol.Ticket, c *conv
 	if r.Err != nil {
 		return service.Plan{}, r.Err
 	}
+	place := cmp.Or(id.FromBytes(c.Queue), id.FromBytes(create.Inbox)) // as the command names it
 	if b.Inbox == "" {
 		inbox, err := inboxFor(ctx, x, b)
 		if err != nil {
@@ -116,7 +118,8 @@ func ticketFor(ctx context.Context, x *service.Exec, b *protocol.Ticket, c *conv
 	}
 	var err *protocol.Error
 	if b.Contact == "" {
-		if target.ID, _, err = service.RecordOf(ctx, x.Backend, target.ID); err != nil {
+		target.ID, create.Entered, err = x.TicketRecord(ctx, c.Email, place)
+		if err != nil {
 			return service.Plan{}, err
 		}
 	}

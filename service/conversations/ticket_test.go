@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"parley/engine/contact"
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
@@ -77,8 +76,8 @@ func TestTicketsOfAgents(t *testing.T) {
 	})
 }
 
-// An agent writes a ticket down for somebody who has telephoned. It is on the record of the address, as if it had come by e-mail, or on that
-// of a known customer (F32).
+// An agent writes a ticket down for somebody who has telephoned. The tickets for a new address share an entered record, and that
+// of a known customer is on the customer's (F32).
 func TestTicketsWithoutAConversation(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		agent := r.As(service.Agent)
@@ -87,8 +86,7 @@ func TestTicketsWithoutAConversation(t *testing.T) {
 		second := Do[protocol.StartOK](agent, "ticket", form)
 		a := Do[protocol.RowOK](agent, "view", protocol.OfConv{Conv: first.Conv}).Row
 		b := Do[protocol.RowOK](agent, "view", protocol.OfConv{Conv: second.Conv}).Row
-		card := id.Format(id.Contact, contact.ByEmail(r.Node.Derive, "cy@example.org"))
-		if a.Kind != "ticket" || a.Status != "new" || a.Name != "Cy" || a.Email != "cy@example.org" || a.Subject != "Invoice" || a.Contact != card || b.Contact != card || a.Conv == b.Conv {
+		if a.Kind != "ticket" || a.Status != "new" || a.Name != "Cy" || a.Email != "cy@example.org" || a.Subject != "Invoice" || a.Contact != b.Contact || a.Conv == b.Conv {
 			t.Errorf("%+v\n%+v", a, b)
 		}
 		chat := Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello?"})

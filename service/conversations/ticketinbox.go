@@ -25,7 +25,7 @@ func inboxFor(ctx context.Context, x *service.Exec, b *protocol.Ticket) (id.ID, 
 	config := x.Backend.Config()
 	choice := inboxChoice{config: config, caller: x.Caller.ID}
 	choice.queue = id.FromBytes(r.OptionalID(id.Queue, "queue", b.Queue))
-	if len(config.Inboxes) < 2 {
+	if len(config.Inboxes) < 2 || b.Contact == "" && !x.Caller.Can(service.ContactRead) {
 		return choice.best(), nil
 	}
 	records, err := recordsOfTicket(ctx, x, b)

@@ -10,6 +10,7 @@ import (
 	"parley/engine/contact"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/identity"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/idn"
@@ -24,7 +25,7 @@ import (
 // A key may be any identifier, because a channel derives it from the message. Starts are not limited here: there is no browser or network
 // address to count, and the sender could not be asked to try again. The channel limits its senders itself.
 type Sender struct {
-	// Contact is the record of the address.
+	// Contact is the record of the address, or an entered record if the message does not prove who has written it.
 	Contact id.ID
 	// Muted is the sender's muted conversation in the inbox, or nil. It takes the messages that would begin another one (F30).
 	Muted *conv.View
@@ -34,13 +35,25 @@ type Sender struct {
 	env     *service.Env
 	inbox   id.ID
 	address string
+	entered bool // Contact is an entered record
 }
 
-// Sender admits the sender of a message to an inbox. address is normalised. answered is the conversation that the message answers, or nil.
-// It may block.
+// Envelope is what a channel knows about the sender of a message.
+type Envelope struct {
+	Inbox    id.ID
+	Address  string     // normalised
+	Answered *conv.View // the conversation that the message answers, or nil
+	// Unconfirmed is set if the mail server could not confirm the address.
+	Unconfirmed bool
+	// EnteredBy is who has forwarded the message or named its sender, or nil. Key is that of the ticket which the message would begin.
+	EnteredBy *service.Caller
+	Key       id.ID
+}
+
+// Sender admits the sender of a message to an inbox. It may block.
 //
-// Errors: banned, also if the customer of answered is banned (F31), busy, and those of the backend.
-func (svc *Service) Sender(ctx context.Context, inbox id.ID, address string, answered *conv.View) (*Sender, *protocol.Error) {
+// Errors: banned, also if the customer of the answered conversation is banned (F31), busy, and those of the backend.
+func (svc *Service) Sender(ctx context.Context, e Envelope) (*Sender, *protocol.Error) {
 	all, err := svc.StoredBans(ctx)
 	if err != nil {
 		return nil, err
@@ -48,16 +61,23 @@ func (svc *Service) Sender(ctx context.Context, inbox id.ID, address string, ans
 	banned := func(c id.ID) *protocol.Error {
 		return svc.BannedBy(all, &service.Caller{Role: service.Customer, ID: c})
 	}
-	s := &Sender{env: svc.Env, inbox: inbox, address: address}
-	if s.Contact, _, err = service.RecordOf(ctx, svc.Backend, contact.ByEmail(svc.Backend.Derive, address)); err != nil {
+	s := &Sender{env: svc.Env, inbox: e.Inbox, address: e.Address}
+	if e.EnteredBy != nil {
+		x := &service.Exec{Env: svc.Env, Caller: e.EnteredBy, Key: e.Key}
+		s.Contact, s.entered, err = x.TicketRecord(ctx, e.Address, e.Inbox)
+	} else {
+		s.Contact, _, err = service.RecordOf(ctx, svc.Backend, contact.ByEmail(svc.Backend.Derive, e.Address))
+	}
+	if err != nil {
 		return nil, err
 	}
-	for _, c := range []id.ID{s.Contact, id.FromBytes(answered.GetContact())} {
-		if err := banned(c); err != nil {
-			return nil, err
-		}
+	if err := cmp.Or(banned(s.Contact), banned(id.FromBytes(e.Answered.GetContact()))); err != nil {
+		return nil, err
 	}
-	claims, err := service.ViewOf[*idn.View](ctx, svc.Backend, contact.Claimed(svc.Backend.Derive, address))
+	if s.entered { // the customer's ban or muted conversation would show that the customer exists
+		return s, nil
+	}
+	claims, err := service.ViewOf[*idn.View](ctx, svc.Backend, contact.Claimed(svc.Backend.Derive, e.Address))
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +86,10 @@ func (svc *Service) Sender(ctx context.Context, inbox id.ID, address string, ans
 			return nil, err
 		}
 	}
-	return s, nil
+	if e.Unconfirmed && svc.Backend.ClusterVersion() >= identity.EnteredSince { // only now, so that it is no way around a ban
+		s.Contact, s.entered = contact.ByEntry(svc.Backend.Derive, id.ID{}, e.Inbox, e.Address), true
+	}
+	return s, banned(s.Contact)
 }
 
 // consider applies the ban or the muted conversation of a record that has the sender's address, if it is proven to be the sender's.
@@ -177,7 +200,8 @@ func (s *Sender) Ticket(ctx context.Context, key id.ID, name, subject string, p 
 
 // run executes a command of the table and waits for its answer.
 func (s *Sender) run(ctx context.Context, command string, key, customer id.ID, p *conv.Post, body any) (any, *protocol.Error) {
-	x := &service.Exec{Env: s.env, Caller: &service.Caller{Role: service.Customer, ID: customer, Inbox: s.inbox}, Key: key, Inbound: p}
+	caller := &service.Caller{Role: service.Customer, ID: customer, Inbox: s.inbox}
+	x := &service.Exec{Env: s.env, Caller: caller, Key: key, Inbound: p, Entered: s.entered}
 	return x.Table.Find(command).Await(ctx, x, body)
 }
 

@@ -23,7 +23,7 @@ type Intake interface {
 	Display(ctx context.Context, raw []byte) (*protocol.Original, *protocol.Error)
 	// Accept gives a set-aside e-mail to its conversation, or begins a ticket with it, and returns that conversation. address is that of the
 	// customer if the e-mail has no sender. It can be repeated. Errors: those of the commands send and ticket.
-	Accept(ctx context.Context, m *asd.Mail, raw []byte, address string) (id.ID, *protocol.Error)
+	Accept(ctx context.Context, m *asd.Mail, raw []byte, address string, by *service.Caller) (id.ID, *protocol.Error)
 }
 
 // mailFormats has true for the format that returns an e-mail unchanged.

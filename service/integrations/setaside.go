@@ -149,7 +149,7 @@ func (svc *Service) acceptMail(ctx context.Context, x *service.Exec, b *protocol
 	case b.Always && !x.Backend.Config().Sees(x.Caller.ID, home):
 		return service.Plan{}, protocol.NewError(protocol.Forbidden).Say("Only supervisors of the inbox's queue can always accept a sender.")
 	default:
-		if ticket, err = svc.Intake.Accept(ctx, m, raw, address); err != nil {
+		if ticket, err = svc.Intake.Accept(ctx, m, raw, address, x.Caller); err != nil {
 			return service.Plan{}, err
 		}
 	}

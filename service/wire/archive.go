@@ -39,7 +39,7 @@ func ArchivedCustomer(self id.ID, card *ctc.View, addresses []*ctc.Address, bann
 	a := protocol.ArchivedCustomer{
 		ID: id.Format(id.Contact, self), Name: card.GetName(), Email: card.GetEmail(),
 		Labels: labelNames(card.GetLabels(), c), Attributes: Values(card.GetAttributes()),
-		SiteID: card.GetSiteId(), Verified: card.GetVerified(), EmailVerified: card.GetEmailProven(),
+		SiteID: card.GetSiteId(), Verified: card.GetVerified(), EmailVerified: card.GetEmailProven(), Entered: card.GetEntered(),
 	}
 	for _, one := range addresses {
 		if inbox := c.Inbox(id.FromBytes(one.Inbox)).GetName(); one.Channel == conv.Channel_WEB {

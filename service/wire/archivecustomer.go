@@ -10,6 +10,7 @@ import (
 	"parley/engine/channel"
 	"parley/engine/contact"
 	"parley/engine/id"
+	"parley/engine/identity"
 	"parley/engine/msg/ban"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
@@ -43,7 +44,7 @@ func (n *ArchiveNames) ReadCustomer(a *protocol.ArchivedCustomer, inbox string) 
 		r.leaveOut("the customer's e-mail address is left out, because it is not valid")
 	}
 	u := &UnarchivedCustomer{Card: &ctc.Import{Name: name, Email: email, Labels: r.labels(a.Labels), Attributes: r.values(centre.Subject_CONTACT, a.Attributes)}}
-	identified := a.SiteID != "" || a.Verified || a.EmailVerified || len(a.Addresses) > 0 || a.Ban != nil
+	identified := a.SiteID != "" || a.Verified || a.EmailVerified || len(a.Addresses) > 0 || a.Ban != nil || a.Entered
 	if identified && r.supports("the customer's user id, verification, addresses and ban") {
 		u.Card.Identified = r.identified(a)
 		if b := a.Ban; b != nil {
@@ -61,6 +62,10 @@ func maskingRank(i *centre.Inbox) []int {
 
 func (r *archiveReader) identified(a *protocol.ArchivedCustomer) *ctc.Identified {
 	i := &ctc.Identified{SiteId: a.SiteID, Verified: a.Verified, EmailProven: a.EmailVerified}
+	i.Entered = a.Entered && r.clusterVersion >= identity.EnteredSince
+	if a.Entered && !i.Entered {
+		r.leaveOut("the record is not exported and erased with the customer of its address, because that needs cluster version %d", identity.EnteredSince)
+	}
 	if !validExternalID(a.SiteID) {
 		r.leaveOut("the customer's user id is left out, because it is too long or has control characters")
 		i.SiteId, i.Verified = "", false

@@ -990,6 +990,8 @@ type Forget struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contacts      [][]byte               `protobuf:"bytes,1,rep,name=contacts,proto3" json:"contacts,omitempty"`
 	Conversation  []byte                 `protobuf:"bytes,2,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Unproven      []byte                 `protobuf:"bytes,3,opt,name=unproven,proto3" json:"unproven,omitempty"` // the contact of an address on the card. Of its e-mails, only those that by sees are erased
+	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`             // who requested the erasure
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1034,6 +1036,20 @@ func (x *Forget) GetContacts() [][]byte {
 func (x *Forget) GetConversation() []byte {
 	if x != nil {
 		return x.Conversation
+	}
+	return nil
+}
+
+func (x *Forget) GetUnproven() []byte {
+	if x != nil {
+		return x.Unproven
+	}
+	return nil
+}
+
+func (x *Forget) GetBy() []byte {
+	if x != nil {
+		return x.By
 	}
 	return nil
 }
@@ -1268,10 +1284,12 @@ const file_engine_msg_asd_asd_proto_rawDesc = "" +
 	"\x06ticket\x18\x02 \x01(\fR\x06ticket\x12\x16\n" +
 	"\x06always\x18\x03 \x01(\bR\x06always\"\x1a\n" +
 	"\x06Remove\x12\x10\n" +
-	"\x03ids\x18\x01 \x03(\fR\x03ids\"H\n" +
+	"\x03ids\x18\x01 \x03(\fR\x03ids\"t\n" +
 	"\x06Forget\x12\x1a\n" +
 	"\bcontacts\x18\x01 \x03(\fR\bcontacts\x12\"\n" +
-	"\fconversation\x18\x02 \x01(\fR\fconversation\"Q\n" +
+	"\fconversation\x18\x02 \x01(\fR\fconversation\x12\x1a\n" +
+	"\bunproven\x18\x03 \x01(\fR\bunproven\x12\x0e\n" +
+	"\x02by\x18\x04 \x01(\fR\x02by\"Q\n" +
 	"\aRemoved\x12\x14\n" +
 	"\x05mails\x18\x01 \x03(\fR\x05mails\x12\x18\n" +
 	"\asenders\x18\x02 \x03(\fR\asenders\x12\x16\n" +

@@ -480,6 +480,7 @@ type Identified struct {
 	Addresses     []*Address             `protobuf:"bytes,4,rep,name=addresses,proto3" json:"addresses,omitempty"`
 	Banned        bool                   `protobuf:"varint,5,opt,name=banned,proto3" json:"banned,omitempty"`      // the customer's ban was imported, so a later import does not bring it back
 	Receiving     []byte                 `protobuf:"bytes,6,opt,name=receiving,proto3" json:"receiving,omitempty"` // an open conversation that gets the next message of its messaging channel
+	Entered       bool                   `protobuf:"varint,7,opt,name=entered,proto3" json:"entered,omitempty"`    // as in View. Since cluster version 6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -556,6 +557,13 @@ func (x *Identified) GetReceiving() []byte {
 	return nil
 }
 
+func (x *Identified) GetEntered() bool {
+	if x != nil {
+		return x.Entered
+	}
+	return false
+}
+
 // Address is what a channel knows a customer by: the site's identifier, an e-mail address, or an id in a messaging channel.
 type Address struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -628,7 +636,9 @@ func (x *Address) GetAlias() string {
 // Erase is both the command and its event.
 type Erase struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	At            int64                  `protobuf:"varint,1,opt,name=at,proto3" json:"at,omitempty"` // unix ms; in a command of the cluster: when it was requested
+	At            int64                  `protobuf:"varint,1,opt,name=at,proto3" json:"at,omitempty"`          // unix ms; in a command of the cluster: when it was requested
+	By            []byte                 `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`           // in a command of the cluster: who requested it
+	Entered       [][]byte               `protobuf:"bytes,3,rep,name=entered,proto3" json:"entered,omitempty"` // in a command of an agent: the customer's entered records, which are erased too
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -668,6 +678,20 @@ func (x *Erase) GetAt() int64 {
 		return x.At
 	}
 	return 0
+}
+
+func (x *Erase) GetBy() []byte {
+	if x != nil {
+		return x.By
+	}
+	return nil
+}
+
+func (x *Erase) GetEntered() [][]byte {
+	if x != nil {
+		return x.Entered
+	}
+	return nil
 }
 
 // Forget names a conversation of the card, or a record that was merged into it.
@@ -858,7 +882,8 @@ type CreateTicket struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Ticket        *conv.CreateTicket     `protobuf:"bytes,1,opt,name=ticket,proto3" json:"ticket,omitempty"`
 	Inbox         []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"`
-	Name          string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"` // of the customer
+	Name          string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`        // of the customer
+	Entered       bool                   `protobuf:"varint,4,opt,name=entered,proto3" json:"entered,omitempty"` // as in Start
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -912,6 +937,13 @@ func (x *CreateTicket) GetName() string {
 		return x.Name
 	}
 	return ""
+}
+
+func (x *CreateTicket) GetEntered() bool {
+	if x != nil {
+		return x.Entered
+	}
+	return false
 }
 
 // Merge is what a record takes from another one. Of the attributes, those without a value are removed.
@@ -1260,6 +1292,7 @@ type Start struct {
 	Subject       string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"`           // of a ticket
 	Conversation  []byte                 `protobuf:"bytes,115,opt,name=conversation,proto3" json:"conversation,omitempty"` // a waiting one, which becomes the ticket; empty = a new one begins
 	Previous      []byte                 `protobuf:"bytes,116,opt,name=previous,proto3" json:"previous,omitempty"`         // that conversation, after it has refused because it had ended
+	Entered       bool                   `protobuf:"varint,1900,opt,name=entered,proto3" json:"entered,omitempty"`         // the contact is an entered record. Since cluster version 6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1453,6 +1486,13 @@ func (x *Start) GetPrevious() []byte {
 		return x.Previous
 	}
 	return nil
+}
+
+func (x *Start) GetEntered() bool {
+	if x != nil {
+		return x.Entered
+	}
+	return false
 }
 
 type Banned struct {
@@ -2638,6 +2678,7 @@ type Starting struct {
 	Email         string                 `protobuf:"bytes,5,opt,name=email,proto3" json:"email,omitempty"`    // normalised; empty = unchanged
 	Effect        uint64                 `protobuf:"varint,6,opt,name=effect,proto3" json:"effect,omitempty"` // seq of the effect conversation.Start, which a repeat of the key waits for
 	After         []byte                 `protobuf:"bytes,7,opt,name=after,proto3" json:"after,omitempty"`
+	Entered       bool                   `protobuf:"varint,8,opt,name=entered,proto3" json:"entered,omitempty"` // as in View. Since cluster version 6
 	Device        []byte                 `protobuf:"bytes,70,opt,name=device,proto3" json:"device,omitempty"`
 	Network       []byte                 `protobuf:"bytes,71,opt,name=network,proto3" json:"network,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -2721,6 +2762,13 @@ func (x *Starting) GetAfter() []byte {
 		return x.After
 	}
 	return nil
+}
+
+func (x *Starting) GetEntered() bool {
+	if x != nil {
+		return x.Entered
+	}
+	return false
 }
 
 func (x *Starting) GetDevice() []byte {
@@ -3013,8 +3061,8 @@ type View struct {
 	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
 	Email         string                 `protobuf:"bytes,3,opt,name=email,proto3" json:"email,omitempty"`
 	EmailProven   bool                   `protobuf:"varint,4,opt,name=email_proven,json=emailProven,proto3" json:"email_proven,omitempty"`
-	Conversations []*Line                `protobuf:"bytes,5,rep,name=conversations,proto3" json:"conversations,omitempty"` // newest last
-	MaybeSame     [][]byte               `protobuf:"bytes,6,rep,name=maybe_same,json=maybeSame,proto3" json:"maybe_same,omitempty"`
+	Conversations []*Line                `protobuf:"bytes,5,rep,name=conversations,proto3" json:"conversations,omitempty"`          // newest last
+	MaybeSame     [][]byte               `protobuf:"bytes,6,rep,name=maybe_same,json=maybeSame,proto3" json:"maybe_same,omitempty"` // stored before cluster version 6; the identity of the address has the others
 	Since         int64                  `protobuf:"varint,7,opt,name=since,proto3" json:"since,omitempty"`
 	Labels        [][]byte               `protobuf:"bytes,8,rep,name=labels,proto3" json:"labels,omitempty"`
 	Attributes    []*centre.Value        `protobuf:"bytes,9,rep,name=attributes,proto3" json:"attributes,omitempty"`
@@ -3031,6 +3079,7 @@ type View struct {
 	Receiving     []byte                 `protobuf:"bytes,1081,opt,name=receiving,proto3" json:"receiving,omitempty"`               // the conversation that got their last message
 	Addresses     []*Address             `protobuf:"bytes,1550,rep,name=addresses,proto3" json:"addresses,omitempty"`               // that an import has made lead to this card
 	BanImported   bool                   `protobuf:"varint,1551,opt,name=ban_imported,json=banImported,proto3" json:"ban_imported,omitempty"`
+	Entered       bool                   `protobuf:"varint,1900,opt,name=entered,proto3" json:"entered,omitempty"` // the record has the tickets for an address that somebody without access to its customer has entered
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3219,6 +3268,13 @@ func (x *View) GetBanImported() bool {
 	return false
 }
 
+func (x *View) GetEntered() bool {
+	if x != nil {
+		return x.Entered
+	}
+	return false
+}
+
 // State is the head row: the card without its lines, which are rows.
 type State struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3242,6 +3298,7 @@ type State struct {
 	Receiving     []byte                 `protobuf:"bytes,1081,opt,name=receiving,proto3" json:"receiving,omitempty"`               // the conversation that got their last message
 	Addresses     []*Address             `protobuf:"bytes,1550,rep,name=addresses,proto3" json:"addresses,omitempty"`               // that an import has made lead to this card
 	BanImported   bool                   `protobuf:"varint,1551,opt,name=ban_imported,json=banImported,proto3" json:"ban_imported,omitempty"`
+	Entered       bool                   `protobuf:"varint,1900,opt,name=entered,proto3" json:"entered,omitempty"` // as in View
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3416,6 +3473,13 @@ func (x *State) GetBanImported() bool {
 	return false
 }
 
+func (x *State) GetEntered() bool {
+	if x != nil {
+		return x.Entered
+	}
+	return false
+}
+
 var File_engine_msg_ctc_ctc_proto protoreflect.FileDescriptor
 
 const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
@@ -3454,7 +3518,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\n" +
 	"identified\x18\x06 \x01(\v2\x16.parley.ctc.IdentifiedR\n" +
 	"identified\x12\x12\n" +
-	"\x04into\x18\a \x01(\fR\x04into\"\xd3\x01\n" +
+	"\x04into\x18\a \x01(\fR\x04into\"\xed\x01\n" +
 	"\n" +
 	"Identified\x12\x1d\n" +
 	"\asite_id\x18\x01 \x01(\tB\x04\x80\xb5\x18\x03R\x06siteId\x12\x1a\n" +
@@ -3462,14 +3526,17 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\femail_proven\x18\x03 \x01(\bR\vemailProven\x121\n" +
 	"\taddresses\x18\x04 \x03(\v2\x13.parley.ctc.AddressR\taddresses\x12\x16\n" +
 	"\x06banned\x18\x05 \x01(\bR\x06banned\x12\x1c\n" +
-	"\treceiving\x18\x06 \x01(\fR\treceiving\"\x81\x01\n" +
+	"\treceiving\x18\x06 \x01(\fR\treceiving\x12\x18\n" +
+	"\aentered\x18\a \x01(\bR\aentered\"\x81\x01\n" +
 	"\aAddress\x12.\n" +
 	"\achannel\x18\x01 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
 	"\x02id\x18\x03 \x01(\tB\x04\x80\xb5\x18\x03R\x02id\x12\x1a\n" +
-	"\x05alias\x18\x04 \x01(\tB\x04\x80\xb5\x18\x03R\x05alias\"\x17\n" +
+	"\x05alias\x18\x04 \x01(\tB\x04\x80\xb5\x18\x03R\x05alias\"A\n" +
 	"\x05Erase\x12\x0e\n" +
-	"\x02at\x18\x01 \x01(\x03R\x02at\"F\n" +
+	"\x02at\x18\x01 \x01(\x03R\x02at\x12\x0e\n" +
+	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
+	"\aentered\x18\x03 \x03(\fR\aentered\"F\n" +
 	"\x06Forget\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x18\n" +
 	"\acontact\x18\x02 \x01(\fR\acontact\"V\n" +
@@ -3481,11 +3548,12 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\fconversation\x18\x02 \x01(\fR\fconversation\x120\n" +
 	"\x04from\x18\x03 \x01(\v2\x1c.parley.conv.ExternalAddressR\x04from\x12\x10\n" +
 	"\x03seq\x18\x04 \x01(\x04R\x03seq\x12\x0f\n" +
-	"\x02at\x18\xfe\b \x01(\x03R\x02at\"q\n" +
+	"\x02at\x18\xfe\b \x01(\x03R\x02at\"\x8b\x01\n" +
 	"\fCreateTicket\x121\n" +
 	"\x06ticket\x18\x01 \x01(\v2\x19.parley.conv.CreateTicketR\x06ticket\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x18\n" +
-	"\x04name\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\"\xc7\x01\n" +
+	"\x04name\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x18\n" +
+	"\aentered\x18\x04 \x01(\bR\aentered\"\xc7\x01\n" +
 	"\x05Merge\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
@@ -3509,7 +3577,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05Taken\x12*\n" +
 	"\x05value\x18\x01 \x01(\v2\x14.parley.centre.ValueR\x05value\x12,\n" +
 	"\x06before\x18\x02 \x01(\v2\x14.parley.centre.ValueR\x06before\x12\x16\n" +
-	"\x06proven\x18\x03 \x01(\bR\x06proven\"\xc4\x05\n" +
+	"\x06proven\x18\x03 \x01(\bR\x06proven\"\xdf\x05\n" +
 	"\x05Start\x12\x14\n" +
 	"\x05inbox\x18\x01 \x01(\fR\x05inbox\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
@@ -3535,7 +3603,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x04kind\x18q \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12\x1e\n" +
 	"\asubject\x18r \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12\"\n" +
 	"\fconversation\x18s \x01(\fR\fconversation\x12\x1a\n" +
-	"\bprevious\x18t \x01(\fR\bprevious\"j\n" +
+	"\bprevious\x18t \x01(\fR\bprevious\x12\x19\n" +
+	"\aentered\x18\xec\x0e \x01(\bR\aentered\"j\n" +
 	"\x06Banned\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x16\n" +
 	"\x06lifted\x18\x02 \x01(\bR\x06lifted\x12\x14\n" +
@@ -3628,7 +3697,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05token\x18\x02 \x01(\fR\x05token\x12\x1f\n" +
 	"\vtoken_until\x18\x03 \x01(\x03R\n" +
 	"tokenUntil\x12\x14\n" +
-	"\x05until\x18\x04 \x01(\x03R\x05until\"\xf8\x01\n" +
+	"\x05until\x18\x04 \x01(\x03R\x05until\"\x92\x02\n" +
 	"\bStarting\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x10\n" +
@@ -3636,7 +3705,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x04name\x18\x04 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
 	"\x05email\x18\x05 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x16\n" +
 	"\x06effect\x18\x06 \x01(\x04R\x06effect\x12\x14\n" +
-	"\x05after\x18\a \x01(\fR\x05after\x12\x1c\n" +
+	"\x05after\x18\a \x01(\fR\x05after\x12\x18\n" +
+	"\aentered\x18\b \x01(\bR\aentered\x12\x1c\n" +
 	"\x06device\x18F \x01(\fB\x04\x80\xb5\x18\x04R\x06device\x12\x1e\n" +
 	"\anetwork\x18G \x01(\fB\x04\x80\xb5\x18\x04R\anetwork\"L\n" +
 	"\fStartRefused\x12\"\n" +
@@ -3654,7 +3724,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x0e\n" +
 	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05ended\x18\x04 \x01(\bR\x05ended\x12\x10\n" +
-	"\x03key\x18\x05 \x01(\fR\x03key\"\x86\x06\n" +
+	"\x03key\x18\x05 \x01(\fR\x03key\"\xa1\x06\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
@@ -3680,7 +3750,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\bexternal\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\bexternal\x12\x1d\n" +
 	"\treceiving\x18\xb9\b \x01(\fR\treceiving\x122\n" +
 	"\taddresses\x18\x8e\f \x03(\v2\x13.parley.ctc.AddressR\taddresses\x12\"\n" +
-	"\fban_imported\x18\x8f\f \x01(\bR\vbanImported\"\xbf\x05\n" +
+	"\fban_imported\x18\x8f\f \x01(\bR\vbanImported\x12\x19\n" +
+	"\aentered\x18\xec\x0e \x01(\bR\aentered\"\xda\x05\n" +
 	"\x05State\x12\x18\n" +
 	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
 	"\x05email\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x1d\n" +
@@ -3704,7 +3775,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\bexternal\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\bexternal\x12\x1d\n" +
 	"\treceiving\x18\xb9\b \x01(\fR\treceiving\x122\n" +
 	"\taddresses\x18\x8e\f \x03(\v2\x13.parley.ctc.AddressR\taddresses\x12\"\n" +
-	"\fban_imported\x18\x8f\f \x01(\bR\vbanImportedB\x17Z\x15parley/engine/msg/ctcb\x06proto3"
+	"\fban_imported\x18\x8f\f \x01(\bR\vbanImported\x12\x19\n" +
+	"\aentered\x18\xec\x0e \x01(\bR\aenteredB\x17Z\x15parley/engine/msg/ctcb\x06proto3"
 
 var (
 	file_engine_msg_ctc_ctc_proto_rawDescOnce sync.Once

@@ -28,6 +28,7 @@ type Command struct {
 	//	*Command_Link
 	//	*Command_Claim
 	//	*Command_Lease
+	//	*Command_Enter
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -97,6 +98,15 @@ func (x *Command) GetLease() *Lease {
 	return nil
 }
 
+func (x *Command) GetEnter() *Link {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Enter); ok {
+			return x.Enter
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -113,11 +123,17 @@ type Command_Lease struct {
 	Lease *Lease `protobuf:"bytes,1550,opt,name=lease,proto3,oneof"` // from the cluster: takes, renews or ends the lease of the key
 }
 
+type Command_Enter struct {
+	Enter *Link `protobuf:"bytes,1900,opt,name=enter,proto3,oneof"` // from contact: this entered record has the key. Since cluster version 6
+}
+
 func (*Command_Link) isCommand_Body() {}
 
 func (*Command_Claim) isCommand_Body() {}
 
 func (*Command_Lease) isCommand_Body() {}
+
+func (*Command_Enter) isCommand_Body() {}
 
 // Lease gives a key to one holder for a time.
 type Lease struct {
@@ -282,6 +298,7 @@ type Event struct {
 	//
 	//	*Event_Linked
 	//	*Event_Leased
+	//	*Event_Entered
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -342,6 +359,15 @@ func (x *Event) GetLeased() *Lease {
 	return nil
 }
 
+func (x *Event) GetEntered() *Linked {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Entered); ok {
+			return x.Entered
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -354,9 +380,15 @@ type Event_Leased struct {
 	Leased *Lease `protobuf:"bytes,1550,opt,name=leased,proto3,oneof"`
 }
 
+type Event_Entered struct {
+	Entered *Linked `protobuf:"bytes,1900,opt,name=entered,proto3,oneof"`
+}
+
 func (*Event_Linked) isEvent_Body() {}
 
 func (*Event_Leased) isEvent_Body() {}
+
+func (*Event_Entered) isEvent_Body() {}
 
 type Linked struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -405,6 +437,7 @@ func (x *Linked) GetContact() []byte {
 type View struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contacts      [][]byte               `protobuf:"bytes,1,rep,name=contacts,proto3" json:"contacts,omitempty"`
+	Entered       [][]byte               `protobuf:"bytes,1900,rep,name=entered,proto3" json:"entered,omitempty"` // the newest entered records, oldest first; the events have all
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -446,11 +479,19 @@ func (x *View) GetContacts() [][]byte {
 	return nil
 }
 
+func (x *View) GetEntered() [][]byte {
+	if x != nil {
+		return x.Entered
+	}
+	return nil
+}
+
 // State is the head row.
 type State struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contacts      [][]byte               `protobuf:"bytes,1,rep,name=contacts,proto3" json:"contacts,omitempty"` // oldest first
 	Lease         *Lease                 `protobuf:"bytes,1550,opt,name=lease,proto3" json:"lease,omitempty"`
+	Entered       [][]byte               `protobuf:"bytes,1900,rep,name=entered,proto3" json:"entered,omitempty"` // as in View
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -499,16 +540,24 @@ func (x *State) GetLease() *Lease {
 	return nil
 }
 
+func (x *State) GetEntered() [][]byte {
+	if x != nil {
+		return x.Entered
+	}
+	return nil
+}
+
 var File_engine_msg_idn_idn_proto protoreflect.FileDescriptor
 
 const file_engine_msg_idn_idn_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/idn/idn.proto\x12\n" +
-	"parley.idn\"\x90\x01\n" +
+	"parley.idn\"\xbb\x01\n" +
 	"\aCommand\x12&\n" +
 	"\x04link\x18\x01 \x01(\v2\x10.parley.idn.LinkH\x00R\x04link\x12)\n" +
 	"\x05claim\x18\xb8\b \x01(\v2\x10.parley.idn.LinkH\x00R\x05claim\x12*\n" +
-	"\x05lease\x18\x8e\f \x01(\v2\x11.parley.idn.LeaseH\x00R\x05leaseB\x06\n" +
+	"\x05lease\x18\x8e\f \x01(\v2\x11.parley.idn.LeaseH\x00R\x05lease\x12)\n" +
+	"\x05enter\x18\xec\x0e \x01(\v2\x10.parley.idn.LinkH\x00R\x05enterB\x06\n" +
 	"\x04body\"L\n" +
 	"\x05Lease\x12\x16\n" +
 	"\x06holder\x18\x01 \x01(\fR\x06holder\x12\x15\n" +
@@ -518,18 +567,21 @@ const file_engine_msg_idn_idn_proto_rawDesc = "" +
 	"\acontact\x18\x01 \x01(\fR\acontact\"<\n" +
 	"\x05Reply\x12\x1a\n" +
 	"\bcontacts\x18\x01 \x03(\fR\bcontacts\x12\x17\n" +
-	"\x06leased\x18\x8e\f \x01(\bR\x06leased\"k\n" +
+	"\x06leased\x18\x8e\f \x01(\bR\x06leased\"\x9c\x01\n" +
 	"\x05Event\x12,\n" +
 	"\x06linked\x18\x01 \x01(\v2\x12.parley.idn.LinkedH\x00R\x06linked\x12,\n" +
-	"\x06leased\x18\x8e\f \x01(\v2\x11.parley.idn.LeaseH\x00R\x06leasedB\x06\n" +
+	"\x06leased\x18\x8e\f \x01(\v2\x11.parley.idn.LeaseH\x00R\x06leased\x12/\n" +
+	"\aentered\x18\xec\x0e \x01(\v2\x12.parley.idn.LinkedH\x00R\aenteredB\x06\n" +
 	"\x04body\"\"\n" +
 	"\x06Linked\x12\x18\n" +
-	"\acontact\x18\x01 \x01(\fR\acontact\"\"\n" +
+	"\acontact\x18\x01 \x01(\fR\acontact\"=\n" +
 	"\x04View\x12\x1a\n" +
-	"\bcontacts\x18\x01 \x03(\fR\bcontacts\"M\n" +
+	"\bcontacts\x18\x01 \x03(\fR\bcontacts\x12\x19\n" +
+	"\aentered\x18\xec\x0e \x03(\fR\aentered\"h\n" +
 	"\x05State\x12\x1a\n" +
 	"\bcontacts\x18\x01 \x03(\fR\bcontacts\x12(\n" +
-	"\x05lease\x18\x8e\f \x01(\v2\x11.parley.idn.LeaseR\x05leaseB\x17Z\x15parley/engine/msg/idnb\x06proto3"
+	"\x05lease\x18\x8e\f \x01(\v2\x11.parley.idn.LeaseR\x05lease\x12\x19\n" +
+	"\aentered\x18\xec\x0e \x03(\fR\aenteredB\x17Z\x15parley/engine/msg/idnb\x06proto3"
 
 var (
 	file_engine_msg_idn_idn_proto_rawDescOnce sync.Once
@@ -558,14 +610,16 @@ var file_engine_msg_idn_idn_proto_depIdxs = []int32{
 	2, // 0: parley.idn.Command.link:type_name -> parley.idn.Link
 	2, // 1: parley.idn.Command.claim:type_name -> parley.idn.Link
 	1, // 2: parley.idn.Command.lease:type_name -> parley.idn.Lease
-	5, // 3: parley.idn.Event.linked:type_name -> parley.idn.Linked
-	1, // 4: parley.idn.Event.leased:type_name -> parley.idn.Lease
-	1, // 5: parley.idn.State.lease:type_name -> parley.idn.Lease
-	6, // [6:6] is the sub-list for method output_type
-	6, // [6:6] is the sub-list for method input_type
-	6, // [6:6] is the sub-list for extension type_name
-	6, // [6:6] is the sub-list for extension extendee
-	0, // [0:6] is the sub-list for field type_name
+	2, // 3: parley.idn.Command.enter:type_name -> parley.idn.Link
+	5, // 4: parley.idn.Event.linked:type_name -> parley.idn.Linked
+	1, // 5: parley.idn.Event.leased:type_name -> parley.idn.Lease
+	5, // 6: parley.idn.Event.entered:type_name -> parley.idn.Linked
+	1, // 7: parley.idn.State.lease:type_name -> parley.idn.Lease
+	8, // [8:8] is the sub-list for method output_type
+	8, // [8:8] is the sub-list for method input_type
+	8, // [8:8] is the sub-list for extension type_name
+	8, // [8:8] is the sub-list for extension extendee
+	0, // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_idn_idn_proto_init() }
@@ -577,10 +631,12 @@ func file_engine_msg_idn_idn_proto_init() {
 		(*Command_Link)(nil),
 		(*Command_Claim)(nil),
 		(*Command_Lease)(nil),
+		(*Command_Enter)(nil),
 	}
 	file_engine_msg_idn_idn_proto_msgTypes[4].OneofWrappers = []any{
 		(*Event_Linked)(nil),
 		(*Event_Leased)(nil),
+		(*Event_Entered)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

@@ -182,14 +182,14 @@ func (t *taken) deliver(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if answered.GetErasedAt() != 0 || t.named { // there is no address to compare the sender with
+	if answered.GetErasedAt() != 0 || t.namedBy != nil { // there is no address to compare the sender with
 		answered = nil
 	}
 	if t.doubt == "" && answered != nil && !t.joins(answered) {
 		t.doubt = "other_sender"
 	}
 	var refusal *protocol.Error
-	if t.sender, refusal = t.Service.Sender(ctx, t.inbox, t.from.Address, answered); refusal != nil {
+	if t.sender, refusal = t.Service.Sender(ctx, t.envelope(answered)); refusal != nil {
 		return "", failure(refusal)
 	}
 	switch joins, muted := t.doubt == "" && answered != nil, t.sender.Muted; {
@@ -202,6 +202,18 @@ func (t *taken) deliver(ctx context.Context) (string, error) {
 		return "", &aside{reason: asd.Reason_LIST, detail: m.Reason}
 	}
 	return "ticket", t.once(ctx, nil)
+}
+
+// envelope describes the sender. answered may be nil.
+func (t *taken) envelope(answered *conv.View) integrations.Envelope {
+	e := integrations.Envelope{
+		Inbox: t.inbox, Address: t.from.Address, Answered: answered,
+		Unconfirmed: t.doubt == conv.DoubtForged, EnteredBy: t.namedBy, Key: t.startKey(),
+	}
+	if t.forward != nil && e.EnteredBy == nil {
+		e.EnteredBy = new(service.PersonOf(t.forward.agent, t.Service.Backend.Config()))
+	}
+	return e
 }
 
 // once adds the message and its original to a conversation, or to a new ticket if that is nil, unless this was done before.
@@ -259,7 +271,6 @@ type taken struct {
 	byContent bool // keys depend on the content. Before that version they do so only if the Message-ID is taken, because older nodes use it alone
 	accepted  bool // it is taken although a program may have written it
 	byHand    bool // a supervisor has accepted this message
-	named     bool // and has named its sender
 	masked    bool // a part of its text was masked
 
 	mail    *receive.Mail   // nil if it cannot be read
@@ -267,7 +278,8 @@ type taken struct {
 	from    receive.Address // normalised; the address may be empty
 	doubt   string          // as in conv.Post
 	sender  *integrations.Sender
-	forward *forward // nil unless an agent has forwarded it
+	forward *forward        // nil unless an agent has forwarded it
+	namedBy *service.Caller // nil unless a supervisor has named its sender
 
 	joined   id.ID      // the conversation that has it
 	about    *conv.View // the conversation whose e-mail it reports on
@@ -305,7 +317,7 @@ func (t *taken) continued(ctx context.Context) (*conv.View, error) {
 	if len(t.mail.References) == 0 || t.from.Address == "" {
 		return nil, nil
 	}
-	lines, err := t.conversationsOf(ctx, contact.ByEmail(t.Service.Backend.Derive, t.from.Address))
+	lines, err := t.ticketsOfSender(ctx)
 	if err != nil {
 		return nil, err
 	}

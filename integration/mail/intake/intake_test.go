@@ -98,16 +98,20 @@ func (r *rig) take(raw []byte, checkedBy string) {
 	}
 }
 
-// conversations returns those of the person who writes from an address, the oldest first.
+// conversations returns those of the person who writes from an address, also on entered records, the oldest first.
 func (r *rig) conversations(address string) []*conv.View {
+	records, _ := r.Service.EnteredFor(r.t.Context(), address)
 	v, err := r.node.View(r.t.Context(), id.Ref{Kind: id.Contact, ID: r.node.Derive("contact by e-mail", []byte(address))})
-	if err != nil {
-		return nil
+	if err == nil {
+		records = append(records, v.(*ctc.View))
 	}
 	var all []*conv.View
-	for _, l := range v.(*ctc.View).Conversations {
-		all = append(all, r.node.Conversation(id.FromBytes(l.Conversation)))
+	for _, record := range records {
+		for _, l := range record.Conversations {
+			all = append(all, r.node.Conversation(id.FromBytes(l.Conversation)))
+		}
 	}
+	slices.SortFunc(all, func(a, b *conv.View) int { return bytes.Compare(a.Id, b.Id) })
 	return all
 }
 

@@ -2,6 +2,7 @@ package intake
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"strings"
 	"unicode"
 
+	"parley/engine/contact"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -138,6 +140,11 @@ func (t *taken) repeated(ctx context.Context, to *conv.View, customer id.ID) (bo
 		candidates, keys = append(candidates, to), []id.ID{t.key(0), hashed(t.mail.Key, 0)}
 	}
 	lines, err := t.conversationsOf(ctx, customer)
+	if err == nil && to == nil { // an earlier delivery may have chosen another record
+		var others []*ctc.Line
+		others, err = t.ticketsOfSender(ctx)
+		lines = slices.Concat(lines, others)
+	}
 	if err != nil {
 		return false, err
 	}
@@ -165,6 +172,21 @@ func (t *taken) repeated(ctx context.Context, to *conv.View, customer id.ID) (bo
 		}
 	}
 	return false, nil
+}
+
+// ticketsOfSender returns the conversations on the record of the sender's address and on its entered records, the oldest first.
+func (t *taken) ticketsOfSender(ctx context.Context) ([]*ctc.Line, error) {
+	lines, err := t.conversationsOf(ctx, contact.ByEmail(t.Service.Backend.Derive, t.from.Address))
+	if err != nil {
+		return nil, err
+	}
+	entered, failed := t.Service.EnteredFor(ctx, t.from.Address)
+	lines = slices.Clone(lines)
+	for _, v := range entered {
+		lines = append(lines, v.Conversations...)
+	}
+	slices.SortStableFunc(lines, func(a, b *ctc.Line) int { return cmp.Compare(a.At, b.At) })
+	return lines, failure(failed)
 }
 
 // conversationsOf returns the conversations that a customer's record lists, the oldest first.

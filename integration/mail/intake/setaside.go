@@ -138,12 +138,12 @@ func readAnyway(raw []byte, from string) *receive.Mail {
 }
 
 // Accept implements integrations.Intake.
-func (i *Intake) Accept(ctx context.Context, m *asd.Mail, raw []byte, address string) (id.ID, *protocol.Error) {
+func (i *Intake) Accept(ctx context.Context, m *asd.Mail, raw []byte, address string, by *service.Caller) (id.ID, *protocol.Error) {
 	t := i.begin(id.FromBytes(m.Inbox), raw, m.CheckedBy)
 	t.accepted, t.byHand = true, true
 	_ = t.read() // the supervisor has decided, whatever is wrong with it
 	if t.from.Address == "" {
-		t.from.Address, t.doubt, t.named = cmp.Or(address, m.Address), "", true
+		t.from.Address, t.doubt, t.namedBy = cmp.Or(address, m.Address), "", by
 		if t.mail == nil {
 			read := readAnyway(raw, t.from.Address)
 			if read.Text != unreadable { // otherwise only its original tells it from others

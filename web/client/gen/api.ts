@@ -4954,6 +4954,8 @@ export interface components {
             email?: string;
             /** @description email is proven to be the customer's */
             email_verified?: boolean;
+            /** @description somebody has entered email for a ticket; the record is exported and erased with the customer of that address */
+            entered?: boolean;
             /** @description ctc_…, or what identifies the customer in another product */
             id: string;
             labels?: string[];
@@ -6079,10 +6081,10 @@ export interface components {
             labels?: string[];
             name?: string;
             /**
-             * @description of another record: an agent has merged it, or the customer has signed in with its browser
+             * @description of another record: an agent has merged it, the customer has signed in with its browser, or somebody has entered the address for a ticket
              * @enum {string}
              */
-            relation?: "merged" | "signed_in";
+            relation?: "merged" | "signed_in" | "entered";
             /** Format: int64 */
             since: number;
             /** @description the site's identifier of a verified customer: the claim sub of the token */

@@ -6,7 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"parley/actors"
+	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 )
@@ -47,6 +51,30 @@ func TestAMovedCustomerIsTheSameCustomer(t *testing.T) {
 		differ(t, b.writesByWhatsApp("Help", "DE.18", "4915550101", "The number is mine now").Contact, phone.Contact)
 		again := b.writesByWhatsApp("Help", "DE.17", "", "Again by WhatsApp")
 		equal(t, []string{again.Contact, again.Conv}, []string{phone.Contact, phone.Conv})
+	})
+}
+
+func TestAMovedEnteredTicketIsErasedWithItsCustomer(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		a := newRig(t)
+		mia := a.mails("Help", "mia@example.org", "By e-mail").Contact
+		ticket := &conv.CreateTicket{Subject: "Entered", Text: "She has called.", Email: "mia@example.org"}
+		create := &ctc.CreateTicket{Ticket: ticket, Inbox: gatewaytest.Inbox.Bytes(), Entered: true}
+		done := make(chan actors.Answer, 1)
+		a.node.Ask(actors.Ask{
+			Target: id.Ref{Kind: id.Contact, ID: id.ID{1: 7}}, By: event.Agent(gatewaytest.Ana), Key: id.ID{1: 8},
+			Body: &ctc.Command{Body: &ctc.Command_CreateTicket{CreateTicket: create}}, Done: func(a actors.Answer) { done <- a },
+		})
+		<-done
+		folder, first := a.export()
+		has(t, first, `"entered":true`, "She has called.")
+
+		b := newOtherRig(t)
+		b.imports(folder, "problems: 0")
+		equal(t, b.exported(), first)
+		ask[any](b, "erase", protocol.Erase{Contact: mia})
+		time.Sleep(10 * time.Second)
+		lacks(t, b.exported(), "mia@", "She has called.")
 	})
 }
 

@@ -1,0 +1,185 @@
+package service
+
+import (
+	"bytes"
+	"context"
+	"slices"
+
+	"parley/engine/contact"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/identity"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/engine/msg/idn"
+	"parley/gateway/protocol"
+	"parley/service/backend"
+)
+
+// Anybody can enter any address. So a ticket is put on the record of an address only by somebody
+// who has access to that customer. Any other ticket gets an entered record, whether the customer
+// exists or not. The relation has one direction: the customer's card, export and erasure include
+// the entered records, and an entered record knows nothing of the customer.
+//
+// The functions of this file may block, and return the errors of the backend.
+
+// TicketRecord returns the record for a ticket that the caller creates for an address, and
+// whether that is an entered record. place is the queue or the inbox of the ticket. A repeated
+// command gets the same record.
+func (x *Exec) TicketRecord(ctx context.Context, address string, place id.ID) (id.ID, bool, *protocol.Error) {
+	b := x.Backend
+	customer, card, err := RecordOf(ctx, b, contact.ByEmail(b.Derive, address))
+	reads := x.Caller.Can(ContactRead)
+	if err != nil || b.ClusterVersion() < identity.EnteredSince || reads && x.unscoped() {
+		return customer, false, err
+	}
+	// The caller's tickets share a record, until the caller loses it. Then each has its own.
+	shared := contact.ByEntry(b.Derive, x.Caller.ID, place, address)
+	single := contact.ByEntry(b.Derive, x.Derive("ticket"), place, address)
+	sharedCard, err := ViewOf[*ctc.View](ctx, b, id.Ref{Kind: id.Contact, ID: shared})
+	if err != nil {
+		return id.ID{}, false, err
+	}
+	singleCard, err := ViewOf[*ctc.View](ctx, b, id.Ref{Kind: id.Contact, ID: single})
+	switch {
+	case err != nil || singleCard != nil:
+		return single, true, err
+	case x.began(sharedCard):
+		return shared, true, nil
+	case x.began(card):
+		return customer, false, nil
+	}
+	if reads && card != nil {
+		has, err := x.hasAccess(ctx, customer)
+		if has || err != nil {
+			return customer, false, err
+		}
+	}
+	if len(sharedCard.GetConversations()) == 0 {
+		return shared, true, nil
+	}
+	has, err := x.hasAccess(ctx, shared)
+	if has && sharedCard.Email == address {
+		return shared, true, nil
+	}
+	return single, true, err
+}
+
+// began reports whether the command has begun a conversation of a card before. card may be nil.
+func (x *Exec) began(card *ctc.View) bool {
+	return slices.ContainsFunc(card.GetConversations(), func(l *ctc.Line) bool {
+		return id.FromBytes(l.Key) == x.Key
+	})
+}
+
+func (x *Exec) hasAccess(ctx context.Context, record id.ID) (bool, *protocol.Error) {
+	_, err := x.mayReadContact(ctx, id.Ref{Kind: id.Contact, ID: record})
+	return err == nil, Passing(err)
+}
+
+// NewestEntered returns the newest entered records of a customer, whom LoadContact has read.
+func (e *Env) NewestEntered(ctx context.Context, customer *ctc.View) ([]*ctc.View, *protocol.Error) {
+	return e.enteredOf(ctx, customer, e.EnteredFor)
+}
+
+// AllEntered is NewestEntered without a limit.
+func (e *Env) AllEntered(ctx context.Context, customer *ctc.View) ([]*ctc.View, *protocol.Error) {
+	return e.enteredOf(ctx, customer, e.allEnteredFor)
+}
+
+// enteredOf leaves out the records that an agent has merged into another one.
+func (e *Env) enteredOf(
+	ctx context.Context, customer *ctc.View, find func(context.Context, string) ([]*ctc.View, *protocol.Error),
+) ([]*ctc.View, *protocol.Error) {
+	addresses, err := e.mailAddresses(ctx, customer)
+	if err != nil {
+		return nil, err
+	}
+	var all []*ctc.View
+	for _, address := range addresses {
+		found, err := find(ctx, address)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, found...)
+	}
+	return slices.DeleteFunc(all, func(v *ctc.View) bool {
+		return v.Into != nil || bytes.Equal(v.Id, customer.Id)
+	}), nil
+}
+
+// mailAddresses returns the addresses whose e-mails reach one of a customer's records.
+func (e *Env) mailAddresses(ctx context.Context, customer *ctc.View) ([]string, *protocol.Error) {
+	records := []*ctc.View{customer}
+	for _, m := range customer.Merged {
+		v, err := e.LoadRecord(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(m.Contact)})
+		if err != nil {
+			return nil, err
+		}
+		records = append(records, v)
+	}
+	var addresses []string
+	for _, v := range records {
+		address, err := DerivedFrom(ctx, e.Backend, id.FromBytes(v.Id), v)
+		if err != nil {
+			return nil, err
+		}
+		if address != "" {
+			addresses = append(addresses, address)
+		}
+		for _, a := range v.Addresses {
+			if a.Channel == conv.Channel_EMAIL {
+				addresses = append(addresses, a.Id)
+			}
+		}
+	}
+	slices.Sort(addresses)
+	return slices.Compact(addresses), nil
+}
+
+// EnteredFor returns the newest entered records that have an address, oldest first.
+func (e *Env) EnteredFor(ctx context.Context, address string) ([]*ctc.View, *protocol.Error) {
+	claims, err := ViewOf[*idn.View](ctx, e.Backend, contact.Claimed(e.Backend.Derive, address))
+	if err != nil {
+		return nil, err
+	}
+	return e.withAddress(ctx, id.ListFromBytes(claims.GetEntered()), address)
+}
+
+func (e *Env) allEnteredFor(ctx context.Context, address string) ([]*ctc.View, *protocol.Error) {
+	ref := contact.Claimed(e.Backend.Derive, address)
+	claims, err := ViewOf[*idn.View](ctx, e.Backend, ref)
+	if len(claims.GetEntered()) == 0 {
+		return nil, err
+	}
+	var records []id.ID
+	listed := map[id.ID]bool{{}: true}
+	failed := backend.EachEventOf(ctx, e.Backend, ref, func(e *event.Event) bool {
+		body, _ := e.Body.(*idn.Event)
+		record := id.FromBytes(body.GetEntered().GetContact())
+		if !listed[record] {
+			listed[record] = true
+			records = append(records, record)
+		}
+		return true
+	})
+	if failed != nil {
+		return nil, Fault(failed)
+	}
+	return e.withAddress(ctx, records, address)
+}
+
+// withAddress reads records, and leaves out those whose address was corrected or erased.
+func (e *Env) withAddress(ctx context.Context, records []id.ID, address string) ([]*ctc.View, *protocol.Error) {
+	var found []*ctc.View
+	for _, record := range records {
+		v, err := ViewOf[*ctc.View](ctx, e.Backend, id.Ref{Kind: id.Contact, ID: record})
+		if err != nil {
+			return nil, err
+		}
+		if v.GetEmail() == address {
+			found = append(found, v)
+		}
+	}
+	return found, nil
+}
