@@ -69,10 +69,8 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		switch {
 		case !who.Leads():
 			return entity.Outcome{}, entity.ErrForbidden
-		case b == nil:
+		case b == nil || !ManagedBy(b, env.Config, in.By.ID): // another refusal would show that the ban exists
 			return entity.Outcome{}, entity.ErrUnknownEntity
-		case !ManagedBy(b, env.Config, in.By.ID):
-			return entity.Outcome{}, entity.ErrForbidden
 		}
 		return lift(in.By.ID, env, b), nil
 	}
