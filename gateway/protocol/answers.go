@@ -10,25 +10,25 @@ type PutAnswer struct {
 
 // Action is done to a conversation after a message or a note. It needs the permission of the command of that name, or of label.
 type Action struct {
-	Do    string `json:"do" enum:"add_label,remove_label,assign,set_status,transfer,set_priority,require_skill,set_style,set_attribute,reply,note,notify" doc:"those after set_priority only in rules"`
-	Value string `json:"value" doc:"the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low). In rules also the status closed; the name of the skill; the style; KEY=VALUE of the attribute; the text; the agent to notify, or assignee or supervisors"`
+	Do    string `json:"do" class:"plain" enum:"add_label,remove_label,assign,set_status,transfer,set_priority,require_skill,set_style,set_attribute,reply,note,notify" doc:"those after set_priority only in rules"`
+	Value string `json:"value" class:"action" doc:"the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low). In rules also the status closed; the name of the skill; the style; KEY=VALUE of the attribute; the text; the agent to notify, or assignee or supervisors"`
 }
 
 // CannedText is what agents type behind "/", and what stands in the message.
 type CannedText struct {
-	Short string `json:"short" doc:"1 to 50 characters without spaces"`
-	Text  string `json:"text" doc:"1 to 10,000 characters, with variables such as {{customer.name|there}}"`
+	Short string `json:"short" class:"plain" doc:"1 to 50 characters without spaces"`
+	Text  string `json:"text" class:"text" doc:"1 to 10,000 characters, with variables such as {{customer.name|there}}"`
 }
 
 // AnswerScope is who has a canned response.
 type AnswerScope struct {
-	Scope string `json:"scope" enum:"own,queue,everyone"`
-	Queue string `json:"queue,omitempty" doc:"of the scope queue"`
+	Scope string `json:"scope" class:"plain" enum:"own,queue,everyone"`
+	Queue string `json:"queue,omitempty" class:"plain" doc:"of the scope queue"`
 }
 
 // OfAnswer names a canned response.
 type OfAnswer struct {
-	Answer string `json:"answer"`
+	Answer string `json:"answer" class:"plain"`
 }
 
 // ImportAnswers adds canned responses, or replaces the texts of those with the same short names: all or none.
@@ -59,11 +59,11 @@ type AnswersOK struct {
 
 // Canned is a canned response.
 type Canned struct {
-	Answer string `json:"answer"`
+	Answer string `json:"answer" class:"plain"`
 	CannedText
 	AnswerScope
-	Actions []Action `json:"actions,omitempty"`
+	Actions []Action `json:"actions,omitempty" class:"text"`
 	Uses    uint64   `json:"uses" doc:"messages that came from it"`
 	Editing bool     `json:"editing" doc:"whether you may change it"`
-	Cursor  string   `json:"cursor"`
+	Cursor  string   `json:"cursor" class:"plain"`
 }

@@ -9,11 +9,11 @@ const (
 
 // Article is a text of the knowledge base.
 type Article struct {
-	Title    string `json:"title" doc:"1 to 200 characters"`
-	Text     string `json:"text" doc:"1 to 20,000 characters, formatted as messages are"`
-	Language string `json:"language,omitempty" doc:"of the text: en, pt-BR; any when left out"`
-	Inbox    string `json:"inbox,omitempty" doc:"whose customers it is for; all when left out"`
-	State    string `json:"state,omitempty" enum:"published,internal,draft" doc:"who reads it: everybody, agents, or those with article.edit; when it is left out, a new article is published and another one keeps its state"`
+	Title    string `json:"title" class:"text" doc:"1 to 200 characters"`
+	Text     string `json:"text" class:"text" doc:"1 to 20,000 characters, formatted as messages are"`
+	Language string `json:"language,omitempty" class:"plain" doc:"of the text: en, pt-BR; any when left out"`
+	Inbox    string `json:"inbox,omitempty" class:"plain" doc:"whose customers it is for; all when left out"`
+	State    string `json:"state,omitempty" class:"plain" enum:"published,internal,draft" doc:"who reads it: everybody, agents, or those with article.edit; when it is left out, a new article is published and another one keeps its state"`
 }
 
 // PutArticle adds or changes an article.
@@ -25,7 +25,7 @@ type PutArticle struct {
 
 // OfArticle names an article.
 type OfArticle struct {
-	Article string `json:"article"`
+	Article string `json:"article" class:"plain"`
 }
 
 // FindArticles requests articles: without a query in the order of their titles.
@@ -46,12 +46,12 @@ type ArticlesOK struct {
 
 // ArticleRow is an article with its counts.
 type ArticleRow struct {
-	ID string `json:"article"`
+	ID string `json:"article" class:"plain"`
 	Article
-	Version   string `json:"version" doc:"changes with the article; for expect of put_article"`
+	Version   string `json:"version" class:"plain" doc:"changes with the article; for expect of put_article"`
 	Suggested uint64 `json:"suggested" doc:"to how many questions it was suggested"`
 	Solved    uint64 `json:"solved" doc:"how many customers needed no agent after it"`
-	Cursor    string `json:"cursor"`
+	Cursor    string `json:"cursor" class:"plain"`
 }
 
 // Suggest requests the published articles that may answer a question.
@@ -63,13 +63,13 @@ type Suggest struct {
 
 // SuggestOK is the answer to suggest: at most three articles, the best first.
 type SuggestOK struct {
-	Articles []Suggested `json:"articles"`
-	Arrival  string      `json:"arrival,omitempty" doc:"for start, of this customer only; left out if no article fits or the inbox suggests none"`
+	Articles []Suggested `json:"articles" public:"true"`
+	Arrival  string      `json:"arrival,omitempty" class:"plain" public:"true" doc:"for start, of this customer only; left out if no article fits or the inbox suggests none"`
 }
 
 // Suggested is an article for readers.
 type Suggested struct {
-	ID    string `json:"article"`
-	Title string `json:"title"`
-	Text  string `json:"text"`
+	ID    string `json:"article" class:"plain" public:"true"`
+	Title string `json:"title" class:"text" public:"true"`
+	Text  string `json:"text" class:"text" public:"true"`
 }

@@ -22,9 +22,9 @@ type AssistantSettings struct {
 
 // Source is an article that the model has got.
 type Source struct {
-	Article string `json:"article"`
-	Title   string `json:"title"`
-	URL     string `json:"url" doc:"of its public page"`
+	Article string `json:"article" class:"plain"`
+	Title   string `json:"title" class:"text"`
+	URL     string `json:"url" class:"plain" doc:"of its public page"`
 	Used    bool   `json:"used" doc:"the text links it"`
 }
 
@@ -36,7 +36,7 @@ type DraftReply struct {
 
 // DraftReplyOK is a reply that was not sent.
 type DraftReplyOK struct {
-	Text    string   `json:"text" doc:"ends with the links to its sources"`
+	Text    string   `json:"text" class:"text" doc:"ends with the links to its sources"`
 	Sources []Source `json:"sources"`
 }
 
@@ -48,7 +48,7 @@ type Summarize struct {
 
 // SummarizeOK is a summary that was not stored.
 type SummarizeOK struct {
-	Text string `json:"text"`
+	Text string `json:"text" class:"text"`
 }
 
 // Translate asks for the translation of a message, or of a text that the agent may send.
@@ -61,8 +61,8 @@ type Translate struct {
 
 // TranslateOK is a translation that was not stored.
 type TranslateOK struct {
-	Text     string `json:"text"`
-	Language string `json:"language" doc:"of the translation"`
+	Text     string `json:"text" class:"text"`
+	Language string `json:"language" class:"plain" doc:"of the translation"`
 }
 
 // TestAssistant asks an assistant a question as a customer would.

@@ -11,7 +11,7 @@ type PutBan struct {
 
 // BanOK is the answer to ban.
 type BanOK struct {
-	Ban string `json:"ban"`
+	Ban string `json:"ban" class:"plain"`
 }
 
 // Unban is the body of unban, with one of its fields.

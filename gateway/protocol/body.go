@@ -7,25 +7,25 @@ import (
 
 // Named is the id and the name of an object.
 type Named struct {
-	ID   string `json:"id"`
-	Name string `json:"name"`
+	ID   string `json:"id" class:"plain" public:"true"`
+	Name string `json:"name" class:"name" public:"true"`
 }
 
 // Person is an agent with its role.
 type Person struct {
-	ID   string `json:"id"`
-	Name string `json:"name"`
-	Role string `json:"role" enum:"agent,supervisor,administrator"`
+	ID   string `json:"id" class:"plain"`
+	Name string `json:"name" class:"name"`
+	Role string `json:"role" class:"plain" enum:"agent,supervisor,administrator"`
 }
 
 // File is an attachment. The SHA-256 of its content identifies it within its conversation.
 type File struct {
-	Hash   string `json:"hash" doc:"64 hex digits"`
-	Name   string `json:"name"`
-	Size   int64  `json:"size"`
-	Type   string `json:"type" doc:"media type, found by the server"`
-	Width  int32  `json:"width,omitempty"`
-	Height int32  `json:"height,omitempty"`
+	Hash   string `json:"hash" class:"plain" public:"true" doc:"64 hex digits"`
+	Name   string `json:"name" class:"text" public:"true"`
+	Size   int64  `json:"size" public:"true"`
+	Type   string `json:"type" class:"plain" public:"true" doc:"media type, found by the server"`
+	Width  int32  `json:"width,omitempty" public:"true"`
+	Height int32  `json:"height,omitempty" public:"true"`
 }
 
 // Start starts a conversation.
@@ -53,10 +53,10 @@ type GiveEmail struct {
 
 // StartOK is the answer to start.
 type StartOK struct {
-	Conv   string `json:"conv"`
-	Number uint64 `json:"number"`
-	Seq    uint64 `json:"seq"`
-	At     int64  `json:"at"`
+	Conv   string `json:"conv" class:"plain" public:"true"`
+	Number uint64 `json:"number" public:"true"`
+	Seq    uint64 `json:"seq" public:"true"`
+	At     int64  `json:"at" public:"true"`
 }
 
 // Ticket sends a message that is answered later, by e-mail. Agents name the conversation from which they create the ticket, which is a
@@ -105,15 +105,15 @@ type Send struct {
 
 // SendOK is the answer to send and note.
 type SendOK struct {
-	Seq   uint64 `json:"seq"`
-	At    int64  `json:"at"`
-	Moved *Moved `json:"moved,omitempty" doc:"the conversation was closed, and the message started this one"`
+	Seq   uint64 `json:"seq" public:"true"`
+	At    int64  `json:"at" public:"true"`
+	Moved *Moved `json:"moved,omitempty" public:"true" doc:"the conversation was closed, and the message started this one"`
 }
 
 // Moved is the conversation that was started by a message to a closed one.
 type Moved struct {
-	Conv   string `json:"conv"`
-	Number uint64 `json:"number"`
+	Conv   string `json:"conv" class:"plain" public:"true"`
+	Number uint64 `json:"number" public:"true"`
 }
 
 // Announce is the body of announce.
@@ -300,8 +300,8 @@ type History struct {
 
 // HistoryOK is the answer to history. The events are in ascending order.
 type HistoryOK struct {
-	Events []any `json:"events"`
-	More   bool  `json:"more"`
+	Events []any `json:"events" class:"plain" public:"true"`
+	More   bool  `json:"more" public:"true"`
 }
 
 // RowOK is the answer to view, find and open.
@@ -329,17 +329,17 @@ type CardOK struct {
 
 // Contact is a customer.
 type Contact struct {
-	ID          string `json:"id"`
-	Name        string `json:"name"`
-	Email       string `json:"email,omitempty"`
+	ID          string `json:"id" class:"plain"`
+	Name        string `json:"name" class:"name"`
+	Email       string `json:"email,omitempty" class:"contact"`
 	EmailProven bool   `json:"email_proven"`
 	Verified    bool   `json:"verified,omitempty" doc:"the site has signed who it is"`
-	SiteID      string `json:"site_id,omitempty" doc:"the site's identifier of a verified customer: the claim sub of the token"`
+	SiteID      string `json:"site_id,omitempty" class:"contact" doc:"the site's identifier of a verified customer: the claim sub of the token"`
 	Since       int64  `json:"since"`
-	MergedInto  string `json:"merged_into,omitempty" doc:"the record that has taken this one over"`
+	MergedInto  string `json:"merged_into,omitempty" class:"plain" doc:"the record that has taken this one over"`
 
-	Labels     []string `json:"labels,omitempty"`
-	Attributes Values   `json:"attributes,omitempty"`
+	Labels     []string `json:"labels,omitempty" class:"plain"`
+	Attributes Values   `json:"attributes,omitempty" class:"hidden"`
 }
 
 // Described names what is labelled or gets attributes.
@@ -417,7 +417,7 @@ type InviteAgent struct {
 
 // LinkOK is the secret of a link. It is shown only once.
 type LinkOK struct {
-	Link string `json:"link"`
+	Link string `json:"link" class:"plain"`
 }
 
 // SetPassword sets the agent's own password. Administrators can set the password of any agent.
@@ -440,7 +440,7 @@ type SubscribePush struct {
 
 // PushKeyOK is the public key with which a browser subscribes to notifications.
 type PushKeyOK struct {
-	Key string `json:"key" doc:"base64url, an application server key"`
+	Key string `json:"key" class:"plain" doc:"base64url, an application server key"`
 }
 
 // Login requests a token with a password.

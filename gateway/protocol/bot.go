@@ -45,5 +45,5 @@ type BotAssignedBody struct {
 // HandedOverBody reports that the bot has lost the conversation to agents.
 type HandedOverBody struct {
 	PublicBot
-	Why string `json:"why" required:"false" enum:"bot,customer,timeout,failed,disabled,limit,agent,rule" doc:"to agents: who has asked for it, or what was wrong with the bot"`
+	Why string `json:"why" class:"plain" required:"false" enum:"bot,customer,timeout,failed,disabled,limit,agent,rule" doc:"to agents: who has asked for it, or what was wrong with the bot"`
 }

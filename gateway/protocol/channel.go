@@ -52,14 +52,14 @@ type Receive struct {
 
 // Addition is a part of a customer's message that its channel has added.
 type Addition struct {
-	Kind  string `json:"kind" enum:"quotation,forward,product,form,advertisement,location,contact,order,reaction,edit,system" doc:"system: a line of parley or of the channel"`
+	Kind  string `json:"kind" class:"plain" enum:"quotation,forward,product,form,advertisement,location,contact,order,reaction,edit,system" doc:"system: a line of parley or of the channel"`
 	Start uint32 `json:"start" doc:"where it begins in the text of the message, in code points"`
 	End   uint32 `json:"end" doc:"exclusive; equal to start if the text does not show it"`
-	Text  string `json:"text,omitempty" doc:"the end of that range, without a label such as [Product]"`
-	Name  string `json:"name,omitempty" doc:"of form: the field whose answer is text"`
+	Text  string `json:"text,omitempty" class:"text" doc:"the end of that range, without a label such as [Product]"`
+	Name  string `json:"name,omitempty" class:"mixed" doc:"of form: the field whose answer is text"`
 
 	MessageSeq uint64 `json:"message_seq,omitempty" doc:"the earlier message that it refers to, if that is known"`
-	Excerpt    string `json:"excerpt,omitempty" doc:"the beginning of that message, until it is deleted or a part of it is masked"`
+	Excerpt    string `json:"excerpt,omitempty" class:"plain" doc:"the beginning of that message, until it is deleted or a part of it is masked"`
 }
 
 // ExternalSender is a customer in a messaging channel.
@@ -117,23 +117,23 @@ type ChannelRefusal struct {
 type Messaging struct {
 	Channel      Named        `json:"channel"`
 	Deleted      bool         `json:"deleted,omitempty" doc:"the channel was deleted, so no reply is possible"`
-	ExternalID   string       `json:"external_id,omitempty" doc:"of the customer in the channel"`
-	Alias        string       `json:"alias,omitempty"`
+	ExternalID   string       `json:"external_id,omitempty" class:"contact" doc:"of the customer in the channel"`
+	Alias        string       `json:"alias,omitempty" class:"contact"`
 	Capabilities Capabilities `json:"capabilities"`
 	WindowUntil  int64        `json:"window_until,omitempty" doc:"end of the reply window; left out: the channel has none"`
 	Templates    bool         `json:"templates,omitempty" doc:"the channel has templates, which send_template sends at any time"`
-	FileTypes    []string     `json:"file_types,omitempty" doc:"media types and extensions of the files that a reply can have; left out: all"`
+	FileTypes    []string     `json:"file_types,omitempty" class:"plain" doc:"media types and extensions of the files that a reply can have; left out: all"`
 	Undelivered  int          `json:"undelivered,omitempty" doc:"replies that have failed, or whose fate is unknown"`
 }
 
 // DeliveryBody reports what has become of a reply in a messaging channel.
 type DeliveryBody struct {
 	MessageSeq uint64 `json:"message_seq" doc:"seq of the reply"`
-	Status     string `json:"status" enum:"pending,unknown,sent,failed,delivered,read" doc:"pending: it is being sent, or an agent has sent it again"`
+	Status     string `json:"status" class:"plain" enum:"pending,unknown,sent,failed,delivered,read" doc:"pending: it is being sent, or an agent has sent it again"`
 	Retrying   bool   `json:"retrying,omitempty" doc:"of unknown: the channel is still being asked"`
-	Code       string `json:"code,omitempty" doc:"of failed: refused, unreachable, deleted, banned, or the error that send would have returned"`
-	Reason     string `json:"reason,omitempty" doc:"of failed: what the channel said"`
+	Code       string `json:"code,omitempty" class:"plain" doc:"of failed: refused, unreachable, deleted, banned, or the error that send would have returned"`
+	Reason     string `json:"reason,omitempty" class:"delivery" doc:"of failed: what the channel said"`
 
-	ExternalID string `json:"external_id,omitempty" doc:"of the customer in the channel, beside a reason"`
-	Alias      string `json:"alias,omitempty"`
+	ExternalID string `json:"external_id,omitempty" class:"contact" doc:"of the customer in the channel, beside a reason"`
+	Alias      string `json:"alias,omitempty" class:"contact"`
 }

@@ -27,10 +27,10 @@ type Code struct {
 
 // Error is the error that a client receives. It contains no internal text.
 type Error struct {
-	Code         string         `json:"code"`
-	Message      string         `json:"message"`
-	RetryAfterMS int64          `json:"retry_after_ms,omitempty"`
-	Details      map[string]any `json:"details,omitempty"`
+	Code         string         `json:"code" class:"plain" public:"true"`
+	Message      string         `json:"message" class:"plain" public:"true"`
+	RetryAfterMS int64          `json:"retry_after_ms,omitempty" public:"true"`
+	Details      map[string]any `json:"details,omitempty" class:"plain" public:"true"`
 }
 
 // Error returns code and message.

@@ -2,43 +2,43 @@ package protocol
 
 // Member is an agent's membership in a queue.
 type Member struct {
-	Queue string `json:"queue"`
+	Queue string `json:"queue" class:"plain"`
 	Rank  int32  `json:"rank,omitempty" doc:"1 is asked first; 0 = 1"`
 }
 
 // Topic is a subject that customers choose before the chat.
 type Topic struct {
-	Name     string `json:"name" doc:"at most 100 characters"`
-	Queue    string `json:"queue" doc:"in which conversations about it wait"`
-	Style    string `json:"style,omitempty" enum:"live,live_return,messaging" doc:"left out: that of the inbox"`
-	Priority string `json:"priority,omitempty" enum:"urgent,high,normal,low" doc:"left out: normal"`
+	Name     string `json:"name" class:"mixed" doc:"at most 100 characters"`
+	Queue    string `json:"queue" class:"plain" doc:"in which conversations about it wait"`
+	Style    string `json:"style,omitempty" class:"plain" enum:"live,live_return,messaging" doc:"left out: that of the inbox"`
+	Priority string `json:"priority,omitempty" class:"plain" enum:"urgent,high,normal,low" doc:"left out: normal"`
 
 	Skills []Requirement `json:"skills,omitempty" doc:"that conversations about it require, at most 10"`
 }
 
 // Hours are the business hours of a queue. Times are those of its time zone. Without a week it is open on every day.
 type Hours struct {
-	Zone     string    `json:"zone,omitempty" doc:"IANA time zone; left out: that of the centre"`
+	Zone     string    `json:"zone,omitempty" class:"plain" doc:"IANA time zone; left out: that of the centre"`
 	Week     *Week     `json:"week,omitempty" doc:"left out: open all day, except for the holidays"`
 	Holidays []Holiday `json:"holidays,omitempty" doc:"dates with other hours, up to 1000"`
 }
 
 // Week has the times of each day, such as 09:00-12:30. One that ends before it begins ends on the next day.
 type Week struct {
-	Mon []string `json:"mon,omitempty"`
-	Tue []string `json:"tue,omitempty"`
-	Wed []string `json:"wed,omitempty"`
-	Thu []string `json:"thu,omitempty"`
-	Fri []string `json:"fri,omitempty"`
-	Sat []string `json:"sat,omitempty"`
-	Sun []string `json:"sun,omitempty"`
+	Mon []string `json:"mon,omitempty" class:"plain"`
+	Tue []string `json:"tue,omitempty" class:"plain"`
+	Wed []string `json:"wed,omitempty" class:"plain"`
+	Thu []string `json:"thu,omitempty" class:"plain"`
+	Fri []string `json:"fri,omitempty" class:"plain"`
+	Sat []string `json:"sat,omitempty" class:"plain"`
+	Sun []string `json:"sun,omitempty" class:"plain"`
 }
 
 // Holiday is a date with other hours than the week has.
 type Holiday struct {
-	Date  string   `json:"date" doc:"such as 2026-12-24"`
-	Name  string   `json:"name,omitempty"`
-	Hours []string `json:"hours,omitempty" doc:"left out: closed"`
+	Date  string   `json:"date" class:"plain" doc:"such as 2026-12-24"`
+	Name  string   `json:"name,omitempty" class:"mixed"`
+	Hours []string `json:"hours,omitempty" class:"plain" doc:"left out: closed"`
 }
 
 // Expected is part of every change of the configuration.
@@ -129,45 +129,45 @@ type PutMail struct {
 
 // MailServer is how a mail server is reached.
 type MailServer struct {
-	Host     string     `json:"host" required:"false" doc:"left out: the server is removed"`
+	Host     string     `json:"host" class:"plain" required:"false" doc:"left out: the server is removed"`
 	Port     int32      `json:"port,omitempty" doc:"0 = the usual one: 465, 587 or 25 for SMTP, 993 or 143 for IMAP"`
-	Security string     `json:"security,omitempty" enum:"tls,starttls,none" doc:"left out: tls"`
-	User     string     `json:"user,omitempty" doc:"left out: without signing in"`
-	Password string     `json:"password,omitempty" secret:"true" doc:"cannot be read. Left out: as it is, if host and user are the same"`
+	Security string     `json:"security,omitempty" class:"plain" enum:"tls,starttls,none" doc:"left out: tls"`
+	User     string     `json:"user,omitempty" class:"plain" doc:"left out: without signing in"`
+	Password string     `json:"password,omitempty" class:"plain" secret:"true" doc:"cannot be read. Left out: as it is, if host and user are the same"`
 	OAuth    *MailOAuth `json:"oauth,omitempty" doc:"instead of the password"`
 }
 
 // MailOAuth is how the server's access tokens are got with OAuth 2. The secrets cannot be read. If they are left out, they stay as they are
 // unless token_url or client changes.
 type MailOAuth struct {
-	TokenURL     string `json:"token_url"`
-	Client       string `json:"client"`
-	ClientSecret string `json:"client_secret,omitempty" secret:"true"`
-	RefreshToken string `json:"refresh_token,omitempty" secret:"true"`
-	Scope        string `json:"scope,omitempty"`
+	TokenURL     string `json:"token_url" class:"plain"`
+	Client       string `json:"client" class:"plain"`
+	ClientSecret string `json:"client_secret,omitempty" class:"plain" secret:"true"`
+	RefreshToken string `json:"refresh_token,omitempty" class:"plain" secret:"true"`
+	Scope        string `json:"scope,omitempty" class:"plain"`
 }
 
 // SMTP is the server that sends the e-mail of an inbox.
 type SMTP struct {
 	MailServer
-	From         string `json:"from" required:"false" doc:"address of the sender; required with host"`
-	Name         string `json:"name,omitempty" doc:"name of the sender; left out: that of the inbox"`
+	From         string `json:"from" class:"plain" required:"false" doc:"address of the sender; required with host"`
+	Name         string `json:"name,omitempty" class:"mixed" doc:"name of the sender; left out: that of the inbox"`
 	PlainReply   bool   `json:"plain_reply,omitempty" doc:"the server does not deliver addresses with a plus sign, such as help+order@shop.example"`
-	DKIMSelector string `json:"dkim_selector,omitempty" doc:"left out: e-mail is not signed here"`
-	DKIMKey      string `json:"dkim_key,omitempty" secret:"true" doc:"private key in PEM. Cannot be read; left out: as it is, if the selector is the same"`
+	DKIMSelector string `json:"dkim_selector,omitempty" class:"plain" doc:"left out: e-mail is not signed here"`
+	DKIMKey      string `json:"dkim_key,omitempty" class:"plain" secret:"true" doc:"private key in PEM. Cannot be read; left out: as it is, if the selector is the same"`
 }
 
 // IMAP is the mailbox of an inbox.
 type IMAP struct {
 	MailServer
-	Folder    string `json:"folder,omitempty" doc:"left out: INBOX"`
-	CheckedBy string `json:"checked_by,omitempty" doc:"name in the Authentication-Results of the server that checks senders; left out: they are not checked"`
+	Folder    string `json:"folder,omitempty" class:"plain" doc:"left out: INBOX"`
+	CheckedBy string `json:"checked_by,omitempty" class:"plain" doc:"name in the Authentication-Results of the server that checks senders; left out: they are not checked"`
 }
 
 // MailPush lets a mail server deliver messages by HTTP.
 type MailPush struct {
-	Secret    string `json:"secret,omitempty" secret:"true" doc:"signs the requests, at least 16 characters. Cannot be read; left out beside checked_by: as before"`
-	CheckedBy string `json:"checked_by,omitempty" doc:"as in imap"`
+	Secret    string `json:"secret,omitempty" class:"plain" secret:"true" doc:"signs the requests, at least 16 characters. Cannot be read; left out beside checked_by: as before"`
+	CheckedBy string `json:"checked_by,omitempty" class:"plain" doc:"as in imap"`
 }
 
 // AuthorizeMail begins the authorisation code flow of OAuth 2 with a client that the centre has registered at the provider.
@@ -276,7 +276,7 @@ type AgentPageQuery struct {
 
 // AgentPage says which agents of an answer to config are on the page that was asked for.
 type AgentPage struct {
-	IDs    []string `json:"ids" doc:"by name"`
+	IDs    []string `json:"ids" class:"plain" doc:"by name"`
 	Number int      `json:"number" doc:"from 1"`
 	Total  int      `json:"total" doc:"agents on all pages"`
 }
@@ -305,18 +305,18 @@ type ConfigOK struct {
 
 	Assistant bool `json:"assistant,omitempty" doc:"an assistant helps agents"`
 
-	Identities map[string]string `json:"identities,omitempty" doc:"by inbox with an identity key: secret or keys. The key itself cannot be read"`
+	Identities map[string]string `json:"identities,omitempty" class:"plain" doc:"by inbox with an identity key: secret or keys. The key itself cannot be read"`
 
 	Mail map[string]Mail `json:"mail,omitempty" doc:"by inbox with an e-mail account; only administrators are told more than the address"`
 
 	Bots []ConfigBot `json:"bots,omitempty"`
 
-	ProactiveInboxes []string `json:"proactive_inboxes,omitempty" doc:"inboxes in which a rule on visit can show a message"`
+	ProactiveInboxes []string `json:"proactive_inboxes,omitempty" class:"plain" doc:"inboxes in which a rule on visit can show a message"`
 }
 
 // Mail is the e-mail account of an inbox, without its secrets.
 type Mail struct {
-	From string    `json:"from,omitempty" doc:"address of the sender; empty = the inbox sends no e-mail"`
+	From string    `json:"from,omitempty" class:"plain" doc:"address of the sender; empty = the inbox sends no e-mail"`
 	SMTP *SMTP     `json:"smtp,omitempty"`
 	IMAP *IMAP     `json:"imap,omitempty"`
 	Push *MailPush `json:"push,omitempty"`

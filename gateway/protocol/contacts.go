@@ -10,17 +10,17 @@ type FindContacts struct {
 type ContactsOK struct {
 	Contacts []ContactRow `json:"contacts"`
 	More     bool         `json:"more"`
-	Next     string       `json:"next,omitempty" doc:"send it as after to search on, also if nobody was found so far; left out: everything was searched"`
+	Next     string       `json:"next,omitempty" class:"plain" doc:"send it as after to search on, also if nobody was found so far; left out: everything was searched"`
 	Partial  bool         `json:"partial,omitempty" doc:"part of the cluster did not answer, so customers may be missing"`
 }
 
 // ContactRow is a customer in a list.
 type ContactRow struct {
-	Contact  string `json:"contact"`
-	Name     string `json:"name" doc:"empty: anonymous"`
-	Email    string `json:"email,omitempty"`
+	Contact  string `json:"contact" class:"plain"`
+	Name     string `json:"name" class:"mixed" doc:"empty: anonymous"`
+	Email    string `json:"email,omitempty" class:"contact"`
 	ActiveAt int64  `json:"active_at" doc:"last message in a conversation that one may read"`
-	Cursor   string `json:"cursor" doc:"send it as after to get the customers that follow; a customer may be listed again"`
+	Cursor   string `json:"cursor" class:"plain" doc:"send it as after to get the customers that follow; a customer may be listed again"`
 }
 
 // EditContact is the body of edit_contact. Fields that are left out stay as they are.
@@ -70,9 +70,9 @@ type SeparateContacts struct {
 
 // MergedContact is a record that was merged into a customer's.
 type MergedContact struct {
-	Contact   string `json:"contact"`
-	Name      string `json:"name"`
-	Email     string `json:"email,omitempty"`
+	Contact   string `json:"contact" class:"plain"`
+	Name      string `json:"name" class:"mixed"`
+	Email     string `json:"email,omitempty" class:"contact"`
 	At        int64  `json:"at"`
 	By        Named  `json:"by"`
 	UndoUntil int64  `json:"undo_until,omitempty" doc:"left out: the merge can no longer be undone"`

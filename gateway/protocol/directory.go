@@ -8,16 +8,16 @@ type ShortConfig struct {
 
 // ShortConfigOK is the answer to short_config.
 type ShortConfigOK struct {
-	ETag    string         `json:"etag"`
+	ETag    string         `json:"etag" class:"plain"`
 	Config  *ConsoleConfig `json:"config,omitempty" doc:"if the request has no etag"`
 	Changes []ConfigPart   `json:"changes,omitempty" doc:"if it has one: the parts that have changed since"`
 }
 
 // ConfigPart replaces a field of a ConsoleConfig, or some elements of a long list.
 type ConfigPart struct {
-	Field    string `json:"field" doc:"a field of config. The queues of centre are the field queues, and the field centre leaves them as they are"`
-	IDEnding string `json:"id_ending,omitempty" doc:"the value replaces only the elements whose id ends with this character"`
-	Value    any    `json:"value,omitempty" doc:"left out: the field has no value"`
+	Field    string `json:"field" class:"plain" doc:"a field of config. The queues of centre are the field queues, and the field centre leaves them as they are"`
+	IDEnding string `json:"id_ending,omitempty" class:"plain" doc:"the value replaces only the elements whose id ends with this character"`
+	Value    any    `json:"value,omitempty" class:"plain" doc:"left out: the field has no value"`
 }
 
 // ConsoleConfig is the configuration without the settings that only administrators need, and with a bounded number of agents.
@@ -27,38 +27,38 @@ type ConsoleConfig struct {
 	MoreAgents bool        `json:"more_agents,omitempty" doc:"the command agents finds the others"`
 
 	Teams           []Named  `json:"teams,omitempty" doc:"by name, without the archived ones; the command agents finds their members"`
-	SupervisedTeams []string `json:"supervised_teams,omitempty" doc:"those of which the caller is a supervisor"`
+	SupervisedTeams []string `json:"supervised_teams,omitempty" class:"plain" doc:"those of which the caller is a supervisor"`
 
 	Inboxes []ShownInbox `json:"inboxes,omitempty" doc:"by name"`
 
 	Labels     []Label             `json:"labels"`
 	Attributes []Attribute         `json:"attributes"`
-	Skills     []string            `json:"skills" doc:"that agents have"`
-	Required   map[string][]string `json:"required" doc:"by queue: the keys of the attributes that are required before a conversation is resolved"`
-	Unserved   []string            `json:"unserved,omitempty" doc:"the queues that have no members"`
-	Archived   []string            `json:"archived,omitempty" doc:"the queues that are archived"`
+	Skills     []string            `json:"skills" class:"plain" doc:"that agents have"`
+	Required   map[string][]string `json:"required" class:"plain" doc:"by queue: the keys of the attributes that are required before a conversation is resolved"`
+	Unserved   []string            `json:"unserved,omitempty" class:"plain" doc:"the queues that have no members"`
+	Archived   []string            `json:"archived,omitempty" class:"plain" doc:"the queues that are archived"`
 	Panels     []ShownPanel        `json:"panels,omitempty"`
-	BotInboxes []string            `json:"bot_inboxes,omitempty" doc:"the inboxes that have a bot which is not disabled"`
+	BotInboxes []string            `json:"bot_inboxes,omitempty" class:"plain" doc:"the inboxes that have a bot which is not disabled"`
 }
 
 // ShownInbox is an inbox as every agent knows it.
 type ShownInbox struct {
-	ID    string `json:"id"`
-	Name  string `json:"name"`
-	Queue string `json:"queue" doc:"in which its conversations wait, unless a topic or a rule names another one"`
+	ID    string `json:"id" class:"plain"`
+	Name  string `json:"name" class:"name"`
+	Queue string `json:"queue" class:"plain" doc:"in which its conversations wait, unless a topic or a rule names another one"`
 	Mail  bool   `json:"mail,omitempty" doc:"it sends e-mail"`
 
-	PublicName string `json:"public_name,omitempty" doc:"the value of the variable inbox.name"`
+	PublicName string `json:"public_name,omitempty" class:"plain" doc:"the value of the variable inbox.name"`
 }
 
 // Colleague is an agent as other agents know them.
 type Colleague struct {
-	ID          string   `json:"id"`
-	Name        string   `json:"name"`
-	PublicName  string   `json:"public_name,omitempty" doc:"the alias, which customers read instead of the name"`
-	Role        string   `json:"role" enum:"agent,supervisor,administrator"`
-	Queues      []string `json:"queues,omitempty" doc:"that the agent serves"`
-	Teams       []string `json:"teams,omitempty" doc:"of which the agent is a member, without the archived ones"`
+	ID          string   `json:"id" class:"plain"`
+	Name        string   `json:"name" class:"name"`
+	PublicName  string   `json:"public_name,omitempty" class:"plain" doc:"the alias, which customers read instead of the name"`
+	Role        string   `json:"role" class:"plain" enum:"agent,supervisor,administrator"`
+	Queues      []string `json:"queues,omitempty" class:"plain" doc:"that the agent serves"`
+	Teams       []string `json:"teams,omitempty" class:"plain" doc:"of which the agent is a member, without the archived ones"`
 	CannotReply bool     `json:"cannot_reply,omitempty" doc:"the role lacks conversation.reply, so the agent can get no conversation"`
 	SeesAll     bool     `json:"sees_all,omitempty" doc:"the agent sees the conversations of every queue"`
 	Deactivated bool     `json:"deactivated,omitempty"`

@@ -54,8 +54,8 @@ type DisplaysOK struct {
 
 // DisplayLink is a link for a wall display, without its secret.
 type DisplayLink struct {
-	ID    string `json:"id"`
-	Name  string `json:"name,omitempty" doc:"the title of the display; links from before cluster version 3 have none"`
+	ID    string `json:"id" class:"plain"`
+	Name  string `json:"name,omitempty" class:"name" doc:"the title of the display; links from before cluster version 3 have none"`
 	Since int64  `json:"since"`
 	Until int64  `json:"until"`
 }

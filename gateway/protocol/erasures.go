@@ -23,30 +23,30 @@ type Erasures struct {
 // ErasuresOK is a page of receipts, the newest first.
 type ErasuresOK struct {
 	Erasures []Erasure `json:"erasures"`
-	After    string    `json:"after,omitempty" doc:"where the next page begins; left out: there is none"`
+	After    string    `json:"after,omitempty" class:"plain" doc:"where the next page begins; left out: there is none"`
 }
 
 // Erasure is the receipt of an erasure.
 type Erasure struct {
-	Contact       string   `json:"contact,omitempty"`
-	Conv          string   `json:"conv,omitempty"`
+	Contact       string   `json:"contact,omitempty" class:"plain"`
+	Conv          string   `json:"conv,omitempty" class:"plain"`
 	Number        uint64   `json:"number,omitempty" doc:"of the conversation, as people see it"`
 	MessageSeq    uint64   `json:"message_seq,omitempty" doc:"only parts of this message were erased"`
 	At            int64    `json:"at"`
 	By            *Named   `json:"by,omitempty" doc:"left out: the cluster"`
-	Why           string   `json:"why" enum:"on_request,deleted_before" doc:"deleted_before: the time to restore it was over"`
+	Why           string   `json:"why" class:"plain" enum:"on_request,deleted_before" doc:"deleted_before: the time to restore it was over"`
 	Conversations int      `json:"conversations" doc:"how many were erased; 0 in the first seconds"`
 	Done          bool     `json:"done" doc:"no file of a node of the cluster contains the data"`
-	Nodes         []string `json:"nodes" doc:"names of the nodes that have not finished; may be empty in the first seconds"`
-	Lost          []string `json:"lost,omitempty" doc:"nodes that were removed from the cluster before they had finished: their disks have to be destroyed"`
+	Nodes         []string `json:"nodes" class:"plain" doc:"names of the nodes that have not finished; may be empty in the first seconds"`
+	Lost          []string `json:"lost,omitempty" class:"plain" doc:"nodes that were removed from the cluster before they had finished: their disks have to be destroyed"`
 	Backups       []Backup `json:"backups" doc:"that contain the data and were not reported as destroyed: the newest 10, with stored logs first"`
 	OlderBackups  int      `json:"older_backups,omitempty" doc:"how many more there are"`
 }
 
 // Backup is a backup that an operator has made, or the stored log of a continuous backup.
 type Backup struct {
-	Name string `json:"name"`
+	Name string `json:"name" class:"mixed"`
 	At   int64  `json:"at"`
-	Path string `json:"path" doc:"host and folder to which it was written"`
+	Path string `json:"path" class:"plain" doc:"host and folder to which it was written"`
 	Log  bool   `json:"log,omitempty" doc:"it is the stored log of a continuous backup, which has what was written since at"`
 }

@@ -65,43 +65,43 @@ var Events = []Kind{
 
 // Event is an event with a number, as agents receive it.
 type Event struct {
-	Ev       string       `json:"ev"`
-	Conv     string       `json:"conv"`
+	Ev       string       `json:"ev" class:"plain"`
+	Conv     string       `json:"conv" class:"plain"`
 	Seq      uint64       `json:"seq"`
 	At       int64        `json:"at"`
 	By       *Who         `json:"by,omitempty" doc:"who did it; absent when the system did, and on messages, which have from"`
 	Imported bool         `json:"imported,omitempty" doc:"an import has written it; at is its time in the source"`
-	Body     any          `json:"body"`
-	Set      Changes[Row] `json:"set,omitempty" doc:"live events only: the fields of the row that changed"`
+	Body     any          `json:"body" class:"plain"`
+	Set      Changes[Row] `json:"set,omitempty" class:"text" doc:"live events only: the fields of the row that changed"`
 }
 
 // Who is the person who caused an event.
 type Who struct {
-	Kind    string `json:"kind" enum:"customer,agent,bot,system"`
-	ID      string `json:"id"`
-	Name    string `json:"name"`
-	Program *Named `json:"program,omitempty" doc:"the API key, if a program acts; the kind is then system"`
-	Rule    *Named `json:"rule,omitempty" doc:"for agents: the rule, if one acts; the kind is then system"`
+	Kind    string `json:"kind" class:"plain" public:"true" enum:"customer,agent,bot,system"`
+	ID      string `json:"id" class:"plain" public:"true"`
+	Name    string `json:"name" class:"name" public:"true"`
+	Program *Named `json:"program,omitempty" public:"true" doc:"the API key, if a program acts; the kind is then system"`
+	Rule    *Named `json:"rule,omitempty" public:"false" doc:"for agents: the rule, if one acts; the kind is then system"`
 }
 
 // ContactSetBody reports that the conversation belongs to another contact of the same person: the customer has signed in.
 type ContactSetBody struct {
-	Email    string `json:"email,omitempty" doc:"left out: as before"`
-	Contact  string `json:"contact"`
-	Name     string `json:"name,omitempty"`
+	Email    string `json:"email,omitempty" class:"contact" doc:"left out: as before"`
+	Contact  string `json:"contact" class:"plain"`
+	Name     string `json:"name,omitempty" class:"mixed"`
 	Verified bool   `json:"verified,omitempty" doc:"the site has signed who the customer is"`
 }
 
 // StartedBody describes the start of a conversation.
 type StartedBody struct {
 	PublicStarted
-	Email    string `json:"email,omitempty"`
-	Page     string `json:"page,omitempty"`
-	Contact  string `json:"contact" required:"false" doc:"to agents"`
-	Inbox    string `json:"inbox" required:"false" doc:"to agents"`
-	Language string `json:"language,omitempty"`
-	Topic    string `json:"topic,omitempty"`
-	Consent  string `json:"consent,omitempty" doc:"text to which the customer has agreed"`
+	Email    string `json:"email,omitempty" class:"contact"`
+	Page     string `json:"page,omitempty" class:"hidden"`
+	Contact  string `json:"contact" class:"plain" required:"false" doc:"to agents"`
+	Inbox    string `json:"inbox" class:"plain" required:"false" doc:"to agents"`
+	Language string `json:"language,omitempty" class:"plain"`
+	Topic    string `json:"topic,omitempty" class:"plain"`
+	Consent  string `json:"consent,omitempty" class:"plain" doc:"text to which the customer has agreed"`
 }
 
 // MessageBody is a message or a note.
@@ -110,9 +110,9 @@ type MessageBody struct {
 	Note     bool    `json:"note,omitempty"`
 	Mentions []Named `json:"mentions,omitempty" doc:"agents and teams that the note mentions: its text has @ and their id"`
 	To       *Named  `json:"to,omitempty" doc:"of a note that only this agent and supervisors read; all others get the event as other, without its author"`
-	Via      string  `json:"via,omitempty" enum:"email,api,whatsapp" doc:"how the customer has written, if not in the chat"`
-	Quoted   string  `json:"quoted,omitempty" doc:"what the e-mail repeats: its signature and earlier messages"`
-	Doubt    string  `json:"doubt,omitempty" enum:"other_sender,forged" doc:"why the e-mail is not part of the conversation to whose address it went"`
+	Via      string  `json:"via,omitempty" class:"plain" enum:"email,api,whatsapp" doc:"how the customer has written, if not in the chat"`
+	Quoted   string  `json:"quoted,omitempty" class:"quote" doc:"what the e-mail repeats: its signature and earlier messages"`
+	Doubt    string  `json:"doubt,omitempty" class:"plain" enum:"other_sender,forged" doc:"why the e-mail is not part of the conversation to whose address it went"`
 	SentAt   int64   `json:"sent_at,omitempty" doc:"when the customer sent it in a messaging channel, if that was before it arrived"`
 	Notice   bool    `json:"notice,omitempty" doc:"it asks for no answer, such as the news of another phone number"`
 	Failed   bool    `json:"failed,omitempty" doc:"an imported reply that did not reach the customer"`
@@ -120,19 +120,19 @@ type MessageBody struct {
 
 	People *MailPeople `json:"people,omitempty" doc:"of an e-mail, and of a reply with copies"`
 
-	OriginalText string `json:"original_text,omitempty" doc:"what the agent has written, if text is its translation"`
+	OriginalText string `json:"original_text,omitempty" class:"text" doc:"what the agent has written, if text is its translation"`
 
 	Additions []Addition `json:"additions,omitempty" doc:"the parts of text that the customer's channel has added, in their order"`
 }
 
 // MailPeople has the addresses of an e-mail.
 type MailPeople struct {
-	From     string   `json:"from,omitempty" doc:"the sender, if that is not the customer"`
-	FromName string   `json:"from_name,omitempty"`
+	From     string   `json:"from,omitempty" class:"contact" doc:"the sender, if that is not the customer"`
+	FromName string   `json:"from_name,omitempty" class:"mixed"`
 	InCopy   bool     `json:"in_copy,omitempty" doc:"the sender is somebody in copy, and has written the text. Otherwise a form or an agent has sent it for the customer"`
-	To       []string `json:"to,omitempty"`
-	Cc       []string `json:"cc,omitempty"`
-	ReplyTo  string   `json:"reply_to,omitempty"`
+	To       []string `json:"to,omitempty" class:"contact"`
+	Cc       []string `json:"cc,omitempty" class:"contact"`
+	ReplyTo  string   `json:"reply_to,omitempty" class:"contact"`
 }
 
 // OriginalKeptBody names the messages of an e-mail whose original is stored.
@@ -151,7 +151,7 @@ type AssignedBody struct {
 // UnassignedBody reports that the conversation no longer has an owner.
 type UnassignedBody struct {
 	PublicUnassigned
-	Why string `json:"why" required:"false" doc:"to agents: by_hand, or as offer_ended"`
+	Why string `json:"why" class:"plain" required:"false" doc:"to agents: by_hand, or as offer_ended"`
 }
 
 // QueuedBody reports that the conversation waits in a queue.
@@ -165,16 +165,16 @@ type QueuedBody struct {
 
 // OfferedBody reports an offer to an agent.
 type OfferedBody struct {
-	Offer string `json:"offer"`
+	Offer string `json:"offer" class:"plain"`
 	Agent Named  `json:"agent"`
 	Until int64  `json:"until"`
 }
 
 // OfferEndedBody reports the end of an offer.
 type OfferEndedBody struct {
-	Offer string `json:"offer"`
+	Offer string `json:"offer" class:"plain"`
 	Agent Named  `json:"agent"`
-	Why   string `json:"why" enum:"declined,lapsed,withdrawn,agent_gone,removed,ended,superseded"`
+	Why   string `json:"why" class:"plain" enum:"declined,lapsed,withdrawn,agent_gone,removed,ended,superseded"`
 }
 
 // SeekingBody reports that a particular agent is asked to take the conversation.
@@ -182,12 +182,12 @@ type SeekingBody struct {
 	Agent  Named  `json:"agent"`
 	By     *Named `json:"by,omitempty"`
 	Forced bool   `json:"forced,omitempty"`
-	How    string `json:"how"`
+	How    string `json:"how" class:"plain"`
 }
 
 // SeekEndedBody reports that this agent cannot take it.
 type SeekEndedBody struct {
-	Code string `json:"code"`
+	Code string `json:"code" class:"plain"`
 }
 
 // ReopenedBody reports that a resolved or parked conversation continues.
@@ -198,21 +198,21 @@ type ReopenedBody struct {
 
 // StatusSetBody reports that the conversation is parked: it is still assigned, and uses no slot.
 type StatusSetBody struct {
-	Status   string `json:"status" enum:"pending,on_hold,snoozed"`
+	Status   string `json:"status" class:"plain" enum:"pending,on_hold,snoozed"`
 	Until    int64  `json:"until,omitempty" doc:"of snoozed; left out: until the customer writes"`
 	Inactive bool   `json:"inactive,omitempty" doc:"the customer was silent for inactive_ms of the queue"`
 }
 
 // PrioritySetBody has the new priority.
 type PrioritySetBody struct {
-	Priority string `json:"priority,omitempty" enum:"urgent,high,low" doc:"normal when left out"`
+	Priority string `json:"priority,omitempty" class:"plain" enum:"urgent,high,low" doc:"normal when left out"`
 }
 
 // ActionRefusedBody reports an action of a message that had no effect.
 type ActionRefusedBody struct {
 	Action
-	Code    string `json:"code" doc:"the error that the command would have returned, or as in seek_ended"`
-	Message string `json:"message" doc:"the reason, for people"`
+	Code    string `json:"code" class:"plain" doc:"the error that the command would have returned, or as in seek_ended"`
+	Message string `json:"message" class:"plain" doc:"the reason, for people"`
 }
 
 // MutedBody reports that the customer's messages do not reopen the conversation, or that they do again.
@@ -232,14 +232,14 @@ type InvitedBody struct {
 type InvitationEndedBody struct {
 	Agent    Named  `json:"agent"`
 	Transfer bool   `json:"transfer,omitempty"`
-	Why      string `json:"why" enum:"declined,lapsed,withdrawn,agent_gone"`
-	Reason   string `json:"reason,omitempty" doc:"why the agent declined"`
+	Why      string `json:"why" class:"plain" enum:"declined,lapsed,withdrawn,agent_gone"`
+	Reason   string `json:"reason,omitempty" class:"mixed" doc:"why the agent declined"`
 }
 
 // LeftBody reports that an agent no longer takes part.
 type LeftBody struct {
 	PublicLeft
-	Why string `json:"why,omitempty" enum:"agent_gone" doc:"left out: by hand"`
+	Why string `json:"why,omitempty" class:"plain" enum:"agent_gone" doc:"left out: by hand"`
 }
 
 // TransferredBody reports a transfer to a queue.
@@ -253,15 +253,15 @@ type TransferredBody struct {
 type BannedBody struct {
 	Lifted bool   `json:"lifted,omitempty"`
 	Until  int64  `json:"until,omitempty" doc:"left out: until it is lifted"`
-	Reason string `json:"reason"`
+	Reason string `json:"reason" class:"mixed"`
 }
 
 // MailBody reports an e-mail about the conversation, or what became of it.
 type MailBody struct {
 	PublicMail
-	To       string `json:"to" required:"false" doc:"to agents"`
+	To       string `json:"to" class:"contact" required:"false" doc:"to agents"`
 	Messages uint32 `json:"messages,omitempty" doc:"how many messages it has, once it is sent"`
-	Detail   string `json:"detail,omitempty" doc:"what the mail server said"`
+	Detail   string `json:"detail,omitempty" class:"mixed" doc:"what the mail server said"`
 }
 
 // UntilBody is the body of events that start a period: the time for a disconnected customer to come back, the wait for an owner
@@ -272,19 +272,19 @@ type UntilBody struct {
 
 // LabelledBody has the labels that were added and removed.
 type LabelledBody struct {
-	Added   []string `json:"added,omitempty"`
-	Removed []string `json:"removed,omitempty"`
+	Added   []string `json:"added,omitempty" class:"plain"`
+	Removed []string `json:"removed,omitempty" class:"plain"`
 }
 
 // AttributesSetBody has the attributes that were set.
 type AttributesSetBody struct {
-	Values Values       `json:"values" doc:"null = removed"`
+	Values Values       `json:"values" class:"text" doc:"null = removed"`
 	Form   []FormAnswer `json:"form,omitempty" doc:"the customer's answers in a form, in its order: attributes, and built-in fields that the inbox has relabelled"`
 }
 
 // FormAnswer is an answer in a form.
 type FormAnswer struct {
-	Key   string `json:"key"`
-	Label string `json:"label" doc:"of the field when it was filled in"`
-	Value any    `json:"value" doc:"a string, a number or a boolean"`
+	Key   string `json:"key" class:"plain"`
+	Label string `json:"label" class:"plain" doc:"of the field when it was filled in"`
+	Value any    `json:"value" class:"contact" doc:"a string, a number or a boolean"`
 }

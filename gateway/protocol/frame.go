@@ -26,16 +26,16 @@ type Request struct {
 
 // Answer is the result of a request. Either OK or Error is set.
 type Answer struct {
-	Re    uint64 `json:"re"`
-	OK    any    `json:"ok,omitempty"`
-	Error *Error `json:"error,omitempty"`
+	Re    uint64 `json:"re" public:"true"`
+	OK    any    `json:"ok,omitempty" class:"plain" public:"true"`
+	Error *Error `json:"error,omitempty" public:"true"`
 }
 
 // Push is a message without a seq: a volatile event, or a view that replaces the previous one.
 type Push struct {
-	Ev   string `json:"ev"`
-	Conv string `json:"conv,omitempty"`
-	Body any    `json:"body"`
+	Ev   string `json:"ev" class:"plain" public:"true"`
+	Conv string `json:"conv,omitempty" class:"plain" public:"true"`
+	Body any    `json:"body" class:"plain" public:"true"`
 }
 
 // Hello is the body of the first frame.
@@ -58,45 +58,45 @@ type Cursor struct {
 
 // HelloOK is the answer to hello.
 type HelloOK struct {
-	Now     int64  `json:"now"`
-	Session string `json:"session"`
-	Epoch   string `json:"epoch,omitempty" doc:"changes when the centre is restored or recovered, after which a seq may stand for another event"`
-	Self    Self   `json:"self"`
-	Limits  Limits `json:"limits"`
-	Inbox   *Inbox `json:"inbox,omitempty"`
+	Now     int64  `json:"now" public:"true"`
+	Session string `json:"session" class:"plain" public:"true"`
+	Epoch   string `json:"epoch,omitempty" class:"plain" public:"true" doc:"changes when the centre is restored or recovered, after which a seq may stand for another event"`
+	Self    Self   `json:"self" public:"true"`
+	Limits  Limits `json:"limits" public:"true"`
+	Inbox   *Inbox `json:"inbox,omitempty" public:"true"`
 
-	Availability *Availability `json:"availability,omitempty"`
-	CustomRole   *OwnRole      `json:"custom_role,omitempty" doc:"of an agent who has one"`
+	Availability *Availability `json:"availability,omitempty" public:"true"`
+	CustomRole   *OwnRole      `json:"custom_role,omitempty" public:"false" doc:"of an agent who has one"`
 
-	Conversations []Conv    `json:"conversations,omitempty"`
-	Centre        *Centre   `json:"centre,omitempty"`
-	Resumed       []Resumed `json:"resumed,omitempty"`
-	Gateways      []string  `json:"gateways,omitempty"` // addresses of the WebSocket on other nodes, to use when this one fails
+	Conversations []Conv    `json:"conversations,omitempty" public:"true"`
+	Centre        *Centre   `json:"centre,omitempty" public:"false"`
+	Resumed       []Resumed `json:"resumed,omitempty" public:"true"`
+	Gateways      []string  `json:"gateways,omitempty" class:"plain" public:"true"` // addresses of the WebSocket on other nodes, to use when this one fails
 }
 
 // Self is the person of the session.
 type Self struct {
-	ID   string `json:"id"`
-	Name string `json:"name"`
-	Role string `json:"role" enum:"customer,agent,supervisor,administrator"`
+	ID   string `json:"id" class:"plain" public:"true"`
+	Name string `json:"name" class:"name" public:"true"`
+	Role string `json:"role" class:"plain" public:"true" enum:"customer,agent,supervisor,administrator"`
 }
 
 // Limits are the limits that a client must respect.
 type Limits struct {
-	Text       int   `json:"text" doc:"code points of a message"`
-	FileBytes  int64 `json:"file_bytes"`
-	Files      int   `json:"files" doc:"of one message"`
-	PingMS     int64 `json:"ping_ms"`
-	FrameBytes int   `json:"frame_bytes"`
+	Text       int   `json:"text" public:"true" doc:"code points of a message"`
+	FileBytes  int64 `json:"file_bytes" public:"true"`
+	Files      int   `json:"files" public:"true" doc:"of one message"`
+	PingMS     int64 `json:"ping_ms" public:"true"`
+	FrameBytes int   `json:"frame_bytes" public:"true"`
 }
 
 // Centre is the part of the configuration that an agent's client needs.
 type Centre struct {
-	Name         string   `json:"name"`
+	Name         string   `json:"name" class:"mixed"`
 	Queues       []Named  `json:"queues"`
 	Agents       []Person `json:"agents"`
 	BreakReasons []Named  `json:"break_reasons" doc:"id is what presence takes as reason"`
-	Zone         string   `json:"zone" required:"false" doc:"IANA time zone of the centre"`
+	Zone         string   `json:"zone" class:"plain" required:"false" doc:"IANA time zone of the centre"`
 	Assistant    bool     `json:"assistant,omitempty" doc:"an assistant helps agents: draft_reply, summarize and translate can be used"`
 	AgentCount   int      `json:"agent_count,omitempty" doc:"in the short form: the number of agents who are not deactivated"`
 }
@@ -104,9 +104,9 @@ type Centre struct {
 // Resumed is the position from which a conversation continues: the client's cursor, or its current end if the cursor is too
 // old.
 type Resumed struct {
-	Conv   string `json:"conv"`
-	Seq    uint64 `json:"seq,omitempty"`
-	TooOld bool   `json:"too_old,omitempty"`
+	Conv   string `json:"conv" class:"plain" public:"true"`
+	Seq    uint64 `json:"seq,omitempty" public:"true"`
+	TooOld bool   `json:"too_old,omitempty" public:"true"`
 }
 
 // ErrKey is returned for a key that is not a UUIDv7.

@@ -21,14 +21,14 @@ type OffersOK struct {
 // PastOffer is an offer of a queue to the agent.
 type PastOffer struct {
 	At      int64  `json:"at"`
-	Conv    string `json:"conv"`
+	Conv    string `json:"conv" class:"plain"`
 	Queue   Named  `json:"queue"`
-	Outcome string `json:"outcome" enum:"open,accepted,declined,lapsed,withdrawn"`
+	Outcome string `json:"outcome" class:"plain" enum:"open,accepted,declined,lapsed,withdrawn"`
 	OpenMS  int64  `json:"open_ms" doc:"from the offer to its outcome; 0 while it is open"`
 }
 
 // Exclusion counts the offers to present members of the agent's queues that the agent could not have taken, for one reason.
 type Exclusion struct {
-	Reason string `json:"reason" enum:"not_connected,not_accepting,no_room,no_queue_room,wrap_up,lacks_skill,passed_over,unanswered" doc:"as in why"`
+	Reason string `json:"reason" class:"plain" enum:"not_connected,not_accepting,no_room,no_queue_room,wrap_up,lacks_skill,passed_over,unanswered" doc:"as in why"`
 	Count  int    `json:"count"`
 }

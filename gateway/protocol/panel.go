@@ -16,9 +16,9 @@ type PanelsOK struct {
 
 // ShownPanel is what agents know of a panel.
 type ShownPanel struct {
-	ID      string   `json:"id"`
-	Name    string   `json:"name"`
-	Inboxes []string `json:"inboxes,omitempty" doc:"in which it is shown; left out: all"`
+	ID      string   `json:"id" class:"plain"`
+	Name    string   `json:"name" class:"name"`
+	Inboxes []string `json:"inboxes,omitempty" class:"plain" doc:"in which it is shown; left out: all"`
 }
 
 // OfPanel names a panel beside a conversation.

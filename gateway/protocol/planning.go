@@ -37,14 +37,14 @@ type ImportEstimate struct {
 
 // Comparison has the figures of the same chats in three cases.
 type Comparison struct {
-	Queue     string        `json:"queue,omitempty"`
-	Name      string        `json:"name,omitempty"`
+	Queue     string        `json:"queue,omitempty" class:"plain"`
+	Name      string        `json:"name,omitempty" class:"mixed"`
 	Chats     int           `json:"chats" doc:"that began in the time"`
 	Actual    ReplayFigures `json:"actual" doc:"what happened"`
 	Unchanged ReplayFigures `json:"unchanged" doc:"the replay with the present configuration"`
 	Changed   ReplayFigures `json:"changed" doc:"the replay with the changes"`
-	Fit       string        `json:"fit" enum:"good,fair,poor" doc:"how well unchanged reproduces actual"`
-	Reasons   []string      `json:"reasons,omitempty" enum:"imported,settings_changed,assigned_by_hand,hidden_queues,few_chats,estimates" doc:"what was found that makes unchanged differ from actual; left out if the fit is good"`
+	Fit       string        `json:"fit" class:"plain" enum:"good,fair,poor" doc:"how well unchanged reproduces actual"`
+	Reasons   []string      `json:"reasons,omitempty" class:"plain" enum:"imported,settings_changed,assigned_by_hand,hidden_queues,few_chats,estimates" doc:"what was found that makes unchanged differ from actual; left out if the fit is good"`
 
 	Goal     int32 `json:"goal,omitempty" doc:"of the service level of a queue in percent, with the changes"`
 	WithinMS int64 `json:"within_ms,omitempty" doc:"threshold of the service level of a queue, with the changes"`

@@ -9,15 +9,15 @@ type RedactMessage struct {
 
 // TextRange is a part of a message.
 type TextRange struct {
-	Field string `json:"field,omitempty" enum:"text,quoted,original_text" doc:"left out: text"`
-	Start uint32 `json:"start" doc:"in code points, from 0"`
-	End   uint32 `json:"end" doc:"the first code point after the part"`
+	Field string `json:"field,omitempty" class:"plain" public:"true" enum:"text,quoted,original_text" doc:"left out: text"`
+	Start uint32 `json:"start" public:"true" doc:"in code points, from 0"`
+	End   uint32 `json:"end" public:"true" doc:"the first code point after the part"`
 }
 
 // PublicRedacted has the parts of a message that were masked.
 type PublicRedacted struct {
-	Seq    uint64      `json:"seq"`
-	Ranges []TextRange `json:"ranges"`
+	Seq    uint64      `json:"seq" public:"true"`
+	Ranges []TextRange `json:"ranges" public:"true"`
 }
 
 func (PublicRedacted) public() {}

@@ -29,15 +29,15 @@ type ReportOK struct {
 	Partial    bool             `json:"partial,omitempty" doc:"part of the cluster did not answer, so figures may be too low"`
 
 	Conversations []ReportConversation `json:"conversations,omitempty" doc:"longest durations first, then newest; once for each time that one is counted; without those that were deleted or that one may not read any more"`
-	Next          string               `json:"next,omitempty" doc:"left out: no conversations follow"`
+	Next          string               `json:"next,omitempty" class:"plain" doc:"left out: no conversations follow"`
 }
 
 // ReportConversation is a conversation that a report counts.
 type ReportConversation struct {
-	Conv   string `json:"conv"`
+	Conv   string `json:"conv" class:"plain"`
 	Number uint64 `json:"number"`
-	Name   string `json:"name" doc:"of the customer; empty if anonymous"`
-	Inbox  string `json:"inbox" required:"false"`
+	Name   string `json:"name" class:"mixed" doc:"of the customer; empty if anonymous"`
+	Inbox  string `json:"inbox" class:"plain" required:"false"`
 	At     int64  `json:"at" doc:"when it was counted"`
 	TookMS int64  `json:"took_ms,omitempty" doc:"of a duration; the wait of a chat that missed the service level"`
 
@@ -47,10 +47,10 @@ type ReportConversation struct {
 
 // ReportDefinition says what the rows count.
 type ReportDefinition struct {
-	Metric string `json:"metric"`
-	Unit   string `json:"unit" enum:"count,duration,share,messages"`
-	Text   string `json:"text" doc:"for people, in English"`
-	Zone   string `json:"zone" doc:"time zone of the intervals"`
+	Metric string `json:"metric" class:"plain"`
+	Unit   string `json:"unit" class:"plain" enum:"count,duration,share,messages"`
+	Text   string `json:"text" class:"text" doc:"for people, in English"`
+	Zone   string `json:"zone" class:"plain" doc:"time zone of the intervals"`
 
 	Goal     int32 `json:"goal,omitempty" doc:"of service_level: the present goal in percent; left out if the queues of the report have different ones"`
 	WithinMS int64 `json:"within_ms,omitempty" doc:"of service_level: that of the request, or else the present threshold; left out if the queues of the report have different ones"`
@@ -60,8 +60,8 @@ type ReportDefinition struct {
 type ReportRow struct {
 	From       int64   `json:"from"`
 	Incomplete bool    `json:"incomplete,omitempty" doc:"the interval is not over"`
-	Key        string  `json:"key,omitempty" doc:"id of the queue, agent, team, label, inbox or policy; the topic, channel, priority or hour; or the style or ticket; left out: none"`
-	Name       string  `json:"name,omitempty" doc:"of what has that id"`
+	Key        string  `json:"key,omitempty" class:"plain" doc:"id of the queue, agent, team, label, inbox or policy; the topic, channel, priority or hour; or the style or ticket; left out: none"`
+	Name       string  `json:"name,omitempty" class:"mixed" doc:"of what has that id"`
 	Count      uint64  `json:"count" doc:"for occupancy, this field and the next are milliseconds"`
 	Of         *uint64 `json:"of,omitempty" doc:"of a share: what the count is compared with"`
 	MeanMS     int64   `json:"mean_ms,omitempty" doc:"of a duration"`

@@ -22,14 +22,14 @@ type RolePermission struct {
 
 // OwnRole is the custom role of the person of a session.
 type OwnRole struct {
-	Name         string   `json:"name"`
-	Scope        string   `json:"scope" enum:"own,team,queues,all"`
-	Permissions  []string `json:"permissions" doc:"with those that every role has"`
+	Name         string   `json:"name" class:"mixed"`
+	Scope        string   `json:"scope" class:"plain" enum:"own,team,queues,all"`
+	Permissions  []string `json:"permissions" class:"plain" doc:"with those that every role has"`
 	MaskContacts bool     `json:"mask_contacts,omitempty"`
 }
 
 // RolePush has the roles of an agent after a change.
 type RolePush struct {
-	Role       string   `json:"role" enum:"agent,supervisor,administrator"`
+	Role       string   `json:"role" class:"plain" enum:"agent,supervisor,administrator"`
 	CustomRole *OwnRole `json:"custom_role,omitempty"`
 }

@@ -2,21 +2,21 @@ package protocol
 
 // Condition is a test of a conversation.
 type Condition struct {
-	Field string `json:"field" doc:"text, addition, addition_text, subject, inbox, channel, kind, queue, topic, status, priority, style, label, customer_label, language, page, email, verified, agent, score, last_from, open_hours, target, or attribute.KEY for an attribute of the conversation or the customer"`
-	Op    string `json:"op" enum:"is,is_not,contains,not_contains,has_word,matches,less,more,present"`
-	Value string `json:"value,omitempty" doc:"at most 500 characters; of present: false for the opposite"`
+	Field string `json:"field" class:"plain" doc:"text, addition, addition_text, subject, inbox, channel, kind, queue, topic, status, priority, style, label, customer_label, language, page, email, verified, agent, score, last_from, open_hours, target, or attribute.KEY for an attribute of the conversation or the customer"`
+	Op    string `json:"op" class:"plain" enum:"is,is_not,contains,not_contains,has_word,matches,less,more,present"`
+	Value string `json:"value,omitempty" class:"condition" doc:"at most 500 characters; of present: false for the opposite"`
 }
 
 // Rule acts on conversations when something happens to them.
 type Rule struct {
-	ID      string      `json:"id,omitempty" doc:"rul_…; left out: a new rule"`
-	Name    string      `json:"name" doc:"at most 100 characters; agents see it in the timeline"`
-	On      string      `json:"on" enum:"started,customer_message,agent_message,assigned,status,label,attribute,rated,target_near,target_missed,visit" doc:"a rule on visit is a proactive message: it tests inbox, page, language and open_hours, and its one action is reply"`
+	ID      string      `json:"id,omitempty" class:"plain" doc:"rul_…; left out: a new rule"`
+	Name    string      `json:"name" class:"name" doc:"at most 100 characters; agents see it in the timeline"`
+	On      string      `json:"on" class:"plain" enum:"started,customer_message,agent_message,assigned,status,label,attribute,rated,target_near,target_missed,visit" doc:"a rule on visit is a proactive message: it tests inbox, page, language and open_hours, and its one action is reply"`
 	AfterMS int64       `json:"after_ms,omitempty" doc:"it acts so much later if its conditions still hold, 1 s to 28 d; at most 100 rules have a delay. On visit: the time on the page, at most 10 min"`
 	All     []Condition `json:"all,omitempty" doc:"each must hold; at most 20"`
 	Any     []Condition `json:"any,omitempty" doc:"one must hold; at most 50"`
 	Actions []Action    `json:"actions" doc:"1 to 10"`
-	Author  string      `json:"author,omitempty" doc:"only on visit: the agent in whose name the message is shown; left out: the centre"`
+	Author  string      `json:"author,omitempty" class:"plain" doc:"only on visit: the agent in whose name the message is shown; left out: the centre"`
 	Order   int32       `json:"order,omitempty" doc:"lower ones run first; left out: a new rule is the last, and another keeps its place"`
 	Off     bool        `json:"off,omitempty"`
 }
@@ -36,9 +36,9 @@ type PutRuleOK struct {
 
 // RuleProblem is why a rule or a policy may not work as intended.
 type RuleProblem struct {
-	Code    string `json:"code" enum:"archived,deactivated,no_members,unknown_skill,skill_not_in_queue,undoes,costly,never_matches,contradiction,slashes"`
-	Name    string `json:"name" doc:"of the label, attribute, agent, queue, skill or other rule; for costly the estimated CPU time; for never_matches, contradiction and slashes the field of the condition"`
-	Message string `json:"message" doc:"in English"`
+	Code    string `json:"code" class:"plain" enum:"archived,deactivated,no_members,unknown_skill,skill_not_in_queue,undoes,costly,never_matches,contradiction,slashes"`
+	Name    string `json:"name" class:"mixed" doc:"of the label, attribute, agent, queue, skill or other rule; for costly the estimated CPU time; for never_matches, contradiction and slashes the field of the condition"`
+	Message string `json:"message" class:"plain" doc:"in English"`
 }
 
 // CostlyRule is the code of the RuleProblem of patterns that take too much CPU time.
@@ -68,9 +68,9 @@ type ListedRule struct {
 
 // RuleField is a field of conditions.
 type RuleField struct {
-	Field  string   `json:"field"`
-	Ops    []string `json:"ops"`
-	Values []string `json:"values,omitempty" doc:"all that it can have; left out: a text or an id"`
+	Field  string   `json:"field" class:"plain"`
+	Ops    []string `json:"ops" class:"plain"`
+	Values []string `json:"values,omitempty" class:"plain" doc:"all that it can have; left out: a text or an id"`
 }
 
 // TryRuleOK says in which of the newest conversations a rule would have acted.
@@ -104,8 +104,8 @@ type RuleRun struct {
 
 // Policy sets the service level targets of the conversations that meet its conditions. The first policy that matches applies.
 type Policy struct {
-	ID            string      `json:"id,omitempty" doc:"sla_…; left out: a new policy"`
-	Name          string      `json:"name" doc:"at most 100 characters"`
+	ID            string      `json:"id,omitempty" class:"plain" doc:"sla_…; left out: a new policy"`
+	Name          string      `json:"name" class:"name" doc:"at most 100 characters"`
 	All           []Condition `json:"all,omitempty" doc:"as in a rule, without text, addition, addition_text, status, last_from and open_hours"`
 	Any           []Condition `json:"any,omitempty"`
 	FirstReplyMS  int64       `json:"first_reply_ms,omitempty" doc:"from the customer's first message, 10 s to 28 d; left out: that of the queue"`
@@ -144,6 +144,6 @@ type TargetsBody struct {
 
 // TargetResult is what has become of a target.
 type TargetResult struct {
-	Target string `json:"target" enum:"first_reply,next_reply,resolution"`
-	Result string `json:"result" enum:"near,met,missed"`
+	Target string `json:"target" class:"plain" enum:"first_reply,next_reply,resolution"`
+	Result string `json:"result" class:"plain" enum:"near,met,missed"`
 }

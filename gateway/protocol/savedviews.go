@@ -2,9 +2,9 @@ package protocol
 
 // SavedView is a saved list of conversations. Everybody sees in it only the conversations that they may read.
 type SavedView struct {
-	View    string `json:"view"`
-	Name    string `json:"name"`
-	Query   string `json:"query" doc:"its filters, columns and order, as in the address of the console's list: status=snoozed&by=-idle"`
+	View    string `json:"view" class:"plain"`
+	Name    string `json:"name" class:"mixed"`
+	Query   string `json:"query" class:"text" doc:"its filters, columns and order, as in the address of the console's list: status=snoozed&by=-idle"`
 	Shared  bool   `json:"shared"`
 	Editing bool   `json:"editing" doc:"whether you may change it"`
 }
@@ -12,7 +12,7 @@ type SavedView struct {
 // ViewsOK is the answer to views.
 type ViewsOK struct {
 	Views   []SavedView `json:"views" doc:"one's own and the shared ones, by name"`
-	Columns []string    `json:"columns" doc:"that one has chosen for lists, in their order; empty: the default ones"`
+	Columns []string    `json:"columns" class:"plain" doc:"that one has chosen for lists, in their order; empty: the default ones"`
 }
 
 // PutView saves a list of conversations, or changes a saved one.
@@ -25,7 +25,7 @@ type PutView struct {
 
 // OfView names a view. It gets another id when it is shared, or not shared any more.
 type OfView struct {
-	View string `json:"view"`
+	View string `json:"view" class:"plain"`
 }
 
 // SetColumns chooses the columns of one's lists.

@@ -13,7 +13,7 @@ type SearchOK struct {
 	Total   int    `json:"total" doc:"conversations on all pages"`
 	AtMost  bool   `json:"at_most,omitempty" doc:"total is an upper bound, because not every conversation was checked for a phrase; a page may then be short or empty and still have next"`
 	AtLeast bool   `json:"at_least,omitempty" doc:"total is a lower bound, because other pages are not counted for a role that masks contact details"`
-	Next    string `json:"next,omitempty" doc:"there are more hits: send it as after"`
+	Next    string `json:"next,omitempty" class:"plain" doc:"there are more hits: send it as after"`
 	Partial bool   `json:"partial,omitempty" doc:"part of the cluster did not answer, so hits may be missing"`
 	Behind  int64  `json:"behind,omitempty" doc:"the index is behind: changes since that time may be missing"`
 	Missing int    `json:"missing,omitempty" doc:"how many conversations have such changes"`
@@ -21,17 +21,17 @@ type SearchOK struct {
 
 // Hit is a conversation that contains what was searched for.
 type Hit struct {
-	Conv    string `json:"conv"`
+	Conv    string `json:"conv" class:"plain"`
 	Number  uint64 `json:"number"`
 	Seq     uint64 `json:"seq,omitempty" doc:"of the message; left out if no message contains it, but a name or a label does"`
 	At      int64  `json:"at" doc:"of the message"`
 	Note    bool   `json:"note,omitempty" doc:"the message is a note"`
-	Snippet string `json:"snippet" doc:"part of the message, on one line and without formatting marks"`
+	Snippet string `json:"snippet" class:"text" doc:"part of the message, on one line and without formatting marks"`
 	Marks   []int  `json:"marks,omitempty" doc:"begin and end of each match in the snippet, in code points"`
-	Contact string `json:"contact"`
-	Name    string `json:"name"`
-	Inbox   string `json:"inbox" required:"false"`
+	Contact string `json:"contact" class:"plain"`
+	Name    string `json:"name" class:"mixed"`
+	Inbox   string `json:"inbox" class:"plain" required:"false"`
 	Queue   Named  `json:"queue"`
-	Status  string `json:"status" enum:"bot,new,open,pending,on_hold,snoozed,resolved,closed"`
-	Kind    string `json:"kind" enum:"live,ticket"`
+	Status  string `json:"status" class:"plain" enum:"bot,new,open,pending,on_hold,snoozed,resolved,closed"`
+	Kind    string `json:"kind" class:"plain" enum:"live,ticket"`
 }

@@ -4,33 +4,33 @@ package protocol
 
 // Settings hold for the whole centre.
 type Settings struct {
-	Name              string   `json:"name" doc:"The name that customers and agents see. Up to 200 characters. Default: no name."`
-	Zone              *string  `json:"zone,omitempty" doc:"The centre’s time zone, such as Europe/Berlin. Conversations that are snoozed until a day come back at 9:00 in this zone. Up to 64 characters. Default: UTC. A change without this field leaves it as it is."`
+	Name              string   `json:"name" class:"mixed" doc:"The name that customers and agents see. Up to 200 characters. Default: no name."`
+	Zone              *string  `json:"zone,omitempty" class:"plain" doc:"The centre’s time zone, such as Europe/Berlin. Conversations that are snoozed until a day come back at 9:00 in this zone. Up to 64 characters. Default: UTC. A change without this field leaves it as it is."`
 	Limit             int32    `json:"limit,omitempty" doc:"The most chats that an agent handles at once. 1 to 1000. Default: 4."`
 	TicketLimit       *int32   `json:"ticket_limit,omitempty" doc:"The most open tickets that an agent handles in addition to chats. 1 to 100. Default: 5. A change without this field leaves it as it is."`
 	AgentGraceMS      int64    `json:"agent_grace_ms,omitempty" doc:"How long a disconnected agent still counts as connected. 1 s to 1 h. Default: 30 s."`
 	CustomerGraceMS   int64    `json:"customer_grace_ms,omitempty" doc:"How long a disconnected customer keeps their place in the queue. 1 s to 1 h. Default: 1 min."`
-	BreakReasons      []string `json:"break_reasons,omitempty" doc:"Agents choose one of these when they take a break. Up to 50. Default: any reason."`
+	BreakReasons      []string `json:"break_reasons,omitempty" class:"plain" doc:"Agents choose one of these when they take a break. Up to 50. Default: any reason."`
 	CallWrapUpMS      *int64   `json:"call_wrap_up_ms,omitempty" doc:"How long an agent gets no new chats after a phone call. 1 s to 1 h. Default: none. A change without this field leaves it as it is."`
 	OpenConversations *bool    `json:"open_conversations,omitempty" doc:"Every agent can read the conversations of all queues. When off, agents read those of their own queues, those in which they took part, and all of a customer whom they are serving. A change without this field leaves it as it is."`
-	InvitationInbox   *string  `json:"invitation_inbox,omitempty" doc:"The inbox whose e-mail account sends invitations and sign-in links. Default: none. A change without this field leaves it as it is."`
+	InvitationInbox   *string  `json:"invitation_inbox,omitempty" class:"plain" doc:"The inbox whose e-mail account sends invitations and sign-in links. Default: none. A change without this field leaves it as it is."`
 }
 
 // Pool is a set of queues that share agents.
 type Pool struct {
-	ID   string `json:"id" doc:"pol_…"`
-	Name string `json:"name" doc:"The name of the pool. Up to 200 characters."`
+	ID   string `json:"id" class:"plain" doc:"pol_…"`
+	Name string `json:"name" class:"name" doc:"The name of the pool. Up to 200 characters."`
 }
 
 // Queue is where conversations wait.
 type Queue struct {
-	ID                 string          `json:"id" doc:"que_…"`
-	Name               string          `json:"name" doc:"Shown to agents and customers. Must be unique. Up to 200 characters."`
-	Pool               string          `json:"pool" doc:"Queues in a pool share agents. The pool cannot be changed later."`
+	ID                 string          `json:"id" class:"plain" doc:"que_…"`
+	Name               string          `json:"name" class:"name" doc:"Shown to agents and customers. Must be unique. Up to 200 characters."`
+	Pool               string          `json:"pool" class:"plain" doc:"Queues in a pool share agents. The pool cannot be changed later."`
 	Priority           int32           `json:"priority,omitempty" doc:"Agents in several queues get conversations from the lowest number first. 1 to 100. Default: 50."`
-	Greeting           string          `json:"greeting,omitempty" doc:"Sent once when a conversation starts, instead of the inbox’s greeting. It can have variables and a version for each language. Up to 10000 characters. Default: the inbox’s greeting."`
-	Strategy           *string         `json:"strategy,omitempty" doc:"Who gets the offer when several agents of the same rank are available. Default: longest_idle. A change without this field leaves it as it is." enum:"longest_idle,least_loaded,most_room"`
-	Order              *string         `json:"order,omitempty" doc:"Which conversation is offered first among those with the same priority. One without an SLA policy is due at the time in “Mark as late after”. Default: age. A change without this field leaves it as it is." enum:"age,due"`
+	Greeting           string          `json:"greeting,omitempty" class:"plain" doc:"Sent once when a conversation starts, instead of the inbox’s greeting. It can have variables and a version for each language. Up to 10000 characters. Default: the inbox’s greeting."`
+	Strategy           *string         `json:"strategy,omitempty" class:"plain" doc:"Who gets the offer when several agents of the same rank are available. Default: longest_idle. A change without this field leaves it as it is." enum:"longest_idle,least_loaded,most_room"`
+	Order              *string         `json:"order,omitempty" class:"plain" doc:"Which conversation is offered first among those with the same priority. One without an SLA policy is due at the time in “Mark as late after”. Default: age. A change without this field leaves it as it is." enum:"age,due"`
 	LanguageSkillMS    *int64          `json:"language_skill_ms,omitempty" doc:"For this long, a new conversation is only offered to agents with a skill named after the code of the customer’s language, such as de. It does not apply if no member has that skill. 1 s to 7 d. Default: off. A change without this field leaves it as it is."`
 	LastAgentMS        *int64          `json:"last_agent_ms,omitempty" doc:"For this long, a new chat is only offered to the agent who had the customer’s previous conversation. Others are asked immediately if that agent is not online or declines. 20 seconds is typical. 1 s to 1 h. Default: off. A change without this field leaves it as it is."`
 	RankWaitMS         *int64          `json:"rank_wait_ms,omitempty" doc:"How long a chat waits for a higher-ranked agent who has capacity but has not answered another offer yet. When off, the next rank is asked immediately. 1 s to 1 h. Default: off. A change without this field leaves it as it is."`
@@ -50,16 +50,16 @@ type Queue struct {
 	ExcludeMS          int64           `json:"exclude_ms,omitempty" doc:"How long before an agent who declined a conversation is offered it again. After a missed offer, it is at most 10 seconds. 1 s to 1 h. Default: 1 min."`
 	BreakReturnMS      int64           `json:"break_return_ms,omitempty" doc:"How long a returning customer waits for their agent to end a break before other agents are asked. 1 s to 1 d. Default: 2 min."`
 	InactiveMS         *int64          `json:"inactive_ms,omitempty" doc:"If the customer does not answer the agent’s last message within this time, the chat becomes pending and no longer counts toward capacity. It returns to the agent when the customer writes. 10 s to 1 d. Default: never. A change without this field leaves it as it is."`
-	Reminder           *string         `json:"reminder,omitempty" doc:"Sent to the customer halfway through the inactivity timeout, and never without one. It can have variables and a version for each language. Up to 10000 characters. Default: none. A change without this field leaves it as it is."`
-	AgentLost          string          `json:"agent_lost,omitempty" doc:"What happens to the conversations of an agent who disconnects or signs out. Default: requeue." enum:"requeue,on_next_message,keep"`
+	Reminder           *string         `json:"reminder,omitempty" class:"plain" doc:"Sent to the customer halfway through the inactivity timeout, and never without one. It can have variables and a version for each language. Up to 10000 characters. Default: none. A change without this field leaves it as it is."`
+	AgentLost          string          `json:"agent_lost,omitempty" class:"plain" doc:"What happens to the conversations of an agent who disconnects or signs out. Default: requeue." enum:"requeue,on_next_message,keep"`
 	PullBeyondLimit    bool            `json:"pull_beyond_limit,omitempty" doc:"Agents at capacity can still pick conversations from the list. Offers never exceed capacity."`
-	Fallback           *string         `json:"fallback,omitempty" doc:"Takes this queue’s conversations while it has no members. Choose one when the last member leaves, or when you merge two queues. Default: none. A change without this field leaves it as it is."`
+	Fallback           *string         `json:"fallback,omitempty" class:"plain" doc:"Takes this queue’s conversations while it has no members. Choose one when the last member leaves, or when you merge two queues. Default: none. A change without this field leaves it as it is."`
 	PullOnly           *bool           `json:"pull_only,omitempty" doc:"Conversations are not offered. Agents pick them from the list. A change without this field leaves it as it is."`
-	RequiredAttributes *[]string       `json:"required_attributes,omitempty" doc:"Keys of the attributes that a conversation must have before an agent can resolve it. Up to 50. Default: none. A change without this field leaves it as it is."`
+	RequiredAttributes *[]string       `json:"required_attributes,omitempty" class:"plain" doc:"Keys of the attributes that a conversation must have before an agent can resolve it. Up to 50. Default: none. A change without this field leaves it as it is."`
 	Hours              *Hours          `json:"hours,omitempty" doc:"The weekly opening hours of the queue, with holidays and other exceptions. Outside these hours, customers leave a message. Default: always open. A change without this field leaves it as it is."`
 	MaxWaiting         *int32          `json:"max_waiting,omitempty" doc:"While this many conversations wait, the queue is full, and “When nobody is available” applies to new customers. 1 to 100000. Default: no limit. A change without this field leaves it as it is."`
 	Overflow           *[]OverflowStep `json:"overflow,omitempty" doc:"Moves waiting chats to another queue, where they keep their waiting time. The first matching step applies. A step is skipped while its queue is closed, full or unstaffed. Up to 5. Default: none. A change without this field leaves it as it is."`
-	Nobody             *string         `json:"nobody,omitempty" doc:"What customers can do while the queue is closed, full or unstaffed. Default: wait. A change without this field leaves it as it is." enum:"wait,ticket"`
+	Nobody             *string         `json:"nobody,omitempty" class:"plain" doc:"What customers can do while the queue is closed, full or unstaffed. Default: wait. A change without this field leaves it as it is." enum:"wait,ticket"`
 	AlertWaiting       *int32          `json:"alert_waiting,omitempty" doc:"Alert supervisors when at least this many chats are waiting. 1 to 100000. Default: no alert. A change without this field leaves it as it is."`
 	AlertWaitMS        *int64          `json:"alert_wait_ms,omitempty" doc:"Alert supervisors when a chat has waited this long for an agent. 1 s to 1 d. Default: no alert. A change without this field leaves it as it is."`
 	AlertAccepting     *int32          `json:"alert_accepting,omitempty" doc:"Alert supervisors when fewer members are online while the queue is open. 1 to 100000. Default: no alert. A change without this field leaves it as it is."`
@@ -70,124 +70,124 @@ type Queue struct {
 
 // InboxConfig is an entry point as an administrator sees it.
 type InboxConfig struct {
-	ID                string    `json:"id" doc:"inb_…"`
-	Name              string    `json:"name" doc:"Shown to agents, and in the header of the chat. Up to 200 characters."`
-	PublicName        *string   `json:"public_name,omitempty" doc:"The brand that customers see in the chat, automatic messages and e-mail. Up to 200 characters. Default: the centre’s name. A change without this field leaves it as it is."`
-	Style             string    `json:"style" doc:"Whether customers can reopen a resolved conversation, and for how long." enum:"live,live_return,messaging"`
-	Queue             string    `json:"queue" doc:"Where new conversations of this inbox go."`
-	Bot               *string   `json:"bot,omitempty" doc:"Answers new chats first, then hands them to the queue. It gets no tickets. Default: none. A change without this field leaves it as it is."`
-	HandoverText      *string   `json:"handover_text,omitempty" doc:"Tells customers in messaging channels that an agent is taking over from the bot. It can have variables and a version for each language. The built-in text is English if the channel does not name the customer’s language, as with WhatsApp. Up to 10000 characters. Default: built-in text. A change without this field leaves it as it is."`
+	ID                string    `json:"id" class:"plain" doc:"inb_…"`
+	Name              string    `json:"name" class:"name" doc:"Shown to agents, and in the header of the chat. Up to 200 characters."`
+	PublicName        *string   `json:"public_name,omitempty" class:"plain" doc:"The brand that customers see in the chat, automatic messages and e-mail. Up to 200 characters. Default: the centre’s name. A change without this field leaves it as it is."`
+	Style             string    `json:"style" class:"plain" doc:"Whether customers can reopen a resolved conversation, and for how long." enum:"live,live_return,messaging"`
+	Queue             string    `json:"queue" class:"plain" doc:"Where new conversations of this inbox go."`
+	Bot               *string   `json:"bot,omitempty" class:"plain" doc:"Answers new chats first, then hands them to the queue. It gets no tickets. Default: none. A change without this field leaves it as it is."`
+	HandoverText      *string   `json:"handover_text,omitempty" class:"plain" doc:"Tells customers in messaging channels that an agent is taking over from the bot. It can have variables and a version for each language. The built-in text is English if the channel does not name the customer’s language, as with WhatsApp. Up to 10000 characters. Default: built-in text. A change without this field leaves it as it is."`
 	PullOnly          *bool     `json:"pull_only,omitempty" doc:"Conversations are not offered. Agents pick them from the list. A change without this field leaves it as it is."`
 	Anonymous         bool      `json:"anonymous,omitempty" doc:"Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them."`
 	VerifiedOnly      *bool     `json:"verified_only,omitempty" doc:"Only visitors whom your site has signed in with a token can chat. A change without this field leaves it as it is."`
-	Issuer            *string   `json:"issuer,omitempty" doc:"Only tokens with this value in the claim iss are accepted. Up to 300 characters. Default: none. A change without this field leaves it as it is."`
+	Issuer            *string   `json:"issuer,omitempty" class:"plain" doc:"Only tokens with this value in the claim iss are accepted. Up to 300 characters. Default: none. A change without this field leaves it as it is."`
 	RememberOnSite    *bool     `json:"remember_on_site,omitempty" doc:"Your site stores the key to an anonymous visitor’s conversations, so that Safari keeps them when it is quit. Every script on your site can read that key. A change without this field leaves it as it is."`
 	Peek              bool      `json:"peek,omitempty" doc:"Agents see a customer’s text before it is sent, and the form says so. Not every country allows this."`
 	Rating            bool      `json:"rating,omitempty" doc:"Customers are asked once for a rating, with three faces and an optional comment, if an agent has replied."`
-	Greeting          string    `json:"greeting,omitempty" doc:"Sent once when a conversation starts, unless its queue has a greeting. It can have variables and a version for each language. Up to 10000 characters. Default: none."`
-	Origins           []string  `json:"origins,omitempty" doc:"Sites that can embed the chat, such as https://shop.example, without a path. Up to 100. Default: any site."`
+	Greeting          string    `json:"greeting,omitempty" class:"plain" doc:"Sent once when a conversation starts, unless its queue has a greeting. It can have variables and a version for each language. Up to 10000 characters. Default: none."`
+	Origins           []string  `json:"origins,omitempty" class:"plain" doc:"Sites that can embed the chat, such as https://shop.example, without a path. Up to 100. Default: any site."`
 	VisitorStarts     *int32    `json:"visitor_starts,omitempty" doc:"The most that one browser can start, half of them at once. 1 to 10000. Default: 20. A change without this field leaves it as it is."`
 	AddressStarts     *int32    `json:"address_starts,omitempty" doc:"The most conversations that can start from one IP address. A whole office or school may share one address. 1 to 10000. Default: 20. A change without this field leaves it as it is."`
 	InboxStarts       *int32    `json:"inbox_starts,omitempty" doc:"The most that can start in this inbox, on each server of the cluster. 1 to 10000. Default: no limit. A change without this field leaves it as it is."`
 	RetentionDays     *int32    `json:"retention_days,omitempty" doc:"Closed conversations are erased permanently this long after they ended, and a customer with the last of them. Reports keep their metrics. 1 to 36500. Default: forever. A change without this field leaves it as it is."`
-	Redact            *[]string `json:"redact,omitempty" doc:"Numbers that are masked before a text is stored, except for their last four characters: card for payment cards, iban for bank accounts. Up to 2. Default: none. A change without this field leaves it as it is."`
-	RedactPatterns    *[]string `json:"redact_patterns,omitempty" doc:"Regular expressions (RE2) whose matches are masked before a text is stored. A pattern must not match the empty text, and cannot look ahead or behind. Up to 10. Default: none. A change without this field leaves it as it is."`
-	MailOriginals     *string   `json:"mail_originals,omitempty" doc:"Also store each e-mail as it arrived. Originals are never masked. Default: always. A change without this field leaves it as it is." enum:"always,unless_masked,never"`
+	Redact            *[]string `json:"redact,omitempty" class:"plain" doc:"Numbers that are masked before a text is stored, except for their last four characters: card for payment cards, iban for bank accounts. Up to 2. Default: none. A change without this field leaves it as it is."`
+	RedactPatterns    *[]string `json:"redact_patterns,omitempty" class:"plain" doc:"Regular expressions (RE2) whose matches are masked before a text is stored. A pattern must not match the empty text, and cannot look ahead or behind. Up to 10. Default: none. A change without this field leaves it as it is."`
+	MailOriginals     *string   `json:"mail_originals,omitempty" class:"plain" doc:"Also store each e-mail as it arrived. Originals are never masked. Default: always. A change without this field leaves it as it is." enum:"always,unless_masked,never"`
 	CloseAfterMS      int64     `json:"close_after_ms,omitempty" doc:"How long a resolved conversation of the inbox’s own type stays open. Until then, the customer can continue with the same agent. 1 s to 28 d, or -1 = immediately. Default: live 0 s, live_return 2 h, messaging 4 d."`
 	CloseLiveMS       *int64    `json:"close_live_ms,omitempty" doc:"Applies to topics with the type “Live chat”. 1 s to 28 d, or -1 = immediately. Default: immediately. A change without this field leaves it as it is."`
 	CloseLiveReturnMS *int64    `json:"close_live_return_ms,omitempty" doc:"Applies to topics with the type “Live chat with reopen window”. 1 s to 28 d, or -1 = immediately. Default: 2 h. A change without this field leaves it as it is."`
 	CloseMessagingMS  *int64    `json:"close_messaging_ms,omitempty" doc:"Applies to tickets, and to topics with the type “Messaging”. 1 s to 28 d, or -1 = immediately. Default: 4 d. A change without this field leaves it as it is."`
-	Brand             string    `json:"brand,omitempty" doc:"The chat’s colour, as #rrggbb. Text on it is white or dark, by contrast. Up to 7 characters. Default: built-in."`
-	Logo              *string   `json:"logo,omitempty" doc:"Shown at the top of the chat until an agent joins: a PNG, JPEG or WebP image as a data: URL. Up to 16000 characters. Default: built-in. A change without this field leaves it as it is."`
-	Notice            *string   `json:"notice,omitempty" doc:"A banner in the chat, such as “We are closed on 24 December”. Up to 300 characters. Default: none. A change without this field leaves it as it is."`
-	Links             *[]string `json:"links,omitempty" doc:"Shown below the notice, each as text and URL: “Returns https://shop.example/returns”. Up to 5. Default: none. A change without this field leaves it as it is."`
-	Side              *string   `json:"side,omitempty" doc:"The side on which the chat appears, unless the page overrides it. Default: right. A change without this field leaves it as it is." enum:"right,left"`
+	Brand             string    `json:"brand,omitempty" class:"plain" doc:"The chat’s colour, as #rrggbb. Text on it is white or dark, by contrast. Up to 7 characters. Default: built-in."`
+	Logo              *string   `json:"logo,omitempty" class:"plain" doc:"Shown at the top of the chat until an agent joins: a PNG, JPEG or WebP image as a data: URL. Up to 16000 characters. Default: built-in. A change without this field leaves it as it is."`
+	Notice            *string   `json:"notice,omitempty" class:"plain" doc:"A banner in the chat, such as “We are closed on 24 December”. Up to 300 characters. Default: none. A change without this field leaves it as it is."`
+	Links             *[]string `json:"links,omitempty" class:"plain" doc:"Shown below the notice, each as text and URL: “Returns https://shop.example/returns”. Up to 5. Default: none. A change without this field leaves it as it is."`
+	Side              *string   `json:"side,omitempty" class:"plain" doc:"The side on which the chat appears, unless the page overrides it. Default: right. A change without this field leaves it as it is." enum:"right,left"`
 	GapSide           *int32    `json:"gap_side,omitempty" doc:"The distance from the chat button to the side of the window. 1 to 300. Default: 24. A change without this field leaves it as it is."`
 	GapBelow          *int32    `json:"gap_below,omitempty" doc:"The distance from the chat button to the bottom of the window. 1 to 300. Default: 24. A change without this field leaves it as it is."`
-	Proactive         string    `json:"proactive,omitempty" doc:"Shown above the chat button to visitors without an open conversation, until they answer or dismiss it. A conversation starts only when they answer. Up to 300 characters. Default: none."`
-	ProactivePages    []string  `json:"proactive_pages,omitempty" doc:"URLs that show the message. Use * as a wildcard, as in /tents*. Up to 50. Default: every page."`
+	Proactive         string    `json:"proactive,omitempty" class:"plain" doc:"Shown above the chat button to visitors without an open conversation, until they answer or dismiss it. A conversation starts only when they answer. Up to 300 characters. Default: none."`
+	ProactivePages    []string  `json:"proactive_pages,omitempty" class:"plain" doc:"URLs that show the message. Use * as a wildcard, as in /tents*. Up to 50. Default: every page."`
 	ProactiveAfterMS  int64     `json:"proactive_after_ms,omitempty" doc:"Time on the page before the message appears. 1 s to 10 min. Default: immediately."`
-	ProactiveAgent    string    `json:"proactive_agent,omitempty" doc:"The agent who appears as the sender of the message. Default: the centre."`
-	Form              *[]string `json:"form,omitempty" doc:"What customers are asked before the chat, in this order: name, email, and keys of attributes. Their answers are not verified. Up to 20. Default: name and email. A change without this field leaves it as it is."`
-	FormRequired      *[]string `json:"form_required,omitempty" doc:"The fields that customers must fill in to start a chat, if the inbox has a list of fields. Up to 20. Default: none. A change without this field leaves it as it is."`
+	ProactiveAgent    string    `json:"proactive_agent,omitempty" class:"plain" doc:"The agent who appears as the sender of the message. Default: the centre."`
+	Form              *[]string `json:"form,omitempty" class:"plain" doc:"What customers are asked before the chat, in this order: name, email, and keys of attributes. Their answers are not verified. Up to 20. Default: name and email. A change without this field leaves it as it is."`
+	FormRequired      *[]string `json:"form_required,omitempty" class:"plain" doc:"The fields that customers must fill in to start a chat, if the inbox has a list of fields. Up to 20. Default: none. A change without this field leaves it as it is."`
 	NoForm            *bool     `json:"no_form,omitempty" doc:"The list of fields does not apply. Without topics and consent, the chat opens in the message field and shows the greeting as a message. A change without this field leaves it as it is."`
-	TicketForm        *[]string `json:"ticket_form,omitempty" doc:"What customers are asked for a ticket, which is answered by e-mail, in this order: name, email, subject, text, and keys of attributes. E-mail address and text are always asked for. Up to 20. Default: email, subject and text. A change without this field leaves it as it is."`
-	TicketRequired    *[]string `json:"ticket_required,omitempty" doc:"The fields that customers must fill in to leave a ticket, if the inbox has a list of them. Up to 20. Default: none. A change without this field leaves it as it is."`
-	NameLabel         *string   `json:"name_label,omitempty" doc:"Replaces “Name” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is."`
-	EmailLabel        *string   `json:"email_label,omitempty" doc:"Replaces “E-mail” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is."`
-	SubjectLabel      *string   `json:"subject_label,omitempty" doc:"Replaces “Subject” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is."`
-	TopicLabel        *string   `json:"topic_label,omitempty" doc:"Replaces “What is it about?” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is."`
-	TextLabel         *string   `json:"text_label,omitempty" doc:"Replaces “How can we help?” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is."`
+	TicketForm        *[]string `json:"ticket_form,omitempty" class:"plain" doc:"What customers are asked for a ticket, which is answered by e-mail, in this order: name, email, subject, text, and keys of attributes. E-mail address and text are always asked for. Up to 20. Default: email, subject and text. A change without this field leaves it as it is."`
+	TicketRequired    *[]string `json:"ticket_required,omitempty" class:"plain" doc:"The fields that customers must fill in to leave a ticket, if the inbox has a list of them. Up to 20. Default: none. A change without this field leaves it as it is."`
+	NameLabel         *string   `json:"name_label,omitempty" class:"plain" doc:"Replaces “Name” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is."`
+	EmailLabel        *string   `json:"email_label,omitempty" class:"plain" doc:"Replaces “E-mail” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is."`
+	SubjectLabel      *string   `json:"subject_label,omitempty" class:"plain" doc:"Replaces “Subject” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is."`
+	TopicLabel        *string   `json:"topic_label,omitempty" class:"plain" doc:"Replaces “What is it about?” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is."`
+	TextLabel         *string   `json:"text_label,omitempty" class:"plain" doc:"Replaces “How can we help?” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is."`
 	Topics            *[]Topic  `json:"topics,omitempty" doc:"Customers choose a topic before the chat. It decides their queue, and can set the conversation type and priority. Up to 50. Default: none. A change without this field leaves it as it is."`
-	Consent           *string   `json:"consent,omitempty" doc:"Customers must agree to this before they chat, for example to the processing of their data. The conversation records the text and the time. Up to 1000 characters. Default: not asked for. A change without this field leaves it as it is."`
-	ConsentLink       *string   `json:"consent_link,omitempty" doc:"The URL of the page that explains the consent. Up to 2000 characters. Default: none. A change without this field leaves it as it is."`
+	Consent           *string   `json:"consent,omitempty" class:"plain" doc:"Customers must agree to this before they chat, for example to the processing of their data. The conversation records the text and the time. Up to 1000 characters. Default: not asked for. A change without this field leaves it as it is."`
+	ConsentLink       *string   `json:"consent_link,omitempty" class:"plain" doc:"The URL of the page that explains the consent. Up to 2000 characters. Default: none. A change without this field leaves it as it is."`
 	AskEmail          *bool     `json:"ask_email,omitempty" doc:"Ask customers without an e-mail address for one after their first message. A change without this field leaves it as it is."`
 	Articles          *bool     `json:"articles,omitempty" doc:"Customers see articles that may answer their first question. They can continue to an agent at any time. A change without this field leaves it as it is."`
 	MailUnreadOff     *bool     `json:"mail_unread_off,omitempty" doc:"Customers who have left the chat get no e-mail with unread replies. A change without this field leaves it as it is."`
 	MailAfterMS       *int64    `json:"mail_after_ms,omitempty" doc:"How long to wait after the customer has left the chat. 10 s to 1 d. Default: 2 min. A change without this field leaves it as it is."`
 	MailEveryMS       *int64    `json:"mail_every_ms,omitempty" doc:"The minimum time between two e-mails with unread replies to one customer. 1 min to 1 d. Default: 15 min. A change without this field leaves it as it is."`
 	MailMessages      *int32    `json:"mail_messages,omitempty" doc:"The most unread replies in one e-mail. The rest follow in the next. 1 to 50. Default: 10. A change without this field leaves it as it is."`
-	MailText          *string   `json:"mail_text,omitempty" doc:"Text of every e-mail of this inbox. The parts in braces are filled in, in the customer’s language: {hello}, {intro}, {messages}, {link}, {answer}, {signature}. Up to 5000 characters. Default: built-in text. A change without this field leaves it as it is."`
-	MailSignature     *string   `json:"mail_signature,omitempty" doc:"Added below every e-mail, such as your company’s name and address. Up to 2000 characters. Default: none. A change without this field leaves it as it is."`
-	MailPage          *string   `json:"mail_page,omitempty" doc:"The page where customers continue the conversation from an e-mail. Up to 2000 characters. Default: the page where the conversation began. A change without this field leaves it as it is."`
-	FormSenders       *[]string `json:"form_senders,omitempty" doc:"Addresses from which forms send e-mails for customers. The customer of such an e-mail is the address in Reply-To. Senders at the inbox’s own domain need no entry. Up to 50. Default: none. A change without this field leaves it as it is."`
+	MailText          *string   `json:"mail_text,omitempty" class:"plain" doc:"Text of every e-mail of this inbox. The parts in braces are filled in, in the customer’s language: {hello}, {intro}, {messages}, {link}, {answer}, {signature}. Up to 5000 characters. Default: built-in text. A change without this field leaves it as it is."`
+	MailSignature     *string   `json:"mail_signature,omitempty" class:"plain" doc:"Added below every e-mail, such as your company’s name and address. Up to 2000 characters. Default: none. A change without this field leaves it as it is."`
+	MailPage          *string   `json:"mail_page,omitempty" class:"plain" doc:"The page where customers continue the conversation from an e-mail. Up to 2000 characters. Default: the page where the conversation began. A change without this field leaves it as it is."`
+	FormSenders       *[]string `json:"form_senders,omitempty" class:"plain" doc:"Addresses from which forms send e-mails for customers. The customer of such an e-mail is the address in Reply-To. Senders at the inbox’s own domain need no entry. Up to 50. Default: none. A change without this field leaves it as it is."`
 }
 
 // RoleConfig is a custom role.
 type RoleConfig struct {
-	ID           string    `json:"id" doc:"rol_…"`
-	Name         string    `json:"name" doc:"Must be unique. Up to 100 characters."`
-	Base         string    `json:"base" doc:"The built-in role from which the permissions are chosen. It cannot be changed while somebody has the role." enum:"agent,supervisor,administrator"`
-	Scope        string    `json:"scope" doc:"Which conversations the role can see." enum:"own,team,queues,all"`
-	Permissions  *[]string `json:"permissions,omitempty" doc:"What the role can do besides reading the conversations and customers in its scope. Up to 200. Default: none. A change without this field leaves it as it is."`
+	ID           string    `json:"id" class:"plain" doc:"rol_…"`
+	Name         string    `json:"name" class:"name" doc:"Must be unique. Up to 100 characters."`
+	Base         string    `json:"base" class:"plain" doc:"The built-in role from which the permissions are chosen. It cannot be changed while somebody has the role." enum:"agent,supervisor,administrator"`
+	Scope        string    `json:"scope" class:"plain" doc:"Which conversations the role can see." enum:"own,team,queues,all"`
+	Permissions  *[]string `json:"permissions,omitempty" class:"plain" doc:"What the role can do besides reading the conversations and customers in its scope. Up to 200. Default: none. A change without this field leaves it as it is."`
 	MaskContacts *bool     `json:"mask_contacts,omitempty" doc:"Hides customers’ addresses, phone numbers, attributes and visited pages. Names and messages stay visible. A change without this field leaves it as it is."`
 	Archived     *bool     `json:"archived,omitempty" doc:"It can no longer be assigned. People who have it keep it. A change without this field leaves it as it is."`
 }
 
 // AgentConfig is a person of the centre as an administrator sees it.
 type AgentConfig struct {
-	ID          string   `json:"id" doc:"agt_…"`
-	Name        string   `json:"name" doc:"Shown to colleagues, and to customers unless the agent has an alias. Up to 200 characters."`
-	Alias       *string  `json:"alias,omitempty" doc:"Shown to customers instead of the agent’s name. Up to 200 characters. Default: the agent’s name. A change without this field leaves it as it is."`
-	Login       string   `json:"login" doc:"Used to sign in, in lower case. Must be unique. Up to 200 characters."`
-	Email       *string  `json:"email,omitempty" doc:"Where the agent gets invitations, password links and transcripts. Up to 254 characters. Default: none. A change without this field leaves it as it is."`
-	Role        string   `json:"role" doc:"What the person can do. Each role includes the previous one." enum:"agent,supervisor,administrator"`
-	CustomRole  *string  `json:"custom_role,omitempty" doc:"Replaces the permissions and the access of the built-in role, on which it must be based. Default: none. A change without this field leaves it as it is."`
+	ID          string   `json:"id" class:"plain" doc:"agt_…"`
+	Name        string   `json:"name" class:"name" doc:"Shown to colleagues, and to customers unless the agent has an alias. Up to 200 characters."`
+	Alias       *string  `json:"alias,omitempty" class:"text" doc:"Shown to customers instead of the agent’s name. Up to 200 characters. Default: the agent’s name. A change without this field leaves it as it is."`
+	Login       string   `json:"login" class:"plain" doc:"Used to sign in, in lower case. Must be unique. Up to 200 characters."`
+	Email       *string  `json:"email,omitempty" class:"contact" doc:"Where the agent gets invitations, password links and transcripts. Up to 254 characters. Default: none. A change without this field leaves it as it is."`
+	Role        string   `json:"role" class:"plain" doc:"What the person can do. Each role includes the previous one." enum:"agent,supervisor,administrator"`
+	CustomRole  *string  `json:"custom_role,omitempty" class:"plain" doc:"Replaces the permissions and the access of the built-in role, on which it must be based. Default: none. A change without this field leaves it as it is."`
 	Queues      []Member `json:"queues,omitempty" doc:"The queues that the agent serves, each with a rank from 1 to 100. Rank 1 gets offers first."`
 	Skills      *[]Skill `json:"skills,omitempty" doc:"What the agent can do, such as a language or a product, each with a level from 1 to 5. A conversation that requires skills is only offered to agents who have them. Up to 50. Default: none. A change without this field leaves it as it is."`
 	Limit       *int32   `json:"limit,omitempty" doc:"The most chats that this agent handles at once, up to the centre’s capacity; 0 = none, -1 = the centre’s capacity. 0 to 1000. Default: the centre’s capacity."`
 	TicketLimit *int32   `json:"ticket_limit,omitempty" doc:"The most open tickets that this agent handles in addition to chats, up to the centre’s ticket capacity. An agent with a chat capacity of 0 gets no tickets either. 1 to 100. Default: the centre’s capacity. A change without this field leaves it as it is."`
-	Access      *string  `json:"access,omitempty" doc:"Which conversations a supervisor or an administrator sees. Agents see those of their own queues, whatever is set here. Default: all_queues. A change without this field leaves it as it is." enum:"all_queues,own_queues"`
+	Access      *string  `json:"access,omitempty" class:"plain" doc:"Which conversations a supervisor or an administrator sees. Agents see those of their own queues, whatever is set here. Default: all_queues. A change without this field leaves it as it is." enum:"all_queues,own_queues"`
 	Deactivated bool     `json:"deactivated,omitempty" doc:"A deactivated agent is signed out and cannot sign in. Past conversations stay."`
 }
 
 // TeamConfig is a set of agents with its supervisors.
 type TeamConfig struct {
-	ID          string    `json:"id" doc:"tem_…"`
-	Name        string    `json:"name" doc:"Must be unique. Up to 100 characters."`
-	Members     *[]string `json:"members,omitempty" doc:"An agent can be in several teams. Up to 1000. Default: none. A change without this field leaves it as it is."`
-	Supervisors *[]string `json:"supervisors,omitempty" doc:"They supervise the members and their conversations in every queue. Each needs the role supervisor or administrator. Up to 100. Default: none. A change without this field leaves it as it is."`
+	ID          string    `json:"id" class:"plain" doc:"tem_…"`
+	Name        string    `json:"name" class:"name" doc:"Must be unique. Up to 100 characters."`
+	Members     *[]string `json:"members,omitempty" class:"plain" doc:"An agent can be in several teams. Up to 1000. Default: none. A change without this field leaves it as it is."`
+	Supervisors *[]string `json:"supervisors,omitempty" class:"plain" doc:"They supervise the members and their conversations in every queue. Each needs the role supervisor or administrator. Up to 100. Default: none. A change without this field leaves it as it is."`
 	Archived    *bool     `json:"archived,omitempty" doc:"It can no longer be chosen or mentioned, and gives its supervisors no access. A change without this field leaves it as it is."`
 }
 
 // Label is a mark of conversations and contacts.
 type Label struct {
-	ID       string `json:"id" doc:"lbl_…"`
-	Name     string `json:"name" doc:"Shown to agents. Must be unique. Up to 100 characters."`
-	Color    string `json:"color,omitempty" doc:"The colour of the label. Default: gray." enum:"gray,red,orange,yellow,green,teal,blue,violet,pink"`
-	Group    string `json:"group,omitempty" doc:"Labels in a group are listed together. Up to 100 characters. Default: none."`
+	ID       string `json:"id" class:"plain" doc:"lbl_…"`
+	Name     string `json:"name" class:"name" doc:"Shown to agents. Must be unique. Up to 100 characters."`
+	Color    string `json:"color,omitempty" class:"plain" doc:"The colour of the label. Default: gray." enum:"gray,red,orange,yellow,green,teal,blue,violet,pink"`
+	Group    string `json:"group,omitempty" class:"plain" doc:"Labels in a group are listed together. Up to 100 characters. Default: none."`
 	Website  bool   `json:"website,omitempty" doc:"The page that shows the chat may add and remove the label. Visitors can do so too, so nothing may depend on it."`
 	Archived bool   `json:"archived,omitempty" doc:"It can no longer be added. It stays where it is already used."`
 }
 
 // Attribute is a field of conversations or contacts that the centre defines.
 type Attribute struct {
-	ID       string   `json:"id" doc:"att_…"`
-	Key      string   `json:"key" doc:"Identifies the attribute in the API: lower-case letters, digits and _, starting with a letter. Must be unique and cannot be changed. Up to 40 characters."`
-	Name     string   `json:"name" doc:"Shown to agents, and to customers in forms. Up to 200 characters."`
-	Type     string   `json:"type" doc:"The kind of value. It cannot be changed later." enum:"text,number,date,choice,checkbox,link"`
-	Subject  string   `json:"subject" doc:"Whether the value belongs to a conversation or a customer. It cannot be changed later." enum:"conversation,contact"`
-	Choices  []string `json:"choices,omitempty" doc:"Values of an attribute of type choice, in this order. A value that is taken off the list stays where it is set. Up to 200. Default: none."`
+	ID       string   `json:"id" class:"plain" doc:"att_…"`
+	Key      string   `json:"key" class:"text" doc:"Identifies the attribute in the API: lower-case letters, digits and _, starting with a letter. Must be unique and cannot be changed. Up to 40 characters."`
+	Name     string   `json:"name" class:"text" doc:"Shown to agents, and to customers in forms. Up to 200 characters."`
+	Type     string   `json:"type" class:"text" doc:"The kind of value. It cannot be changed later." enum:"text,number,date,choice,checkbox,link"`
+	Subject  string   `json:"subject" class:"text" doc:"Whether the value belongs to a conversation or a customer. It cannot be changed later." enum:"conversation,contact"`
+	Choices  []string `json:"choices,omitempty" class:"text" doc:"Values of an attribute of type choice, in this order. A value that is taken off the list stays where it is set. Up to 200. Default: none."`
 	Website  bool     `json:"website,omitempty" doc:"The page that shows the chat may set the attribute. Visitors can do so too, so nothing may depend on it."`
 	Archived bool     `json:"archived,omitempty" doc:"It can no longer be set. Existing values stay."`
 }

@@ -97,9 +97,9 @@ type AccountOK struct {
 
 // AccountSession is one sign-in that is still valid.
 type AccountSession struct {
-	ID      string `json:"id"`
+	ID      string `json:"id" class:"plain"`
 	Since   int64  `json:"since,omitempty"`
-	Address string `json:"address,omitempty" doc:"from which the agent has signed in"`
+	Address string `json:"address,omitempty" class:"plain" doc:"from which the agent has signed in"`
 	Current bool   `json:"current,omitempty"`
 }
 
@@ -131,9 +131,9 @@ type EndSession struct {
 
 // SecondFactorSetup is a secret for an authenticator app. It has no effect until a code confirms it.
 type SecondFactorSetup struct {
-	Setup  string `json:"setup" doc:"to be sent with the first code"`
-	Secret string `json:"secret" doc:"Base32"`
-	QR     string `json:"qr" doc:"data URL of a QR code"`
+	Setup  string `json:"setup" class:"plain" doc:"to be sent with the first code"`
+	Secret string `json:"secret" class:"plain" doc:"Base32"`
+	QR     string `json:"qr" class:"plain" doc:"data URL of a QR code"`
 }
 
 // SetSecondFactor confirms a SecondFactorSetup.
@@ -145,7 +145,7 @@ type SetSecondFactor struct {
 
 // RecoveryCodesOK has the codes that each replace the authenticator app once. They cannot be read again.
 type RecoveryCodesOK struct {
-	RecoveryCodes []string `json:"recovery_codes"`
+	RecoveryCodes []string `json:"recovery_codes" class:"plain"`
 }
 
 // RemoveSecondFactor removes the second factor of an account.

@@ -14,7 +14,7 @@ type Staffing struct {
 
 // StaffingOK has the forecast for the week from next Monday on, and what it assumes.
 type StaffingOK struct {
-	Zone            string             `json:"zone" doc:"time zone of the centre"`
+	Zone            string             `json:"zone" class:"plain" doc:"time zone of the centre"`
 	ServiceLevel    float64            `json:"service_level"`
 	WithinMS        int64              `json:"within_ms"`
 	HistoryDays     int                `json:"history_days" doc:"on how many past days the forecast is based, 1 to 28"`
@@ -50,16 +50,16 @@ type StaffingTickets struct {
 
 // LeftOutDay is a past day that says nothing about next week.
 type LeftOutDay struct {
-	Date     string `json:"date" doc:"such as 2026-12-25"`
-	Reason   string `json:"reason" enum:"holiday,unusual_chats,unusual_tickets"`
-	Name     string `json:"name,omitempty" doc:"of the holiday"`
+	Date     string `json:"date" class:"plain" doc:"such as 2026-12-25"`
+	Reason   string `json:"reason" class:"plain" enum:"holiday,unusual_chats,unusual_tickets"`
+	Name     string `json:"name,omitempty" class:"mixed" doc:"of the holiday"`
 	Arrivals int    `json:"arrivals,omitempty" doc:"of an unusual day"`
 	Usual    int    `json:"usual,omitempty" doc:"arrivals of its weekday"`
 }
 
 // VolumeChange is a lasting rise or fall of the arrivals.
 type VolumeChange struct {
-	Date   string  `json:"date" doc:"first day at the new level"`
+	Date   string  `json:"date" class:"plain" doc:"first day at the new level"`
 	Factor float64 `json:"factor" doc:"new level / old level"`
 }
 

@@ -11,7 +11,7 @@ type States struct {
 
 // StatesOK has the states of each agent one after the other, without gaps.
 type StatesOK struct {
-	Zone    string        `json:"zone" doc:"time zone of the centre"`
+	Zone    string        `json:"zone" class:"plain" doc:"time zone of the centre"`
 	Until   int64         `json:"until" doc:"end of the last state of each agent: the present time if that is earlier than what was asked for"`
 	Agents  []AgentStates `json:"agents" doc:"by name; without those who were offline all the time"`
 	Partial bool          `json:"partial,omitempty" doc:"part of the cluster did not answer, so agents may be missing"`
@@ -19,14 +19,14 @@ type StatesOK struct {
 
 // AgentStates is what one agent did.
 type AgentStates struct {
-	ID     string       `json:"id"`
-	Name   string       `json:"name"`
+	ID     string       `json:"id" class:"plain"`
+	Name   string       `json:"name" class:"name"`
 	States []AgentState `json:"states"`
 }
 
 // AgentState lasts until the next one begins.
 type AgentState struct {
 	From   int64  `json:"from"`
-	State  string `json:"state" enum:"accepting,not_accepting,break,call,offline"`
-	Reason string `json:"reason,omitempty" doc:"of a break; missed_offers, connection_lost and wrap_up are set by the server"`
+	State  string `json:"state" class:"plain" enum:"accepting,not_accepting,break,call,offline"`
+	Reason string `json:"reason,omitempty" class:"mixed" doc:"of a break; missed_offers, connection_lost and wrap_up are set by the server"`
 }

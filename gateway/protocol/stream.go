@@ -8,6 +8,6 @@ type Stream struct {
 
 // StreamPush is a message that is still being written.
 type StreamPush struct {
-	From Who    `json:"from"`
-	Text string `json:"text" doc:"the whole text so far; empty if it was withdrawn"`
+	From Who    `json:"from" public:"true"`
+	Text string `json:"text" class:"text" public:"true" doc:"the whole text so far; empty if it was withdrawn"`
 }

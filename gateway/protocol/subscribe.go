@@ -21,7 +21,7 @@ type Unsubscribe struct {
 // ResultPush has the answer of a subscription, its change, or its refusal.
 type ResultPush struct {
 	Sub   uint32          `json:"sub"`
-	Value json.RawMessage `json:"value,omitempty" doc:"the whole answer"`
-	Patch json.RawMessage `json:"patch,omitempty" doc:"the change since the previous push"`
+	Value json.RawMessage `json:"value,omitempty" class:"text" doc:"the whole answer"`
+	Patch json.RawMessage `json:"patch,omitempty" class:"text" doc:"the change since the previous push"`
 	Error *Error          `json:"error,omitempty" doc:"the subscription stays, and may get a value later"`
 }

@@ -40,12 +40,12 @@ type ChannelFinding struct {
 
 // Template is a message that Meta has approved.
 type Template struct {
-	Name       string            `json:"name"`
-	Language   string            `json:"language" doc:"such as en_US"`
-	Category   string            `json:"category" doc:"such as utility or marketing, which determines the price"`
-	Text       string            `json:"text" doc:"header, body, footer and buttons, with each parameter as its name in double braces"`
-	Parameters []string          `json:"parameters,omitempty" doc:"their names, such as 1, order_id, header.image or button.0"`
-	Examples   map[string]string `json:"examples,omitempty" doc:"the sample values with which the template was approved, by the name of the parameter"`
+	Name       string            `json:"name" class:"mixed"`
+	Language   string            `json:"language" class:"plain" doc:"such as en_US"`
+	Category   string            `json:"category" class:"plain" doc:"such as utility or marketing, which determines the price"`
+	Text       string            `json:"text" class:"text" doc:"header, body, footer and buttons, with each parameter as its name in double braces"`
+	Parameters []string          `json:"parameters,omitempty" class:"plain" doc:"their names, such as 1, order_id, header.image or button.0"`
+	Examples   map[string]string `json:"examples,omitempty" class:"plain" doc:"the sample values with which the template was approved, by the name of the parameter"`
 }
 
 // TemplatesOK is the answer to templates.

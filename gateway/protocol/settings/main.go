@@ -50,11 +50,11 @@ func goTypes([]byte) ([]byte, error) {
 	for _, o := range centre.Objects {
 		fmt.Fprintf(&b, "\n// %s\ntype %s struct {\n", o.Doc, o.Type)
 		if o.ID != 0 {
-			fmt.Fprintf(&b, "ID string `json:\"id\" doc:\"%s_…\"`\n", o.ID.Prefix())
+			fmt.Fprintf(&b, "ID string `json:\"id\" class:\"plain\" doc:\"%s_…\"`\n", o.ID.Prefix())
 		}
 		for i := range o.Settings {
 			s := &o.Settings[i]
-			fmt.Fprintf(&b, "%s %s `%s`\n", goName(s.Name), goType(s), tags(s))
+			fmt.Fprintf(&b, "%s %s `%s`\n", goName(s.Name), goType(s), tags(o, s))
 		}
 		b.WriteString("}\n")
 	}
@@ -86,7 +86,7 @@ func goType(s *centre.Setting) string {
 	return t
 }
 
-func tags(s *centre.Setting) string {
+func tags(o *centre.Object, s *centre.Setting) string {
 	name := s.Name
 	if !s.Must {
 		name += ",omitempty"
@@ -101,11 +101,31 @@ func tags(s *centre.Setting) string {
 	if s.Optional() {
 		doc += " A change without this field leaves it as it is."
 	}
-	t := fmt.Sprintf("json:%q doc:%q", name, doc)
+	t := fmt.Sprintf("json:%q", name)
+	if strings.HasSuffix(goType(s), "string") {
+		t += fmt.Sprintf(" class:%q", class(o, s))
+	}
+	t += fmt.Sprintf(" doc:%q", doc)
 	if s.Type == centre.Choice {
 		t += fmt.Sprintf(" enum:%q", strings.ReplaceAll(s.Values(), ", ", ","))
 	}
 	return t
+}
+
+// class returns what masked agents get of a setting (service/wire/class.go). Settings are about
+// the centre and not about a customer, so most are plain.
+func class(o *centre.Object, s *centre.Setting) string {
+	switch {
+	case o == &centre.Attributes, s.Name == "alias":
+		return "text"
+	case s.Name == "email":
+		return "contact"
+	case s.Name == "name" && o.ID != 0:
+		return "name"
+	case s.Name == "name":
+		return "mixed"
+	}
+	return "plain"
 }
 
 func upper(s string) string { return strings.ToUpper(s[:1]) + s[1:] }
