@@ -73,7 +73,7 @@ func (g *Gateway) articles(ctx context.Context, r *http.Request) ([]byte, *proto
 
 // pageOf returns the list, in the language that the address names or the reader prefers.
 func pageOf(r *http.Request, inbox *centre.Inbox, c *centre.Config, all []*art.Article) *articlePage {
-	p := &articlePage{Title: inbox.NameForCustomers(), Centre: c.PublicName(inbox), Brand: cmp.Or(inbox.Brand, "#0b6c80"), Inbox: id.Format(id.Inbox, id.FromBytes(inbox.Id)), Query: r.URL.Query().Get("q"), Up: "../", Chosen: r.URL.Query().Get("lang")}
+	p := &articlePage{Title: centre.CustomerReader.InboxName(inbox), Centre: c.PublicName(inbox), Brand: cmp.Or(inbox.Brand, "#0b6c80"), Inbox: id.Format(id.Inbox, id.FromBytes(inbox.Id)), Query: r.URL.Query().Get("q"), Up: "../", Chosen: r.URL.Query().Get("lang")}
 	var known []language.Tag
 	for _, a := range all {
 		base := baseOf(a.Language)

@@ -74,7 +74,7 @@ func (g *Gateway) proactiveShown(w http.ResponseWriter, r *http.Request) {
 // authorName returns in whose name a message is shown: that of the agent, who may be nil, or else that of the brand.
 func authorName(c *centre.Config, b *centre.Inbox, a *centre.Agent) string {
 	if a != nil && !a.Deactivated {
-		return a.NameForCustomers()
+		return centre.CustomerReader.AgentName(a)
 	}
 	return c.BrandName(b)
 }

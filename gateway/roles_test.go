@@ -210,6 +210,45 @@ func TestMaskingHoldsForEveryCommandAndPush(t *testing.T) {
 	})
 }
 
+func TestAnEventIsEncodedOnceForEachReaderWhoFollows(t *testing.T) {
+	withRoleHolder(t, func(p *roleHolder) {
+		customer, _ := p.visitor(demo.ShopInbox, 77)
+		start := protocol.Start{Text: "Hello", Name: "Zoe +49 171 1234567", Email: "zoe@example.org"}
+		c := protocol.OfConv{Conv: done[protocol.StartOK](customer, "start", start).Conv}
+		token := strings.TrimPrefix(p.bearer, "Bearer ")
+		admin, pages := p.testCentre.agent(3), []*wsClient{p.page, p.testCentre.page(token), p.testCentre.page(token)}
+		for _, page := range append(pages, admin) {
+			done[protocol.RowOK](page, "open", c)
+		}
+		p.pass(time.Second)
+		encodings := func(text string) float64 {
+			const metric = "parley_hub_encoded_events_total"
+			before := p.counter(metric)
+			done[protocol.SendOK](customer, "send", protocol.Send{Conv: c.Conv, Text: text})
+			p.pass(time.Second)
+			return p.counter(metric) - before
+		}
+		gets := func(page *wsClient, text, name string) {
+			t.Helper()
+			f := page.until(func(f frame) bool { return f.Ev == "message" && strings.Contains(string(f.Body), text) })
+			if !strings.Contains(string(f.Body), `"name":"`+name+`"`) {
+				t.Errorf("got %s, want the name %s", f.Body, name)
+			}
+		}
+		if got := encodings("first"); got != 2 {
+			t.Errorf("without a masked role, a message was encoded %v times", got)
+		}
+		p.give(p.widest("administrator", "all", true))
+		if got := encodings("second"); got != 3 {
+			t.Errorf("with three masked sessions, a message was encoded %v times", got)
+		}
+		gets(admin, "second", start.Name)
+		for _, page := range pages {
+			gets(page, "second", "Zoe •••")
+		}
+	})
+}
+
 func TestAnAuditorChangesNothing(t *testing.T) {
 	withRoleHolder(t, func(p *roleHolder) {
 		foreign := foreignObjects(p.reader, p.admin)

@@ -2,7 +2,6 @@ package privacy_test
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -26,7 +25,6 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/engine/org"
 	"parley/engine/sensitive"
-	"parley/internal/contactmask"
 	"parley/privacy/export"
 	"parley/service/archive"
 	"parley/service/backend"
@@ -80,13 +78,9 @@ func TestAMaskedRoleGetsNoContactDetail(t *testing.T) {
 	view := marked(&conv.View{})[0]
 	sent := []any{wire.RowOf(view, config), wire.Contact(marked(&ctc.View{})[0])}
 	for _, e := range markedEvents(&conv.Event{}) {
-		sent = append(sent, wire.Event(wire.ScopeOf(view, config), &e))
+		sent = append(sent, wire.Event(wire.ScopeOf(centre.MaskedReader, view, config), &e))
 	}
-	text, err := json.Marshal(sent)
-	must(t, err)
-	masked, err := contactmask.AppendJSON(nil, text)
-	must(t, err)
-	removes(t, sent, json.RawMessage(masked), contactDetail)
+	removes(t, sent, wire.Project(centre.MaskedReader, config, sent), contactDetail)
 }
 
 func TestErasedEventsKeepOnlyPlainText(t *testing.T) {

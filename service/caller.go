@@ -107,6 +107,21 @@ func ProgramOf(k *centre.APIKey) Caller {
 	return Caller{Role: RoleOf(wire.RoleWord(k.Role)), ID: id.FromBytes(k.Id), Key: k}
 }
 
-// Masked reports whether the contact details of customers are hidden from the caller, who may be nil. A transport then passes all that
-// it sends through contactmask.AppendJSON.
+// Masked reports whether the contact details of customers are hidden from the caller, who may be nil.
 func (c *Caller) Masked() bool { return c != nil && c.CustomRole.GetMaskContacts() }
+
+// Reader returns the reader for which wire.Project renders what the caller gets. A caller who is nil
+// or has not signed in gets no more than a customer.
+func (c *Caller) Reader() centre.Reader {
+	switch {
+	case c == nil:
+		return centre.CustomerReader
+	case c.Key != nil:
+		return centre.ProgramReader
+	case c.Role < Agent:
+		return centre.CustomerReader
+	case c.Masked():
+		return centre.MaskedReader
+	}
+	return centre.AgentReader
+}

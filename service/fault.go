@@ -94,7 +94,7 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 			e = BecauseOf(wire.Action(r.Action), e)
 		}
 		if agent := id.FromBytes(r.Agent); !agent.IsZero() {
-			return withOwner(e, agent, x.Backend.Config())
+			return withOwner(e, agent, x.Caller.Reader(), x.Backend.Config())
 		}
 		if len(r.Attributes) > 0 {
 			e = e.With("attributes", r.Attributes)
@@ -134,8 +134,8 @@ func RefusalReply(a *actors.Answer) any {
 }
 
 // withOwner adds the name of the agent who has the conversation.
-func withOwner(e *protocol.Error, agent id.ID, c *centre.Config) *protocol.Error {
-	name := c.Agent(agent).GetName()
+func withOwner(e *protocol.Error, agent id.ID, r centre.Reader, c *centre.Config) *protocol.Error {
+	name := r.AgentName(c.Agent(agent))
 	if (e.Code == protocol.OfferTaken || e.Code == "offer_lapsed") && name != "" {
 		e = e.Say("Taken by %s", name)
 	}

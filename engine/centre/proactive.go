@@ -95,7 +95,7 @@ func (c *Config) proactiveMessage(r *rules.Compiled, inbox *Inbox, language stri
 		m.Author = a
 	}
 	m.Text = strings.TrimSpace(template.Render(r.Actions[0].Text, template.Values{
-		Language: language, Agent: m.Author.NameForCustomers(), Inbox: c.BrandName(inbox), Queue: c.Queue(id.FromBytes(inbox.Queue)).GetName(),
+		Language: language, Agent: CustomerReader.AgentName(m.Author), Inbox: c.BrandName(inbox), Queue: c.Queue(id.FromBytes(inbox.Queue)).GetName(),
 	}))
 	if utf8.RuneCountInString(m.Text) > MaxProactive { // because of long names
 		m.Text = m.Text[:spelling.CharacterStart(m.Text, len(string([]rune(m.Text)[:MaxProactive])))]

@@ -9,9 +9,3 @@ func (c *Config) PublicName(inbox *Inbox) string {
 
 // BrandName is PublicName for places that need a name: it falls back to the name of the inbox.
 func (c *Config) BrandName(inbox *Inbox) string { return cmp.Or(c.PublicName(inbox), inbox.GetName()) }
-
-// NameForCustomers returns the name of the inbox itself, as customers read it.
-func (b *Inbox) NameForCustomers() string { return cmp.Or(b.GetPublicName(), b.GetName()) }
-
-// NameForCustomers returns the agent's alias, or the name if there is none.
-func (a *Agent) NameForCustomers() string { return cmp.Or(a.GetAlias(), a.GetName()) }

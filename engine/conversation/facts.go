@@ -171,20 +171,15 @@ func (c *core) presentOrLastAgent() id.ID {
 	return c.owner
 }
 
-// render returns an automatic text in the customer's language, with its variables filled in.
-func (d *draft) render(text string) string {
-	return d.renderWith(text, (*centre.Agent).NameForCustomers)
-}
-
-// renderWith is render with the function that names the agent.
-func (d *draft) renderWith(text string, nameOf func(*centre.Agent) string) string {
+// render returns an automatic text in the customer's language, with its variables filled in for a reader.
+func (d *draft) render(r centre.Reader, text string) string {
 	if template.Plain(text) {
 		return text
 	}
 	c := d.env.Config
 	return clip(template.Render(text, template.Values{
 		Language: d.language, Customer: withoutMentions(d.name), Email: withoutMentions(d.email), Number: strconv.FormatUint(d.number, 10),
-		Agent: nameOf(c.Agent(d.presentOrLastAgent())), Queue: c.Queue(d.queue).GetName(), Inbox: c.BrandName(c.Inbox(d.inbox)),
+		Agent: r.AgentName(c.Agent(d.presentOrLastAgent())), Queue: c.Queue(d.queue).GetName(), Inbox: c.BrandName(c.Inbox(d.inbox)),
 	}), MaxText)
 }
 

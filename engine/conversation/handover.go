@@ -140,7 +140,7 @@ func (d *draft) announceHandover() {
 	if d.messaging == nil || d.muted {
 		return
 	}
-	p := &conv.Post{Text: d.render(cmp.Or(d.env.Config.Inbox(d.inbox).GetHandoverText(), handoverText))}
+	p := &conv.Post{Text: d.render(centre.CustomerReader, cmp.Or(d.env.Config.Inbox(d.inbox).GetHandoverText(), handoverText))}
 	if e := posted(p); CheckPost(p) == nil && d.checkReply(e.GetPosted()) == nil {
 		d.emitAs(e, event.System, id.ID{})
 	}

@@ -38,9 +38,9 @@ func (d *draft) decideRuleAction(a *act.Action) error {
 			return d.setAttributes(&centre.ValueChange{Values: []*centre.Value{v}})
 		}
 	case act.Do_REPLY:
-		return d.replyByRule(d.render(a.Text))
+		return d.replyByRule(d.render(centre.CustomerReader, a.Text))
 	case act.Do_NOTE:
-		return d.postByRule(&conv.Post{Text: d.renderWith(a.Text, (*centre.Agent).GetName), Note: true})
+		return d.postByRule(&conv.Post{Text: d.render(centre.AgentReader, a.Text), Note: true})
 	case act.Do_NOTIFY:
 		return d.notify(a)
 	}

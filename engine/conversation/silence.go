@@ -3,6 +3,7 @@ package conversation
 import (
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -46,7 +47,7 @@ func (d *draft) retimeSilence() {
 
 // silenceOver reminds the customer or parks the conversation.
 func (d *draft) silenceOver() {
-	switch reminder := d.render(d.env.Config.Queue(d.queue).GetReminder()); {
+	switch reminder := d.render(centre.CustomerReader, d.env.Config.Queue(d.queue).GetReminder()); {
 	case d.silenceStep() == 0, d.env.Outage.Interrupts(d.silentUntil, d.silenceStep()):
 		d.retimeSilence()
 	case reminder != "" && !d.reminded:

@@ -56,7 +56,7 @@ func (d *draft) start(c *conv.Start) error {
 	d.starting = nil
 	// Only the chat shows the greeting. A bot greets by itself, but a chat without a form has shown the greeting before.
 	if !d.ticket() && !messaging && (!d.withBot() || inbox.NoForm) {
-		started.Greeting = d.render(cmp.Or(d.env.Config.Queue(d.queue).GetGreeting(), inbox.GetGreeting()))
+		started.Greeting = d.render(centre.CustomerReader, cmp.Or(d.env.Config.Queue(d.queue).GetGreeting(), inbox.GetGreeting()))
 	}
 	d.requireAtStart(inbox)
 	switch assignee := idOf(c.Created.GetAssignee()); {

@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"sync"
 
+	"parley/engine/centre"
 	"parley/gateway/protocol"
+	"parley/service/wire"
 )
 
 // First bytes of an unfragmented frame (RFC 6455, 5.2). A server's frames are not masked.
@@ -23,12 +25,13 @@ const headRoom = 10
 // mostControl is the maximum payload length of a control frame.
 const mostControl = 125
 
-// JSON returns v as one text frame. An error means that v cannot be encoded, which is a programming error.
-func JSON(v any) ([]byte, error) {
-	return Of(func(b []byte) ([]byte, error) { return protocol.AppendJSON(b, v) })
+// JSON returns v as one text frame for a reader. An error means that v cannot be encoded, which is a programming error.
+func JSON(r centre.Reader, c *centre.Config, v any) ([]byte, error) {
+	return Of(func(b []byte) ([]byte, error) { return protocol.AppendJSON(b, wire.Project(r, c, v)) })
 }
 
-// Of returns one text frame with what a function appends to an empty slice, which it must not keep.
+// Of returns one text frame with what a function appends to an empty slice, which it must not keep. It is for
+// the encoders that are written by hand, whose values must have passed wire.Project.
 func Of(appendJSON func([]byte) ([]byte, error)) ([]byte, error) {
 	b := payloads.Get().(*[]byte)
 	defer payloads.Put(b)
@@ -86,9 +89,6 @@ func Close(code int, reason string) []byte {
 	p := binary.BigEndian.AppendUint16(nil, uint16(code))
 	return control(closeFrame, append(p, reason...))
 }
-
-// IsText reports whether a frame is a text frame.
-func IsText(f []byte) bool { return len(f) > 0 && f[0] == textFrame }
 
 // IsClose reports whether a frame is a close frame.
 func IsClose(f []byte) bool { return len(f) > 0 && f[0] == closeFrame }

@@ -64,7 +64,7 @@ func (all *audience) sendInbox(c *centre.Config, inbox id.ID) {
 	}
 	all.config = c
 	if now := wire.Inbox(c.Inbox(inbox), c); !reflect.DeepEqual(now, all.inbox) {
-		all.inbox, all.inboxFrame = now, audienceFrame("inbox", now)
+		all.inbox, all.inboxFrame = now, audienceFrame(c, "inbox", now)
 		all.push(all.inboxFrame)
 	}
 }
@@ -115,7 +115,7 @@ func (a *availability) send() time.Duration {
 			}
 		}
 		all.sendInbox(c, inbox)
-		if f := audienceFrame("availability", a.of(c, inbox, now)); !bytes.Equal(f, all.told) {
+		if f := audienceFrame(c, "availability", a.of(c, inbox, now)); !bytes.Equal(f, all.told) {
 			all.told = f
 			all.push(f)
 		}
@@ -123,8 +123,8 @@ func (a *availability) send() time.Duration {
 	return wait
 }
 
-func audienceFrame(ev string, body any) []byte {
-	f, err := frame.JSON(protocol.Push{Ev: ev, Body: body})
+func audienceFrame(c *centre.Config, ev string, body any) []byte {
+	f, err := frame.JSON(centre.CustomerReader, c, protocol.Push{Ev: ev, Body: body})
 	if err != nil {
 		panic(err) // it consists of texts and numbers
 	}
@@ -196,7 +196,8 @@ func (h *Hub) Availability(ctx context.Context, inbox id.ID) protocol.Availabili
 
 // FollowAvailability sends each later change of an inbox and of its availability to a session. hello is what the session knows.
 func (h *Hub) FollowAvailability(inbox id.ID, s Subscriber, hello *protocol.HelloOK) {
-	a, f := h.availability, audienceFrame("availability", hello.Availability)
+	c := h.Backend.Config()
+	a, f := h.availability, audienceFrame(c, "availability", hello.Availability)
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if !a.mu.running && h.ctx.Err() == nil {
@@ -205,7 +206,7 @@ func (h *Hub) FollowAvailability(inbox id.ID, s Subscriber, hello *protocol.Hell
 	}
 	all := a.mu.inboxes[inbox]
 	if all == nil {
-		all = &audience{sessions: map[Subscriber]struct{}{}, told: f, inbox: hello.Inbox, inboxFrame: audienceFrame("inbox", hello.Inbox)}
+		all = &audience{sessions: map[Subscriber]struct{}{}, told: f, inbox: hello.Inbox, inboxFrame: audienceFrame(c, "inbox", hello.Inbox)}
 		a.mu.inboxes[inbox] = all
 		a.check() // it may have changed since, and has to be sent when a queue opens or closes
 	}

@@ -167,8 +167,8 @@ func (b *Board) stopIfUnwatched(state *boardState) bool {
 }
 
 // encode returns the frame of a push, or nil if it cannot be encoded.
-func encode(ev string, body any) []byte {
-	f, err := frame.JSON(protocol.Push{Ev: ev, Body: body})
+func encode(r centre.Reader, c *centre.Config, ev string, body any) []byte {
+	f, err := frame.JSON(r, c, protocol.Push{Ev: ev, Body: body})
 	if err != nil {
 		return nil
 	}

@@ -6,13 +6,15 @@ import (
 	"reflect"
 	"slices"
 
+	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/gateway/protocol"
 )
 
 // agentsKey is equal for the watchers of all agents who get the same frames.
 type agentsKey struct {
-	short bool
+	reader centre.Reader
+	short  bool
 	// limited is set for those who are no supervisors. They need the list to see who has capacity, and get neither the reason for a break
 	// nor its start.
 	limited bool
@@ -43,7 +45,7 @@ func (b *Board) sendAgents(state *boardState) {
 	for s, w := range b.agents {
 		limited := !c.Principal(s.Author().ID).Leads()
 		all := !w.started || limited != w.limited || len(gone) > 0 && !w.short
-		w.started, w.limited = true, limited
+		w.started, w.limited, w.reader = true, limited, c.StaffReader(s.Author().ID)
 		if f, encoded := frames[all][w.agentsKey]; encoded && w.watchesAll() {
 			push(s, f)
 			continue
@@ -59,7 +61,7 @@ func (b *Board) sendAgents(state *boardState) {
 		if all {
 			p = w.whole(state.agentRows)
 		}
-		f := w.frame(p)
+		f := w.frame(p, c)
 		if w.watchesAll() {
 			frames[all][w.agentsKey] = f
 		}
@@ -133,7 +135,7 @@ func (w *agentsWatcher) whole(rows map[id.ID]protocol.AgentRow) protocol.AgentsP
 }
 
 // frame encodes what the watcher may see of a push, sorted by name. It returns nil if the push tells nothing.
-func (w *agentsWatcher) frame(p protocol.AgentsPush) []byte {
+func (w *agentsWatcher) frame(p protocol.AgentsPush, c *centre.Config) []byte {
 	if !p.All && len(p.Agents)+len(p.Gone) == 0 && p.Wall == nil && p.Team == nil {
 		return nil
 	}
@@ -143,5 +145,5 @@ func (w *agentsWatcher) frame(p protocol.AgentsPush) []byte {
 		}
 	}
 	slices.SortFunc(p.Agents, func(x, y protocol.AgentRow) int { return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID)) })
-	return encode("agents", p)
+	return encode(w.reader, c, "agents", p)
 }

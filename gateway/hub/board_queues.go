@@ -114,5 +114,5 @@ func (s *boardState) queuesFrame(k queuesKey, after uint64) []byte {
 		return nil
 	}
 	slices.SortFunc(p.Queues, func(x, y protocol.QueueRow) int { return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID)) })
-	return encode("queues", p)
+	return encode(k.reader, s.config, "queues", p)
 }

@@ -15,7 +15,8 @@ const (
 
 // queuesKey is equal for the watchers who get the same frames.
 type queuesKey struct {
-	short bool
+	reader centre.Reader
+	short  bool
 	// access has the id and the permissions of each queue that the watcher sees.
 	access string
 }
@@ -25,6 +26,11 @@ type queuesWatcher struct {
 	agent id.ID
 	short bool
 	group *queuesGroup // nil while the watcher waits for all queues
+}
+
+func (w *queuesWatcher) key(state *boardState) queuesKey {
+	c := state.config
+	return queuesKey{reader: c.StaffReader(w.agent), short: w.short, access: accessOf(c, w.agent, state.listed)}
 }
 
 // queuesGroup are watchers who get the same frames at the same time.
@@ -109,7 +115,7 @@ func (ws *queuesWatchers) configure(state *boardState, old *centre.Config, diff 
 
 func (ws *queuesWatchers) checkAccess(state *boardState, concerns func(agent id.ID) bool) {
 	for _, w := range ws.all {
-		if w.group != nil && concerns(w.agent) && accessOf(state.config, w.agent, state.listed) != w.group.access {
+		if w.group != nil && concerns(w.agent) && w.key(state) != w.group.queuesKey {
 			ws.restart(w)
 		}
 	}
@@ -123,7 +129,7 @@ func (ws *queuesWatchers) beginTick(state *boardState, tick int) (batches [][]*q
 	}
 	frames := map[queuesKey][]byte{}
 	for w := range ws.waiting {
-		k := queuesKey{w.short, accessOf(state.config, w.agent, state.listed)}
+		k := w.key(state)
 		if frames[k] == nil {
 			frames[k] = state.queuesFrame(k, 0)
 		}

@@ -3,6 +3,7 @@ package hub
 import (
 	"slices"
 
+	"parley/engine/centre"
 	"parley/engine/event"
 )
 
@@ -20,7 +21,7 @@ func (t *topic) sendFirstEvents(f *Follow) {
 	f.sub.Lock()
 	f.Live = true
 	f.sub.Unlock()
-	scope := t.scope(v)
+	scope := t.scope(centre.CustomerReader, v)
 	for i := range events {
 		e := &events[i]
 		t.mu.pairs.add(e.Seq, e.Pub)

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"parley/actors"
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -125,6 +126,7 @@ func (f *Follow) write(scope *wire.Scope, events []event.Event, after uint64, wr
 		if n <= after || f.skips(e, n) {
 			continue
 		}
+		scope.Reader, _ = f.reader(f.topic.feed.hub.Backend.Config()) // the role may change while write blocks
 		if err := write(encode(scope, e, nil)); err != nil {
 			return err
 		}
@@ -154,12 +156,19 @@ func (f *Follow) scope(ctx context.Context, view **conv.View) (*wire.Scope, erro
 
 // scopeOf is the topic's scope for the reader of this follow, who may get the text of deleted messages.
 func (f *Follow) scopeOf(v *conv.View) *wire.Scope {
-	s := f.topic.scope(v)
-	if f.agent {
-		s.Reader = f.sub.Author().ID
-		s.Original = s.Config.Agent(s.Reader).Leads()
-	}
+	s := f.topic.scope(centre.CustomerReader, v)
+	s.Reader, s.Viewer = f.reader(s.Config)
+	s.Original = f.agent && s.Config.Agent(s.Viewer).Leads()
 	return s
+}
+
+// reader returns for whom the follow's frames are rendered. agent is zero for a customer.
+func (f *Follow) reader(c *centre.Config) (_ centre.Reader, agent id.ID) {
+	if !f.agent {
+		return centre.CustomerReader, id.ID{}
+	}
+	agent = f.sub.Author().ID
+	return c.StaffReader(agent), agent
 }
 
 func (f *Follow) filled() {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"parley/actors"
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/gateway/frame"
@@ -17,28 +18,32 @@ func (t *topic) onlinePush() protocol.Push {
 
 func (t *topic) name() string { return id.Format(id.Conversation, t.feed.ref.ID) }
 
-// push encodes a frame once and sends it to the follows selected by to. The frame may be dropped. Agents who have lost the
+// push encodes a frame once for each reader and sends it to the follows selected by to. The frame may be dropped. Agents who have lost the
 // conversation do not receive it. The lock must be held.
 func (t *topic) push(p protocol.Push, to func(f *Follow) bool) {
-	var b []byte
+	var frames [centre.Readers][]byte
+	c := t.feed.hub.Backend.Config()
 	for _, f := range t.mu.follows {
 		if !to(f) || f.isMuted() {
 			continue
 		}
-		if b == nil {
+		r, _ := f.reader(c)
+		if frames[r] == nil {
 			var err error
-			if b, err = frame.JSON(p); err != nil {
+			if frames[r], err = frame.JSON(r, c, p); err != nil {
 				t.feed.hub.Logger.Error("push not encoded", "ev", p.Ev, "err", err)
 				return
 			}
 		}
-		f.sub.Push(f, b)
+		f.sub.Push(f, frames[r])
 	}
 }
 
 // send sends a frame to one follow, even if its agent has lost the conversation. The lock must be held.
 func (t *topic) send(f *Follow, p protocol.Push) {
-	b, err := frame.JSON(p)
+	c := t.feed.hub.Backend.Config()
+	r, _ := f.reader(c)
+	b, err := frame.JSON(r, c, p)
 	if err != nil {
 		t.feed.hub.Logger.Error("push not encoded", "ev", p.Ev, "err", err)
 		return
@@ -60,13 +65,10 @@ func (t *topic) relay(scope *wire.Scope, v actors.Volatile) {
 	customers := func(f *Follow) bool { return !f.agent && t.answers(v.By) }
 	switch v.Kind {
 	case "typing":
-		typing := func(scope *wire.Scope, note bool) protocol.Push {
-			return protocol.Push{Ev: "typing", Conv: t.name(), Body: protocol.TypingPush{Who: wire.Author(scope, v.By), On: v.On, Note: note}}
-		}
-		t.push(typing(scope, v.Note), colleagues)
-		if !v.Note {
-			t.push(typing(scope.ForCustomer(), false), customers)
-		}
+		typing := protocol.TypingPush{Who: wire.Author(scope, v.By), On: v.On, Note: v.Note}
+		t.push(protocol.Push{Ev: "typing", Conv: t.name(), Body: typing}, func(f *Follow) bool {
+			return colleagues(f) || !v.Note && customers(f)
+		})
 	case "viewing":
 		t.push(protocol.Push{Ev: "viewing", Conv: t.name(), Body: protocol.ViewingPush{Who: wire.Author(scope, v.By), On: v.On, Tab: v.Text}},
 			colleagues)
@@ -77,11 +79,10 @@ func (t *topic) relay(scope *wire.Scope, v actors.Volatile) {
 	case actors.KindStream:
 		// A later event may be the finished message or a handover. After any other one, the next chunk makes up for this one.
 		if v.Text == "" || t.mu.view.GetSeq() <= v.Seen {
-			stream := func(scope *wire.Scope) protocol.Push {
-				return protocol.Push{Ev: "stream", Conv: t.name(), Body: protocol.StreamPush{From: wire.Author(scope, v.By), Text: v.Text}}
-			}
-			t.push(stream(scope), agents)
-			t.push(stream(scope.ForCustomer()), func(f *Follow) bool { return !f.agent })
+			stream := protocol.StreamPush{From: wire.Author(scope, v.By), Text: v.Text}
+			t.push(protocol.Push{Ev: "stream", Conv: t.name(), Body: stream}, func(f *Follow) bool {
+				return !f.agent || agents(f)
+			})
 		}
 	case actors.KindVisit:
 		t.visited(v)

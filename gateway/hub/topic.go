@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"parley/actors"
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -47,8 +48,11 @@ func (t *topic) current() *conv.View {
 }
 
 // scope returns the context for translating events into the protocol.
-func (t *topic) scope(v *conv.View) *wire.Scope {
-	return &wire.Scope{Conv: t.feed.ref.ID, Contact: id.FromBytes(v.GetContact()), Customer: v.GetName(), Config: t.feed.hub.Backend.Config(), View: v}
+func (t *topic) scope(r centre.Reader, v *conv.View) *wire.Scope {
+	return &wire.Scope{
+		Reader: r, Config: t.feed.hub.Backend.Config(), View: v,
+		Conv: t.feed.ref.ID, Contact: id.FromBytes(v.GetContact()), Customer: v.GetName(),
+	}
 }
 
 func (t *topic) peek() bool {
@@ -133,7 +137,7 @@ func (t *topic) opened(m event.Message) {
 	}
 }
 
-// events applies events and sends them. Each event is encoded once per audience for all sessions.
+// events applies events and sends them. Each event is encoded once for each reader who follows.
 func (t *topic) events(events []event.Event) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -153,29 +157,28 @@ func (t *topic) events(events []event.Event) {
 
 // broadcast sends an event to all follows. before is the view without the event. The lock must be held.
 func (t *topic) broadcast(e *event.Event, before *conv.View) {
-	var customers []byte
-	var agents, others []byte // others do not read this note
-	s := t.scope(t.mu.view)
+	var frames, withoutNote [centre.Readers][]byte
+	s := t.scope(centre.CustomerReader, t.mu.view)
 	for _, f := range t.mu.follows {
+		s.Reader, s.Viewer = f.reader(s.Config)
+		encoded := &frames[s.Reader]
 		switch {
 		case f.agent && f.skipsLive(e):
 		case f.agent:
-			of := &agents
-			if s.Reader = f.sub.Author().ID; !conversation.ReadsNote(e, t.mu.view, s.Reader, s.Config) {
-				of = &others
+			if !conversation.ReadsNote(e, t.mu.view, s.Viewer, s.Config) {
+				encoded = &withoutNote[s.Reader]
 			}
-			if *of == nil {
-				*of = t.encodeForAgents(s, e, before)
+			if *encoded == nil {
+				*encoded = t.encodeForAgents(s, e, before)
 			}
-			f.sub.Event(f, e.Seq, *of)
+			f.sub.Event(f, e.Seq, *encoded)
 		case e.Pub == 0:
 			t.leak(e, f)
 		default:
-			if customers == nil {
-				s.Reader = id.ID{}
-				customers = t.encodeForCustomers(s, e, before)
+			if *encoded == nil {
+				*encoded = t.encodeForCustomers(s, e, before)
 			}
-			f.sub.Event(f, e.Pub, customers)
+			f.sub.Event(f, e.Pub, *encoded)
 		}
 	}
 }
@@ -185,7 +188,8 @@ func (t *topic) leak(e *event.Event, f *Follow) {
 	if !t.feed.hub.Faults.NotesToCustomers {
 		return
 	}
-	if b, err := frame.JSON(wire.Event(t.scope(t.mu.view), e)); err == nil {
+	s := t.scope(centre.AgentReader, t.mu.view)
+	if b, err := frame.JSON(s.Reader, s.Config, wire.Event(s, e)); err == nil {
 		f.sub.Push(f, b)
 	}
 }
@@ -193,11 +197,11 @@ func (t *topic) leak(e *event.Event, f *Follow) {
 // encodeForAgents encodes an event for agents. before is the view without the event. It is nil for an event from the log,
 // whose frame has no changed fields.
 func (t *topic) encodeForAgents(s *wire.Scope, e *event.Event, before *conv.View) []byte {
-	v := wire.Event(s, e)
+	v := wire.Project(s.Reader, s.Config, wire.Event(s, e))
 	if before != nil {
 		d := differs.Get().(*wire.Differ)
 		defer differs.Put(d)
-		v.Set = d.Row(before, t.mu.view, s.Config)
+		v.Set = d.Row(s.Reader, before, t.mu.view, s.Config)
 	}
 	return t.encode(e, v.AppendJSON)
 }
@@ -291,5 +295,5 @@ func (t *topic) lost(error) {
 func (t *topic) volatile(v actors.Volatile) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.relay(t.scope(t.mu.view), v)
+	t.relay(t.scope(centre.AgentReader, t.mu.view), v)
 }

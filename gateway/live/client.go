@@ -147,7 +147,7 @@ func (s *subscription) join(at time.Time) {
 		s.send(new(refusal(err)))
 		return
 	}
-	key := queryKey{request: s.text, role: who.Role, masked: who.Masked()}
+	key := queryKey{request: s.text, role: who.Role, reader: who.Reader()}
 	if !isShared(s.request, &who.Caller, r.mu.config) {
 		key.viewer = who.ID
 	}

@@ -7,11 +7,13 @@ import (
 	"slices"
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/gateway/protocol"
 	"parley/service"
 	"parley/service/backend"
+	"parley/service/wire"
 )
 
 const (
@@ -34,7 +36,7 @@ const (
 type queryKey struct {
 	request string
 	role    service.Role
-	masked  bool
+	reader  centre.Reader
 	viewer  id.ID // zero: see isShared
 }
 
@@ -184,11 +186,13 @@ func (q *query) read(ctx context.Context, who *reader, previous result) (o outco
 	r.metrics.reads.WithLabelValues(q.command.Name).Inc()
 	answer, err := q.command.Await(ctx, x, body)
 	o.took = r.env.Now().Sub(began)
+	config := r.env.Backend.Config()
 	if err != nil {
+		err = wire.Project(who.Reader(), config, err)
 		o.result, o.incomplete = refusal(err), service.Passing(err) != nil || err.Code == protocol.Internal
 	} else {
 		o.result.field = "value"
-		o.result.json, o.incomplete = encodeFields(answer, q.fields)
+		o.result.json, o.incomplete = encodeFields(wire.Project(who.Reader(), config, answer), q.fields)
 	}
 	if err == nil && bytes.Equal(previous.json, o.result.json) {
 		o.patch = []byte("{}")

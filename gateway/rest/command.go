@@ -21,6 +21,7 @@ import (
 	"parley/gateway/session"
 	"parley/service"
 	"parley/service/tracing"
+	"parley/service/wire"
 )
 
 // exportWait limits an export, which reads each conversation of a customer from the node that leads it.
@@ -100,9 +101,12 @@ func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) (f
 	}
 	done := make(chan result, 1)
 	c.Run(ctx, x, body, func(ok any, err *protocol.Error) {
-		if caller.Masked() && err == nil {
-			ok, err = a.masked(ok)
-		} else if c.Query && err == nil {
+		reader, config := caller.Reader(), a.Env.Backend.Config()
+		err = wire.Project(reader, config, err)
+		if err == nil {
+			ok = wire.Project(reader, config, ok)
+		}
+		if c.Query && err == nil {
 			ok = a.encodeNow(ok)
 		}
 		done <- result{ok, err}

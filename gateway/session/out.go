@@ -14,7 +14,6 @@ import (
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
 	"parley/internal/fifo"
-	"parley/service"
 )
 
 // Queued frames are written in chunks. A socket that accepts no data of a chunk within writeWait is considered dead.
@@ -52,7 +51,6 @@ type out struct {
 	resend  func()         // sends discarded pushes again when the socket accepts data; called without the lock
 	written atomic.Int64   // bytes that the socket has accepted from the goroutine
 	m       *metrics
-	caller  atomic.Pointer[service.Caller] // nil before hello
 
 	mu struct {
 		sync.Mutex
@@ -81,7 +79,6 @@ func (o *out) send(it item) {
 
 // put does the work of send. The lock must be held.
 func (o *out) put(it item) {
-	it.data = o.masked(it.data)
 	if o.mu.closed || o.mu.closing || len(it.data) == 0 {
 		return
 	}
@@ -370,7 +367,7 @@ func firstChunk(b *net.Buffers) net.Buffers {
 func (o *out) catchUp(f *hub.Follow) error {
 	o.m.fills.Inc()
 	err := o.fill(context.Background(), f, func(data []byte) error {
-		if err := o.write(net.Buffers{o.masked(data)}); err != nil {
+		if err := o.write(net.Buffers{data}); err != nil {
 			return errClosed
 		}
 		return o.writeQueued()

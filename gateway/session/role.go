@@ -1,9 +1,7 @@
 package session
 
 import (
-	"parley/gateway/frame"
 	"parley/gateway/protocol"
-	"parley/internal/contactmask"
 	"parley/service"
 )
 
@@ -25,16 +23,4 @@ func (s *Session) updateRole() {
 			s.push(protocol.Push{Ev: "role", Body: protocol.RolePush{Role: next.Role.String(), CustomRole: next.OwnRole()}})
 		}
 	}
-}
-
-// masked returns a frame as the caller may get it. Every frame passes it, in put or in catchUp. One that cannot be masked is dropped.
-func (o *out) masked(data []byte) []byte {
-	if !o.caller.Load().Masked() || !frame.IsText(data) {
-		return data
-	}
-	masked, err := frame.Of(func(b []byte) ([]byte, error) { return contactmask.AppendJSON(b, frame.Payload(data)) })
-	if err != nil {
-		return nil
-	}
-	return masked
 }

@@ -292,12 +292,14 @@ func (s *Session) me(v *agt.View) {
 	if s.postponeMe() {
 		return
 	}
-	me := wire.Me(v, s.server.Env.Backend.Config())
+	config := s.server.Env.Backend.Config()
+	me := wire.Me(v, config)
 	for _, r := range v.Reservations {
 		if o, ok := s.offered(r); ok {
 			me.Offers = append(me.Offers, o)
 		}
 	}
+	me = wire.Project(s.caller.Load().Reader(), config, me)
 	b, err := frame.Of(me.AppendPush)
 	if err != nil {
 		s.server.Logger.Error("me not encoded", "err", err)

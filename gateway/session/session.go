@@ -20,6 +20,7 @@ import (
 	"parley/internal/dispatch"
 	"parley/service"
 	"parley/service/limit"
+	"parley/service/wire"
 )
 
 // Session is one client on one WebSocket.
@@ -47,10 +48,11 @@ type Session struct {
 	frames        limit.Bucket // used only by the lane
 	messages      limit.Pace
 	reading       atomic.Int32
-	waiting       atomic.Int32                // as reading, for commands that wait for another system or for news
-	querying      atomic.Int32                // likewise, for queries, which may wait for their turns
-	life          atomic.Pointer[lifetime]    // nil before the first read
-	subscriptions atomic.Pointer[live.Client] // nil before the first one
+	waiting       atomic.Int32                   // as reading, for commands that wait for another system or for news
+	querying      atomic.Int32                   // likewise, for queries, which may wait for their turns
+	life          atomic.Pointer[lifetime]       // nil before the first read
+	subscriptions atomic.Pointer[live.Client]    // nil before the first one
+	caller        atomic.Pointer[service.Caller] // nil before hello
 	state         followState
 }
 
@@ -214,17 +216,19 @@ func (s *Session) answer(re uint64, ok any, err *protocol.Error) {
 	if re == 0 && err == nil {
 		return
 	}
-	b, bad := frame.Of(protocol.Answer{Re: re, OK: ok, Error: err}.AppendJSON)
+	r, c := s.caller.Load().Reader(), s.server.Env.Backend.Config()
+	answer := protocol.Answer{Re: re, OK: wire.Project(r, c, ok), Error: wire.Project(r, c, err)}
+	b, bad := frame.Of(answer.AppendJSON)
 	if bad != nil {
 		s.server.Logger.Error("answer not encoded", "err", bad)
-		b, _ = frame.JSON(protocol.Answer{Re: re, Error: protocol.NewError(protocol.Internal)})
+		b, _ = frame.JSON(r, c, protocol.Answer{Re: re, Error: protocol.NewError(protocol.Internal)})
 	}
 	s.send(item{data: b})
 }
 
 // push sends a frame that is never discarded.
 func (s *Session) push(p protocol.Push) {
-	b, err := frame.JSON(p)
+	b, err := frame.JSON(s.caller.Load().Reader(), s.server.Env.Backend.Config(), p)
 	if err != nil {
 		s.server.Logger.Error("push not encoded", "ev", p.Ev, "err", err)
 		return

@@ -34,7 +34,7 @@ func (s *Session) hasLeft() bool {
 
 // SendValue implements live.Sink. The frame is kept like an answer, so large ones must not fill the buffer.
 func (s *Session) SendValue(frame []byte) (discards uint32, sent bool) {
-	s.updateRole() // by which the frame is masked
+	s.updateRole() // the client learns of a new role before it gets a result for that role
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(frame) > len(smallFrame{}) && s.mu.size > s.limit/2 {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -37,14 +38,14 @@ func (c *collector) addConversation(ctx context.Context, begun id.ID) error {
 		c.data.LeftOut++
 		return nil
 	}
+	scope := wire.ScopeOf(centre.CustomerReader, v, c.config)
+	scope.Original, scope.Viewer = true, c.Reader
 	row, inbox := wire.RowOf(v, c.config), c.config.Inbox(id.FromBytes(v.Inbox))
 	out := protocol.DataConversation{
-		Conv: row.Conv, Number: row.Number, Kind: row.Kind, Inbox: inbox.NameForCustomers(), Queue: row.Queue.Name,
+		Conv: row.Conv, Number: row.Number, Kind: row.Kind, Inbox: scope.Reader.InboxName(inbox), Queue: row.Queue.Name,
 		StartedAt: row.StartedAt, EndedAt: row.EndedAt, DeletedAt: row.DeletedAt, Subject: row.Subject, Topic: row.Topic, Page: row.Page, Language: row.Language,
 		Labels: c.labels(v.Labels), Attributes: c.values(v.Attributes), Messages: []protocol.DataMessage{},
 	}
-	scope := wire.ScopeOf(v, c.config).ForCustomer()
-	scope.Original, scope.Reader = true, c.Reader
 	err = backend.EachEventOf(ctx, c.backend, ref, func(e *event.Event) bool {
 		c.addEvent(&out, scope, e)
 		return true

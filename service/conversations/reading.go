@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"parley/actors"
+	"parley/engine/centre"
 	"parley/engine/contact"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -45,17 +46,17 @@ func history(ctx context.Context, x *service.Exec, b *protocol.History) (*protoc
 	case more:
 		events = events[:limit]
 	}
-	scope := wire.ScopeOf(v, x.Backend.Config())
-	scope.Original, scope.Reader = x.Has(service.ReadDeletedText), x.Caller.ID
-	page, cut := service.Fitting(encodeEvents(scope, events, customer), h.Before > 0)
+	scope := wire.ScopeOf(x.Caller.Reader(), v, x.Backend.Config())
+	scope.Original, scope.Viewer = x.Has(service.ReadDeletedText), x.Caller.ID
+	page, cut := service.Fitting(encodeEvents(scope, events), h.Before > 0)
 	return &protocol.HistoryOK{Events: page, More: more || cut}, nil
 }
 
-// encodeEvents converts events to the protocol of an audience.
-func encodeEvents(s *wire.Scope, events []event.Event, customer bool) []any {
+// encodeEvents converts events to the protocol of the reader.
+func encodeEvents(s *wire.Scope, events []event.Event) []any {
 	out := make([]any, 0, len(events))
 	for i := range events {
-		if !customer {
+		if s.Reader != centre.CustomerReader {
 			out = append(out, wire.Event(s, &events[i]))
 		} else if e, ok := wire.Public(s, &events[i]); ok {
 			out = append(out, e)

@@ -113,7 +113,7 @@ func publicEvents(ctx context.Context, e *service.Env, v *conv.View) ([]event.Ev
 // linesOf returns the messages among events as the customer sees them, without names and files. The subject of a ticket comes first, as a line of
 // whoever has written the first message. Texts are masked again, because they may be older than that setting of the inbox.
 func linesOf(e *service.Env, v *conv.View, events []event.Event) (lines []assistant.Line) {
-	scope := wire.ScopeOf(v, e.Backend.Config())
+	scope := wire.ScopeOf(centre.ProgramReader, v, e.Backend.Config())
 	for i := range events {
 		text, ok := publicText(v, &events[i])
 		if ok {

@@ -29,12 +29,6 @@ func auditLog(ctx context.Context, x *service.Exec, b *protocol.Audit) (*protoco
 	ok := &protocol.AuditOK{Entries: []protocol.AuditEntry{}, Partial: partial}
 	for _, e := range page.Entries {
 		entry := wire.AuditEntry(e, x.Backend.Config())
-		if x.Caller.Masked() {
-			entry.Version = nil
-			for _, change := range entry.Changes {
-				wire.MaskRuleParts(x.Backend.Config(), change.From, change.To)
-			}
-		}
 		entry.Cursor = base64.RawURLEncoding.EncodeToString(e.Position())
 		ok.Entries = append(ok.Entries, entry)
 	}

@@ -152,9 +152,6 @@ func (svc *Service) listRules(ctx context.Context, x *service.Exec, _ *protocol.
 	}
 	for _, r := range all {
 		rule := wire.Rule(r)
-		if x.Caller.Masked() {
-			wire.MaskRuleParts(c, rule.All, rule.Any, rule.Actions)
-		}
 		ok.Rules = append(ok.Rules, protocol.ListedRule{Rule: rule, Acted: acted[rule.ID], Shown: shown[rule.ID], Problems: problems(r, c)})
 	}
 	return ok, nil
@@ -165,9 +162,6 @@ func listPolicies(_ context.Context, x *service.Exec, _ *protocol.Empty) (*proto
 	ok := &protocol.PoliciesOK{Version: c.Version, Policies: []protocol.ListedPolicy{}, Fields: wire.RuleFields(true)}
 	for _, r := range ordered(c, true) {
 		policy := wire.Policy(r)
-		if x.Caller.Masked() {
-			wire.MaskRuleParts(c, policy.All, policy.Any)
-		}
 		ok.Policies = append(ok.Policies, protocol.ListedPolicy{Policy: policy, Problems: problems(r, c)})
 	}
 	return ok, nil

@@ -105,7 +105,7 @@ func AuditEntry(e *audit.Entry, c *centre.Config) protocol.AuditEntry {
 
 func addAction(out *protocol.AuditEntry, d *agt.AuditAction, c *centre.Config) {
 	var of *agt.AuditAction_Conversation
-	scope := &Scope{Config: c}
+	scope := &Scope{Reader: centre.AgentReader, Config: c}
 	switch b := d.Body.(type) {
 	case *agt.AuditAction_Exported:
 		out.File = b.Exported

@@ -53,7 +53,7 @@ var deliveryStates = map[conv.DeliveryState]string{
 
 func delivery(d *conv.Delivery, v *conv.View) protocol.DeliveryBody {
 	b := protocol.DeliveryBody{MessageSeq: d.Seq, Status: deliveryStates[d.State], Retrying: d.State == conv.DeliveryState_DELIVERY_LATE, Code: d.Code, Reason: d.Detail}
-	if customer := v.GetMessaging().GetCustomer(); d.Detail != "" { // by these, contactmask finds the customer in the reason
+	if customer := v.GetMessaging().GetCustomer(); d.Detail != "" { // by these, Project finds the customer in the reason
 		b.ExternalID, b.Alias = customer.GetId(), customer.GetAlias()
 	}
 	return b
@@ -81,9 +81,9 @@ func additions(p *conv.Posted, v *conv.View) (all []protocol.Addition) {
 
 // ChannelReply returns the event of a public message for the connector of its conversation. It has only what the customer may see.
 func ChannelReply(replyID string, e *event.Event, v *conv.View, c *centre.Config) protocol.ChannelReply {
-	s, to := ScopeOf(v, c).ForCustomer(), v.Messaging.GetCustomer()
+	s, to := ScopeOf(centre.CustomerReader, v, c), v.Messaging.GetCustomer()
 	_, body := publicBody(s, e)
-	m, _ := body.(protocol.PublicMessage)
+	m, _ := Project(s.Reader, c, body).(protocol.PublicMessage)
 	r := protocol.ChannelReply{
 		ID: replyID, Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), Conv: id.Format(id.Conversation, s.Conv), Seq: e.Seq,
 		To: cmp.Or(to.GetId(), to.GetAlias()), Alias: to.GetAlias(), From: m.From, Text: m.Text, Choices: m.Choices,

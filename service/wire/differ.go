@@ -20,15 +20,15 @@ type Differ struct {
 	json  []byte
 }
 
-// Row returns the changes for agents. Marks are not compared.
-func (d *Differ) Row(before, after *conv.View, c *centre.Config) protocol.Changes[protocol.Row] {
+// Row returns the changes that a reader sees. Marks are not compared.
+func (d *Differ) Row(r centre.Reader, before, after *conv.View, c *centre.Config) protocol.Changes[protocol.Row] {
 	same := sameNames(before, after)
 	for i, v := range [...]*conv.View{before, after} {
 		if fillRow(&d.rows[i], &d.lines[i], v, c); !same {
 			nameRow(&d.rows[i], v, c)
 		}
 	}
-	d.json = protocol.AppendDiff(d.json[:0], &d.rows[0], &d.rows[1])
+	d.json = protocol.AppendDiff(d.json[:0], Project(r, c, &d.rows[0]), Project(r, c, &d.rows[1]))
 	return d.json
 }
 
@@ -40,7 +40,8 @@ func (d *Differ) Conv(before, after *conv.View, c *centre.Config, own *conv.Mark
 			nameConv(&d.convs[i], v, c)
 		}
 	}
-	d.json = protocol.AppendDiff(d.json[:0], &d.convs[0], &d.convs[1])
+	r := centre.CustomerReader
+	d.json = protocol.AppendDiff(d.json[:0], Project(r, c, &d.convs[0]), Project(r, c, &d.convs[1]))
 	return d.json
 }
 

@@ -11,7 +11,7 @@ import (
 // Event returns an event for agents. An event of an unknown kind becomes "other" and keeps its seq.
 // So does a note that the reader may not read, and for a bot every event that customers do not get.
 func Event(s *Scope, e *event.Event) protocol.Event {
-	if !conversation.ReadsNote(e, s.View, s.Reader, s.Config) || e.Pub == 0 && s.Config.APIKeys[s.Reader].OfBot() {
+	if !conversation.ReadsNote(e, s.View, s.Viewer, s.Config) || e.Pub == 0 && s.Config.APIKeys[s.Viewer].OfBot() {
 		return protocol.Event{Ev: "other", Conv: id.Format(id.Conversation, s.Conv), Seq: e.Seq, At: e.At.UnixMilli(), Body: protocol.PublicNothing{}}
 	}
 	ev, body := body(s, e)

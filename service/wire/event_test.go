@@ -24,7 +24,7 @@ func TestEventsAreInTheTable(t *testing.T) {
 	for i := range kinds.Len() {
 		m := &conv.Event{}
 		m.ProtoReflect().Set(kinds.Get(i), m.ProtoReflect().NewField(kinds.Get(i)))
-		e := wire.Event(&wire.Scope{Config: &centre.Config{}}, &event.Event{Body: m})
+		e := wire.Event(&wire.Scope{Reader: centre.AgentReader, Config: &centre.Config{}}, &event.Event{Body: m})
 		if got := reflect.TypeOf(e.Body); got != bodies[e.Ev] {
 			t.Errorf("%s: %s has a body of type %v, the table says %v", kinds.Get(i).Name(), e.Ev, got, bodies[e.Ev])
 		}
@@ -51,7 +51,7 @@ func TestADeletedEmailKeepsItsQuoteAndRecipientsFromAgents(t *testing.T) {
 		},
 	}}}}
 	for supervisor, want := range map[bool]int{false: 0, true: 6} {
-		got, _ := json.Marshal(wire.Event(&wire.Scope{Config: &centre.Config{}, View: &conv.View{Deleted: []uint64{2}}, Original: supervisor}, e).Body)
+		got, _ := json.Marshal(wire.Event(&wire.Scope{Reader: centre.AgentReader, Config: &centre.Config{}, View: &conv.View{Deleted: []uint64{2}}, Original: supervisor}, e).Body)
 		if strings.Count(string(got), "secret") != want || !strings.Contains(string(got), "ben@") {
 			t.Errorf("supervisor = %v: %s", supervisor, got)
 		}

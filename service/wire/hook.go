@@ -65,7 +65,7 @@ func convData(e *event.Event, v *conv.View, c *centre.Config) protocol.ConvData 
 		conversation.Type().Redact(redacted.Body)
 		e = &redacted
 	}
-	ev := Event(ScopeOf(v, c), e)
+	ev := Event(ScopeOf(centre.ProgramReader, v, c), e)
 	data := protocol.ConvData{Conv: ev.Conv, Seq: e.Seq, Actor: ev.By, Body: ev.Body}
 	switch body := ev.Body.(type) {
 	case protocol.PublicDeleted:

@@ -14,7 +14,7 @@ import (
 // ListRow returns the row of a conversation in a list at a time in unix milliseconds.
 func ListRow(r *listing.Row, c *centre.Config, now int64) protocol.ListRow {
 	v := r.View
-	s, times, customer := ScopeOf(v, c), listing.TimesOf(v), conversation.Customer(v)
+	s, times, customer := ScopeOf(centre.AgentReader, v, c), listing.TimesOf(v), conversation.Customer(v)
 	row := protocol.ListRow{
 		Conv: id.Format(id.Conversation, s.Conv), Number: v.Number, Status: Status(v.Status), Route: routes.of(v.Route), Contact: id.Format(id.Contact, id.FromBytes(customer.Contact)),
 		Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), Queue: s.queue(v.Queue), Name: customer.Name, Email: customer.Email, Owner: s.agentOrNone(listing.Owner(v)),
@@ -49,7 +49,7 @@ func Backlog(b *listing.Backlog) protocol.Backlog {
 // Hit returns a conversation that a search has found.
 func Hit(h *listing.Hit, c *centre.Config) protocol.Hit {
 	v := h.View
-	s, marks := ScopeOf(v, c), make([]int, len(h.Marks))
+	s, marks := ScopeOf(centre.AgentReader, v, c), make([]int, len(h.Marks))
 	for n, m := range h.Marks {
 		marks[n] = int(m)
 	}

@@ -13,30 +13,18 @@ import (
 // Scope contains what a translation needs in addition to the event: the conversation and its customer, and the configuration,
 // which contains the names.
 type Scope struct {
+	Reader   centre.Reader // decides how agents are named
 	Conv     id.ID
 	Contact  id.ID
 	Customer string // name of the customer; empty if anonymous
 	Config   *centre.Config
 	View     *conv.View // nil: nothing is deleted, and nobody is invited
 	Original bool       // the reader still gets their text
-	Reader   id.ID      // the agent who reads; zero reads no notes to one agent
-
-	aliases bool // agents are named as customers read them
+	Viewer   id.ID      // the agent who reads; zero reads no notes to one agent
 }
 
-// ForCustomer returns a copy of the scope in which agents have their aliases. Everything that a customer gets needs it.
-func (s Scope) ForCustomer() *Scope {
-	s.aliases = true
-	return &s
-}
-
-// AgentName returns the name of an agent, or an empty string if the configuration does not contain the agent.
-func (s *Scope) AgentName(agent id.ID) string {
-	if s.aliases {
-		return s.Config.Agent(agent).NameForCustomers()
-	}
-	return s.Config.Agent(agent).GetName()
-}
+// agentName returns the name of an agent, or an empty string if the configuration does not contain the agent.
+func (s *Scope) agentName(agent id.ID) string { return s.Reader.AgentName(s.Config.Agent(agent)) }
 
 // publicName returns the name under which automatic messages appear in the conversation.
 func (s *Scope) publicName() string {
@@ -61,9 +49,7 @@ func Named(who id.ID, c *centre.Config) protocol.Named {
 func (s *Scope) agent(b []byte) protocol.Named {
 	who := id.FromBytes(b)
 	n := Named(who, s.Config)
-	if s.aliases {
-		n.Name = cmp.Or(s.AgentName(who), n.Name)
-	}
+	n.Name = cmp.Or(s.agentName(who), n.Name)
 	return n
 }
 

@@ -25,6 +25,6 @@ func (s *Scope) overflow(o *conv.Overflow) *protocol.Overflow {
 
 // Overflowed returns the move of an event that has an overflow.
 func Overflowed(at int64, q *conv.Queued, c *centre.Config) protocol.Overflowed {
-	s := &Scope{Config: c}
+	s := &Scope{Reader: centre.AgentReader, Config: c}
 	return protocol.Overflowed{At: at, Overflow: *s.overflow(q.Overflow), To: s.queue(q.Queue)}
 }

@@ -139,7 +139,7 @@ func TestCustomersGetOnlyListedFields(t *testing.T) {
 	}
 	config := m.config()
 	delete(config.Agents, id.FromBytes(view.Last.By)) // the last message is that of a program
-	scope := wire.ScopeOf(view, config)
+	scope := wire.ScopeOf(centre.CustomerReader, view, config)
 	sent := []any{wire.ConvOf(view, config, nil)}
 	for _, b := range config.Inboxes {
 		sent = append(sent, wire.Inbox(b, config))

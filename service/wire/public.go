@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"slices"
 
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -16,7 +17,8 @@ func Public(s *Scope, e *event.Event) (protocol.PublicEvent, bool) {
 	if e.Pub == 0 {
 		return protocol.PublicEvent{}, false
 	}
-	ev, body := publicBody(s.ForCustomer(), e)
+	ev, body := publicBody(s, e)
+	body = Project(centre.CustomerReader, s.Config, body)
 	return protocol.PublicEvent{Ev: ev, Conv: id.Format(id.Conversation, s.Conv), Seq: e.Pub, At: e.At.UnixMilli(), Body: body}, true
 }
 
@@ -124,7 +126,7 @@ func Author(s *Scope, w event.Author) protocol.Who {
 	case event.Actor_CUSTOMER:
 		return protocol.Who{Kind: "customer", ID: id.Format(id.Contact, w.ID), Name: s.Customer}
 	case event.Actor_AGENT:
-		return protocol.Who{Kind: "agent", ID: id.Format(id.Agent, w.ID), Name: s.AgentName(w.ID)}
+		return protocol.Who{Kind: "agent", ID: id.Format(id.Agent, w.ID), Name: s.agentName(w.ID)}
 	case event.Actor_PROGRAM:
 		program := protocol.Named{ID: id.Format(id.APIKey, w.ID), Name: s.Config.APIKeys[w.ID].GetName()}
 		return protocol.Who{Kind: "system", ID: program.ID, Name: program.Name, Program: &program}

@@ -2,7 +2,6 @@ package wire
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -11,7 +10,6 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/rules"
 	"parley/gateway/protocol"
-	"parley/internal/contactmask"
 )
 
 // RuleKind returns the kind of the id of a rule or a policy.
@@ -110,43 +108,6 @@ func RuleMistakes(all []rules.Mistake) (out []protocol.RuleProblem) {
 		}
 	}
 	return out
-}
-
-// MaskRuleParts replaces the contact details of customers in lists of conditions and actions, and ignores other values. The transport
-// would find only whole addresses, and none in a pattern or an action.
-func MaskRuleParts(c *centre.Config, parts ...any) {
-	for _, part := range parts {
-		switch list := part.(type) {
-		case []protocol.Condition:
-			for i, one := range list {
-				switch field, key, _ := rules.FieldOf(one.Field); {
-				case one.Op == "present", rules.Fields[field].Refers != 0:
-				case field == rules.Email, field == rules.Attribute && c.Attribute(key).GetSubject() == centre.Subject_CONTACT,
-					one.Op == "matches" && strings.Contains(one.Value, "@"):
-					list[i].Value = contactmask.Placeholder
-				default:
-					list[i].Value = contactmask.Text(one.Value)
-				}
-			}
-		case []protocol.Action:
-			for i, a := range list {
-				if a.Do == "reply" || a.Do == "note" || a.Do == "set_attribute" {
-					list[i].Value = maskBesideMentions(a.Value)
-				}
-			}
-		}
-	}
-}
-
-// mention matches the mention of an agent or a team, whose id can have as many digits in a row as a phone number.
-var mention = regexp.MustCompile(`\B@[a-z]+_[0-9a-f]{32}\b`)
-
-func maskBesideMentions(text string) string {
-	parts, mentions := mention.Split(text, -1), append(mention.FindAllString(text, -1), "")
-	for i := range parts {
-		parts[i] = contactmask.Text(parts[i]) + mentions[i]
-	}
-	return strings.Join(parts, "")
 }
 
 func targetsBody(s *Scope, b *conv.TargetsSet) protocol.TargetsBody {

@@ -15,8 +15,8 @@ import (
 )
 
 // ScopeOf returns the scope for the events of a conversation.
-func ScopeOf(v *conv.View, c *centre.Config) *Scope {
-	return &Scope{Conv: id.FromBytes(v.Id), Contact: id.FromBytes(v.Contact), Customer: v.Name, Config: c, View: v}
+func ScopeOf(r centre.Reader, v *conv.View, c *centre.Config) *Scope {
+	return &Scope{Reader: r, Conv: id.FromBytes(v.Id), Contact: id.FromBytes(v.Contact), Customer: v.Name, Config: c, View: v}
 }
 
 // Row returns a conversation for an agent. In the view the customer's marks are public numbers; toSeq translates them.
@@ -66,7 +66,7 @@ func fillRow(r *protocol.Row, line *protocol.Line, v *conv.View, c *centre.Confi
 	if r.Last != nil {
 		r.Last.Via = v.Last.Via
 		if by := lastBy(v); len(by) > 0 && r.Last.Program == nil {
-			r.Last.By = ScopeOf(v, c).agentOrNone(by)
+			r.Last.By = ScopeOf(centre.AgentReader, v, c).agentOrNone(by)
 		}
 	}
 }
@@ -81,7 +81,7 @@ func lastBy(v *conv.View) []byte {
 
 // nameRow adds names, identifiers and lists to the row.
 func nameRow(r *protocol.Row, v *conv.View, c *centre.Config) {
-	s := ScopeOf(v, c)
+	s := ScopeOf(centre.AgentReader, v, c)
 	r.Conv, r.Contact = id.Format(id.Conversation, s.Conv), id.Format(id.Contact, id.FromBytes(conversation.Customer(v).Contact))
 	r.Inbox, r.Queue, r.Owner = id.Format(id.Inbox, id.FromBytes(v.Inbox)), s.queue(v.Queue), s.agentOrNone(listing.Owner(v))
 	r.Previous, r.Bot = id.Format(id.Conversation, id.FromBytes(v.Previous)), botOrNone(v.Bot.GetId(), c)
@@ -131,7 +131,7 @@ func ConvOf(v *conv.View, c *centre.Config, own *conv.Mark) protocol.Conv {
 
 // nameConv is nameRow for customers.
 func nameConv(out *protocol.Conv, v *conv.View, c *centre.Config) {
-	out.Conv, out.Agent = id.Format(id.Conversation, id.FromBytes(v.Id)), ScopeOf(v, c).ForCustomer().agentOrNone(listing.Owner(v))
+	out.Conv, out.Agent = id.Format(id.Conversation, id.FromBytes(v.Id)), ScopeOf(centre.CustomerReader, v, c).agentOrNone(listing.Owner(v))
 	out.Bot = botOrNone(conversation.BotOf(v).Bytes(), c)
 }
 
@@ -174,7 +174,7 @@ func last(line *protocol.Line, v *conv.View, c *centre.Config) *protocol.Line {
 // Inbox returns an inbox for the loader script and the widget.
 func Inbox(b *centre.Inbox, c *centre.Config) *protocol.Inbox {
 	out := &protocol.Inbox{
-		ID: id.Format(id.Inbox, id.FromBytes(b.Id)), Name: b.NameForCustomers(), Anonymous: !asksWho(b, c), Peek: b.Peek, Rating: b.Rating,
+		ID: id.Format(id.Inbox, id.FromBytes(b.Id)), Name: centre.CustomerReader.InboxName(b), Anonymous: !asksWho(b, c), Peek: b.Peek, Rating: b.Rating,
 		Brand: b.Brand, Centre: c.PublicName(b), Form: form(c.Form(b)), TicketForm: form(c.TicketForm(b)), Topics: topics(b), Consent: b.Consent, ConsentLink: b.ConsentLink, Articles: b.Articles,
 		Logo: b.Logo, Notice: b.Notice, Mail: c.Mailboxes[id.FromBytes(b.Id)].GetSmtp() != nil, NoForm: b.NoForm, Labels: b.FieldLabels(),
 		Bot: botOrNone(c.InboxBot(b).GetId(), c),
@@ -187,5 +187,5 @@ func Inbox(b *centre.Inbox, c *centre.Config) *protocol.Inbox {
 		text, address := centre.Link(l)
 		out.Links = append(out.Links, protocol.Link{Text: text, URL: address})
 	}
-	return out
+	return Project(centre.CustomerReader, c, out)
 }

@@ -29,7 +29,7 @@ func BenchmarkFieldsOfAMessage(b *testing.B) {
 		var d wire.Differ
 		b.ReportAllocs()
 		for b.Loop() {
-			d.Row(before, conversation.ApplyTo(before, message), config)
+			d.Row(centre.AgentReader, before, conversation.ApplyTo(before, message), config)
 		}
 	})
 	b.Run("head row", func(b *testing.B) {

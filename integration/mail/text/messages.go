@@ -29,7 +29,7 @@ type Message struct {
 // Every e-mail gets its messages here.
 func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 	var all []Message
-	inbox := c.Inbox(id.FromBytes(v.Inbox)).NameForCustomers()
+	inbox := centre.CustomerReader.InboxName(c.Inbox(id.FromBytes(v.Inbox)))
 	for i := range events {
 		e := &events[i]
 		body, _ := e.Body.(*conv.Event)
@@ -49,7 +49,7 @@ func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 		}
 		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, Automatic: e.By.IsAutomatic() || e.By.IsBot(), Text: p.Text, Choices: p.Choices, Files: p.Attachments}
 		if e.By.IsStaff() || m.Automatic {
-			m.Author, m.Customer = cmp.Or(c.Principal(e.By.ID).NameForCustomers(), inbox), false
+			m.Author, m.Customer = cmp.Or(centre.CustomerReader.AgentName(c.Principal(e.By.ID)), inbox), false
 			m.Cc = p.People.GetCc()
 			if e.By.IsBot() {
 				m.Author += " (bot)"
