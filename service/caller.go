@@ -48,7 +48,8 @@ type Caller struct {
 	Network   id.ID          // of a customer: derived from the address, which is not stored
 	Version   uint64         // of the agent in which the token was found; an older view does not show whether the token has ended
 
-	CustomRole *centre.CustomRole // of an agent who has one
+	CustomRole    *centre.CustomRole // of an agent who has one
+	Deactivations uint32             // of an agent, when the token was checked
 }
 
 // Author is the caller as the engine sees it.
@@ -66,6 +67,13 @@ func (c *Caller) Author() event.Author {
 
 // Ended reports whether the caller's token has expired.
 func (c *Caller) Ended(now time.Time) bool { return c.Until > 0 && now.UnixMilli() >= c.Until }
+
+// Revoked reports whether the caller's key was revoked, or the agent was deactivated since the token was checked.
+// A later reactivation does not change the answer. The caller must be an agent or a program.
+func (c *Caller) Revoked(config *centre.Config) bool {
+	a := config.Principal(c.ID)
+	return a == nil || a.Deactivated || a.Deactivations > c.Deactivations
+}
 
 // Kind is the kind of the caller's entity.
 func (c *Caller) Kind() id.Kind {

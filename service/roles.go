@@ -50,7 +50,10 @@ func permissionNames(all ...*Permission) (names []string) {
 
 // PersonOf returns a caller with the roles of an agent.
 func PersonOf(a *centre.Agent, c *centre.Config) Caller {
-	return Caller{Role: RoleOf(wire.RoleWord(a.Role)), ID: id.FromBytes(a.Id), CustomRole: c.CustomRoleOf(a)}
+	return Caller{
+		Role: RoleOf(wire.RoleWord(a.Role)), ID: id.FromBytes(a.Id),
+		CustomRole: c.CustomRoleOf(a), Deactivations: a.Deactivations,
+	}
 }
 
 // roleAllows reports whether a custom role has a permission of its base.

@@ -157,12 +157,16 @@ func (m *Machine) wake(env *entity.Env) entity.Outcome {
 	now := env.Now.UnixMilli()
 	a := env.Config.Agent(env.Self.ID)
 	m.wrapUpsDue(o)
+	revoked := !a.GetDeactivated() && m.closeRevoked(o)
 	switch {
 	case a.GetDeactivated(): // the agent must be in the configuration, so that an empty copy of it signs nobody out
 		m.deactivate(o)
 		if len(o.Events) > 0 {
 			return o.Outcome
 		}
+	case revoked && m.head.Presence != agt.Presence_OFFLINE && !m.signedInElsewhere(nil, env):
+		m.offline(o, &agt.WentOffline{SignedOut: true})
+		return o.Outcome
 	case m.head.GraceUntil > 0 && m.head.GraceUntil <= now && !m.extendGrace(o):
 		m.offline(o, &agt.WentOffline{})
 		return o.Outcome

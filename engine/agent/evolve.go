@@ -84,7 +84,7 @@ func (m *Machine) applySignIn(body *agt.Event) {
 	case *agt.Event_TokenOpened:
 		k := string(ev.TokenOpened.TokenHash)
 		m.tokens[k] = &agt.Token{TokenHash: ev.TokenOpened.TokenHash, Until: ev.TokenOpened.Until, Since: ev.TokenOpened.Since, Name: ev.TokenOpened.Name,
-			Address: cmp.Or(ev.TokenOpened.Address, m.tokens[k].GetAddress())}
+			Address: cmp.Or(ev.TokenOpened.Address, m.tokens[k].GetAddress()), Activation: ev.TokenOpened.Activation}
 		m.touch(rowToken, ev.TokenOpened.TokenHash)
 		if ev.TokenOpened.SignIn {
 			m.head.SignedInAt = ev.TokenOpened.Since

@@ -32,7 +32,7 @@ func (m *Machine) subscribePush(c *agt.SubscribePush, env *entity.Env) (entity.O
 		return entity.Outcome{}, entity.ErrInvalid
 	case m.deactivated(env):
 		return entity.Outcome{}, ErrDeactivated
-	case !m.Has(s.TokenHash, env.Now.UnixMilli()):
+	case !m.signedIn(s.TokenHash, env):
 		return entity.Outcome{}, entity.ErrForbidden
 	}
 	o := m.begin(env)

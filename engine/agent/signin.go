@@ -51,7 +51,7 @@ func (m *Machine) signOut(c *agt.SignOut, by event.Author, env *entity.Env) (ent
 	} else if m.tokens[string(c.TokenHash)] != nil {
 		o.event(&agt.Event{Body: &agt.Event_TokenClosed{TokenClosed: &agt.TokenClosed{TokenHash: c.TokenHash}}})
 	}
-	if (c.All || !m.signedInElsewhere(c.TokenHash, env.Now.UnixMilli())) && m.head.Presence != agt.Presence_OFFLINE {
+	if (c.All || !m.signedInElsewhere(c.TokenHash, env)) && m.head.Presence != agt.Presence_OFFLINE {
 		m.offline(o, &agt.WentOffline{SignedOut: true})
 	}
 	return o.Outcome, nil
@@ -59,10 +59,10 @@ func (m *Machine) signOut(c *agt.SignOut, by event.Author, env *entity.Env) (ent
 
 // signedInElsewhere reports whether a session with another valid token is connected. A session without a known token may belong
 // to any token.
-func (m *Machine) signedInElsewhere(but []byte, now int64) bool {
+func (m *Machine) signedInElsewhere(but []byte, env *entity.Env) bool {
 	good := map[string]bool{}
-	for k, t := range m.tokens {
-		if k != string(but) && t.Until > now {
+	for k := range m.tokens {
+		if k != string(but) && m.signedIn([]byte(k), env) {
 			good[k], good[""] = true, true
 		}
 	}
@@ -153,7 +153,7 @@ func (m *Machine) addToken(o *outcome, c *agt.OpenToken) {
 		until = o.env.Config.CapSession(o.env.Self.ID, now, until)
 	}
 	o.event(&agt.Event{Body: &agt.Event_TokenOpened{TokenOpened: &agt.TokenOpened{TokenHash: hash, Until: until, Since: now, Name: name, Address: address, Sso: c.Sso,
-		SignIn: session && o.env.ClusterVersion >= lastSignInSince}}})
+		SignIn: session && o.env.ClusterVersion >= lastSignInSince, Activation: activation(o.env)}}})
 }
 
 // renewToken extends a session that is in use. Every page requests this at its gateway, but only one request has an effect: the
@@ -165,13 +165,14 @@ func (m *Machine) renewToken(c *agt.RenewToken, env *entity.Env) (entity.Outcome
 	}
 	o := m.begin(env)
 	now := env.Now.UnixMilli()
-	if !m.Has(c.TokenHash, now) || m.deactivated(env) {
+	if !m.signedIn(c.TokenHash, env) {
 		return o.Outcome, nil
 	}
 	t := m.tokens[string(c.TokenHash)]
 	since := cmp.Or(t.Since, max(1, t.Until-c.ValidMs)) // earlier releases did not record this, and did not extend sessions
 	if until := env.Config.CapSession(env.Self.ID, since, now+c.ValidMs); t.Until == c.Until && until > t.Until && now-since < longestUse.Milliseconds() {
-		o.event(&agt.Event{Body: &agt.Event_TokenOpened{TokenOpened: &agt.TokenOpened{TokenHash: c.TokenHash, Until: until, Since: since}}})
+		renewed := &agt.TokenOpened{TokenHash: c.TokenHash, Until: until, Since: since, Activation: activation(env)}
+		o.event(&agt.Event{Body: &agt.Event_TokenOpened{TokenOpened: renewed}})
 	}
 	return o.Outcome, nil
 }
@@ -190,7 +191,7 @@ func (m *Machine) setPassword(c *agt.SetPassword, env *entity.Env) (entity.Outco
 	if c.Encoded == "" || len(c.Encoded) > maxEncoded {
 		return entity.Outcome{}, entity.ErrInvalid
 	}
-	if len(c.Keep) > 0 && !m.Has(c.Keep, env.Now.UnixMilli()) {
+	if len(c.Keep) > 0 && !m.signedIn(c.Keep, env) {
 		return entity.Outcome{}, ErrNotSignedIn // the session ended while the gateway checked the current password
 	}
 	o := m.begin(env)

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/id"
 )
 
@@ -79,12 +80,12 @@ func (t *attempts) end(link []byte) {
 }
 
 // attempt makes a new one for an agent.
-func (a *Auth) attempt(agent id.ID, from string) (attempt, error) {
+func (a *Auth) attempt(conf *centre.Agent, from string) (attempt, error) {
 	now := a.Now()
 	var r [10]byte
 	if _, err := io.ReadFull(a.Rand, r[:]); err != nil {
 		return attempt{}, fmt.Errorf("auth: no randomness: %w", err)
 	}
-	token, hash, err := a.token(agent)
+	token, hash, err := a.token(conf)
 	return attempt{key: id.V7(now, r), token: token, hash: hash, from: from, began: now}, err
 }

@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"parley/actors"
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
@@ -26,7 +27,6 @@ import (
 	"parley/service"
 	"parley/service/backend"
 	"parley/service/limit"
-	"parley/service/wire"
 )
 
 // secretLen is the length of every secret: of a visitor, a token, a link.
@@ -112,12 +112,11 @@ func (a *Auth) Token(ctx context.Context, token string) (service.Caller, *protoc
 	if strings.HasPrefix(token, service.APITokenPrefix) {
 		return service.Caller{}, protocol.NewError(protocol.NotSignedIn).Say("An API key works over REST only.")
 	}
-	agent, hash, ok := a.parse(tokenPrefix, token)
-	conf := a.Backend.Config().Agent(agent)
-	if !ok || conf == nil || conf.Deactivated {
+	conf, hash := a.parse(tokenPrefix, token)
+	if conf == nil || conf.Deactivated {
 		return service.Caller{}, protocol.NewError(protocol.NotSignedIn)
 	}
-	v, err := a.view(ctx, agent)
+	v, err := a.view(ctx, id.FromBytes(conf.Id))
 	if err != nil {
 		return service.Caller{}, err
 	}
@@ -130,8 +129,8 @@ func (a *Auth) Token(ctx context.Context, token string) (service.Caller, *protoc
 	if until <= a.Now().UnixMilli() {
 		return service.Caller{}, protocol.NewError(protocol.NotSignedIn)
 	}
-	c := service.Caller{Role: service.RoleOf(wire.RoleWord(conf.Role)), ID: agent, TokenHash: hash, Since: since, Until: until, Version: v.GetVersion()}
-	c.CustomRole = a.Backend.Config().CustomRoleOf(conf)
+	c := service.PersonOf(conf, a.Backend.Config())
+	c.TokenHash, c.Since, c.Until, c.Version = hash, since, until, v.GetVersion()
 	a.Renew(&c)
 	return c, nil
 }
@@ -141,22 +140,25 @@ func (a *Auth) view(ctx context.Context, agent id.ID) (*agt.View, *protocol.Erro
 	return service.ViewOf[*agt.View](ctx, a.Backend, id.Ref{Kind: id.Agent, ID: agent})
 }
 
-// parse reads an agent's secret: prefix, the agent's 32 hex digits, 43 characters of secret. hash is of the secret.
-func (a *Auth) parse(prefix, s string) (agent id.ID, hash []byte, ok bool) {
+// parse reads an agent's secret: prefix, the agent's 32 hex digits, 43 characters of secret.
+// conf is nil if the text is malformed or the agent is unknown. hash is of the secret and of the
+// deactivations of conf. Callers go on with conf, because a newer one could have a further deactivation.
+func (a *Auth) parse(prefix, s string) (conf *centre.Agent, hash []byte) {
 	rest, ok := strings.CutPrefix(s, prefix)
 	if !ok || len(rest) != 32+base.EncodedLen(secretLen) {
-		return id.ID{}, nil, false
+		return nil, nil
 	}
 	agent, err := id.Parse(id.Agent, id.Agent.Prefix()+"_"+rest[:32])
 	secret, bad := base.DecodeString(rest[32:])
 	if err != nil || bad != nil || len(secret) != secretLen {
-		return id.ID{}, nil, false
+		return nil, nil
 	}
-	return agent, a.hashOf(agent, secret), true
+	conf = a.Backend.Config().Agent(agent)
+	return conf, hashOf(conf, secret)
 }
 
-func (a *Auth) hashOf(agent id.ID, secret []byte) []byte {
-	h := sha256.Sum256(a.Backend.Config().Agent(agent).Salted(secret))
+func hashOf(conf *centre.Agent, secret []byte) []byte {
+	h := sha256.Sum256(conf.Salted(secret))
 	return h[:]
 }
 
@@ -165,12 +167,12 @@ func format(prefix string, agent id.ID, secret []byte) string {
 	return prefix + hex.EncodeToString(agent[:]) + base.EncodeToString(secret)
 }
 
-func (a *Auth) token(agent id.ID) (token string, hash []byte, err error) {
+func (a *Auth) token(conf *centre.Agent) (token string, hash []byte, err error) {
 	secret := make([]byte, secretLen)
 	if _, err := io.ReadFull(a.Rand, secret); err != nil {
 		return "", nil, fmt.Errorf("auth: no randomness: %w", err)
 	}
-	return format(tokenPrefix, agent, secret), a.hashOf(agent, secret), nil
+	return format(tokenPrefix, id.FromBytes(conf.Id), secret), hashOf(conf, secret), nil
 }
 
 // ask sends a command to an agent and waits for its answer. The zero key is none.

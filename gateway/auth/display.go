@@ -12,11 +12,11 @@ import (
 
 // Display checks a link for wall displays. It returns the supervisor who made it. Errors: link_invalid, and those of the backend.
 func (a *Auth) Display(ctx context.Context, link string, team *protocol.Team) (maker id.ID, err *protocol.Error) {
-	maker, secret, ok := a.parseLink(link)
-	config := a.Backend.Config()
-	if conf := config.Agent(maker); !ok || conf == nil || conf.Deactivated || !new(service.PersonOf(conf, config)).Can(service.DisplayManage) {
+	conf, secret := a.parseLink(link)
+	if conf == nil || conf.Deactivated || !new(service.PersonOf(conf, a.Backend.Config())).Can(service.DisplayManage) {
 		return id.ID{}, protocol.NewError(protocol.LinkInvalid)
 	}
+	maker = id.FromBytes(conf.Id)
 	v, err := a.view(ctx, maker)
 	if err != nil {
 		return id.ID{}, err

@@ -31,16 +31,20 @@ func (a *Auth) Link(agent, key id.ID, invitation bool) (link string, hash []byte
 		right = k.Derive(plainMark, left[:])
 	}
 	secret := append(left[:], right[:]...)
-	return format(linkPrefix, agent, secret), a.hashOf(agent, secret)
+	return format(linkPrefix, agent, secret), hashOf(a.Backend.Config().Agent(agent), secret)
 }
 
 // parseLink is parse for the result of Link. It refuses a link whose key has ended, because the log has the key of its command, and so
 // whoever has a backup can derive the link.
-func (a *Auth) parseLink(link string) (agent id.ID, hash []byte, ok bool) {
-	agent, hash, ok = a.parse(linkPrefix, link)
-	return agent, hash, ok && slices.ContainsFunc(backend.ValidSecretKeys(a.Backend, a.Now()), func(k centre.SecretKey) bool {
+func (a *Auth) parseLink(link string) (conf *centre.Agent, hash []byte) {
+	conf, hash = a.parse(linkPrefix, link)
+	madeWith := func(k centre.SecretKey) bool {
 		return k.Version == 1 || hasMark(k, plainMark, link) || hasMark(k, invitationMark, link)
-	})
+	}
+	if conf == nil || !slices.ContainsFunc(backend.ValidSecretKeys(a.Backend, a.Now()), madeWith) {
+		return nil, nil
+	}
+	return conf, hash
 }
 
 // isInvitation reports whether a link that was redeemed is an invitation.

@@ -137,11 +137,12 @@ func (a *Auth) ResetPassword(ctx context.Context, from string, b *protocol.Reset
 	if wait := a.networks.wait(from, a.Now()); wait > 0 {
 		return protocol.NewError(protocol.RateLimited).After(wait)
 	}
-	agent, _, ok := a.parse(linkPrefix, b.Link)
-	if !ok {
+	conf, _ := a.parse(linkPrefix, b.Link)
+	if conf == nil {
+		a.networks.failed(from, a.Now())
 		return protocol.NewError(protocol.LinkInvalid)
 	}
-	key := id.ID(secretOf(b.Link))
+	agent, key := id.FromBytes(conf.Id), id.ID(secretOf(b.Link))
 	signed := false
 	for _, k := range a.resetKeys() {
 		want, err := a.resetLink(ctx, k, agent, key)
@@ -154,9 +155,12 @@ func (a *Auth) ResetPassword(ctx context.Context, from string, b *protocol.Reset
 		a.networks.failed(from, a.Now())
 		return protocol.NewError(protocol.LinkInvalid)
 	}
-	encoded, err := a.Password(ctx, a.Backend.Config().Agent(agent), key, b.Password)
+	encoded, err := a.Password(ctx, conf, key, b.Password)
 	if err != nil {
 		return err
+	}
+	if a.Backend.Config().Agent(agent).GetDeactivations() != conf.Deactivations { // hashing can wait for seconds
+		return protocol.NewError(protocol.LinkInvalid)
 	}
 	return a.ask(ctx, agent, key, &agt.Command{Body: &agt.Command_SetPassword{SetPassword: &agt.SetPassword{Encoded: encoded}}})
 }

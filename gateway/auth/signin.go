@@ -62,14 +62,14 @@ func (a *Auth) Redeem(ctx context.Context, from, link string) (*protocol.TokenOK
 	if wait := a.networks.wait(from, now); wait > 0 {
 		return nil, protocol.NewError(protocol.RateLimited).After(wait)
 	}
-	agent, linkHash, ok := a.parseLink(link)
-	conf := a.Backend.Config().Agent(agent)
-	if !ok || conf == nil {
+	conf, linkHash := a.parseLink(link)
+	if conf == nil {
 		a.networks.failed(from, now)
 		a.failures.add(id.ID{}, from)
 		return nil, protocol.NewError(protocol.LinkInvalid)
 	}
-	try, bad := a.tries.begin(linkHash, now, func() (attempt, error) { return a.attempt(agent, from) })
+	agent := id.FromBytes(conf.Id)
+	try, bad := a.tries.begin(linkHash, now, func() (attempt, error) { return a.attempt(conf, from) })
 	if bad != nil {
 		return nil, protocol.NewError(protocol.Internal)
 	}
@@ -95,7 +95,7 @@ func (a *Auth) Redeem(ctx context.Context, from, link string) (*protocol.TokenOK
 // open opens a session for an agent who is authenticated. It completes how with the token.
 func (a *Auth) open(ctx context.Context, conf *centre.Agent, key id.ID, how *agt.OpenToken) (*protocol.TokenOK, *protocol.Error) {
 	agent := id.FromBytes(conf.Id)
-	token, hash, bad := a.token(agent)
+	token, hash, bad := a.token(conf)
 	if bad != nil {
 		return nil, protocol.NewError(protocol.Internal)
 	}

@@ -102,6 +102,8 @@ func (s *Session) refreshSelf() {
 			s.dropHidden(marked)
 		} else if v := listener.Agent(); v != nil {
 			s.followWork(v)
+		} else {
+			s.refreshed() // a deactivation does not wait for the agent's shard
 		}
 	}
 }

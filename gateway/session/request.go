@@ -240,8 +240,7 @@ func (s *Session) refreshed() bool {
 	if caller.Role == service.Customer {
 		return true
 	}
-	c := s.server.Env.Backend.Config().Agent(caller.ID)
-	if c == nil || c.Deactivated || caller.Ended(s.now()) {
+	if caller.Revoked(s.server.Env.Backend.Config()) || caller.Ended(s.now()) {
 		s.bye("signed_out", protocol.CloseSignIn, 0)
 		return false
 	}

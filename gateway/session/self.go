@@ -180,7 +180,7 @@ func (s *Session) followWork(v *agt.View) {
 // signedIn reports whether the session's token is still valid, and stores its new expiry time if it was renewed.
 func (s *Session) signedIn(v *agt.View) bool {
 	caller := s.caller.Load()
-	if conf := s.server.Env.Backend.Config().Agent(caller.ID); conf == nil || conf.Deactivated {
+	if caller.Revoked(s.server.Env.Backend.Config()) {
 		return false
 	}
 	if v.Version < caller.Version { // the view is older than the token

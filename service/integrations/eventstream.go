@@ -75,8 +75,8 @@ func (svc *Service) readEvents(ctx context.Context, x *service.Exec, b *protocol
 		if err != nil || len(ok.Events) > 0 || ok.More || !r.await(waiting, changed) {
 			return ok, err
 		}
-		if x.Backend.Config().Staff(x.Caller.Author()) == nil { // the key was revoked meanwhile
-			return nil, protocol.NewError(protocol.NotSignedIn)
+		if err := x.Recheck(ctx); err != nil {
+			return nil, err
 		}
 	}
 }

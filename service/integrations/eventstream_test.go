@@ -13,8 +13,10 @@ import (
 	"parley/actors"
 	"parley/cluster/journal"
 	"parley/demo"
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/agt"
 	"parley/engine/msg/cfg"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
@@ -240,6 +242,45 @@ func TestTheStreamWaitsForEvents(t *testing.T) {
 			t.Errorf("at the end of the services, after %v: %s", took, a.Body)
 		}
 	})
+}
+
+func TestAWaitingReaderLosesAccessAtOnce(t *testing.T) {
+	self := id.ID{15: 77}
+	put := func(h *Centre, role centre.Role, deactivated bool) {
+		h.Node.Put(&centre.Agent{Id: self.Bytes(), Name: "Ida", Login: "ida", Role: role, Deactivated: deactivated})
+	}
+	for _, tt := range []struct {
+		name      string
+		meanwhile func(*Centre)
+		want      string
+	}{
+		{"a deactivation that is undone", func(h *Centre) {
+			put(h, centre.Role_ADMINISTRATOR, true)
+			put(h, centre.Role_ADMINISTRATOR, false)
+		}, protocol.NotSignedIn},
+		{"a lower role", func(h *Centre) { put(h, centre.Role_AGENT, false) }, protocol.Forbidden},
+		{"a sign-out", func(h *Centre) {
+			h.Node.Agent(self, &agt.Command{Body: &agt.Command_SignOut{SignOut: &agt.SignOut{All: true}}})
+		}, protocol.NotSignedIn},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			RunDemo(t, func(t *testing.T, h *Centre) {
+				put(h, centre.Role_ADMINISTRATOR, false)
+				r := newStreamReader(h, h.Agent(3))
+				r.key.Token = h.Node.Token(self, 0, time.Hour)
+				r.all("")
+				r.body.WaitMs = 30_000
+				a, _ := r.askDuring(func() {
+					h.Pass(2500 * time.Millisecond)
+					tt.meanwhile(h)
+					h.Talk()
+				})
+				if a.Code() != tt.want {
+					t.Errorf("got %s, want %s", a.Body, tt.want)
+				}
+			})
+		})
+	}
 }
 
 func TestAReaderThatIsWokenInVainBacksOff(t *testing.T) {

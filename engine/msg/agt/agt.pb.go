@@ -2798,6 +2798,7 @@ type TokenOpened struct {
 	Address       string                 `protobuf:"bytes,550,opt,name=address,proto3" json:"address,omitempty"`            // from which the agent has signed in; empty = loopback. Since cluster version 4
 	Sso           bool                   `protobuf:"varint,1400,opt,name=sso,proto3" json:"sso,omitempty"`                  // by single sign-on. Since cluster version 4
 	SignIn        bool                   `protobuf:"varint,5,opt,name=sign_in,json=signIn,proto3" json:"sign_in,omitempty"` // neither a renewal nor a link for wall displays. Since cluster version 5
+	Activation    uint32                 `protobuf:"varint,6,opt,name=activation,proto3" json:"activation,omitempty"`       // 1 + the agent's deactivations so far; 0 = not told. Since cluster version 6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2879,6 +2880,13 @@ func (x *TokenOpened) GetSignIn() bool {
 		return x.SignIn
 	}
 	return false
+}
+
+func (x *TokenOpened) GetActivation() uint32 {
+	if x != nil {
+		return x.Activation
+	}
+	return 0
 }
 
 type TokenClosed struct {
@@ -4357,9 +4365,10 @@ type Token struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	TokenHash     []byte                 `protobuf:"bytes,1,opt,name=token_hash,json=tokenHash,proto3" json:"token_hash,omitempty"`
 	Until         int64                  `protobuf:"varint,2,opt,name=until,proto3" json:"until,omitempty"`
-	Since         int64                  `protobuf:"varint,3,opt,name=since,proto3" json:"since,omitempty"`       // of the sign-in; 0 = not told
-	Name          string                 `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`          // of a link for wall displays
-	Address       string                 `protobuf:"bytes,1400,opt,name=address,proto3" json:"address,omitempty"` // as in TokenOpened
+	Since         int64                  `protobuf:"varint,3,opt,name=since,proto3" json:"since,omitempty"`           // of the sign-in; 0 = not told
+	Name          string                 `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`              // of a link for wall displays
+	Address       string                 `protobuf:"bytes,1400,opt,name=address,proto3" json:"address,omitempty"`     // as in TokenOpened
+	Activation    uint32                 `protobuf:"varint,5,opt,name=activation,proto3" json:"activation,omitempty"` // likewise; not in views
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4427,6 +4436,13 @@ func (x *Token) GetAddress() string {
 		return x.Address
 	}
 	return ""
+}
+
+func (x *Token) GetActivation() uint32 {
+	if x != nil {
+		return x.Activation
+	}
+	return 0
 }
 
 // SecondFactor is the authenticator app of an agent: a row.
@@ -5183,7 +5199,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x04hash\x18\x01 \x01(\fR\x04hash\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\"\"\n" +
 	"\fLinkRedeemed\x12\x12\n" +
-	"\x04hash\x18\x01 \x01(\fR\x04hash\"\xbf\x01\n" +
+	"\x04hash\x18\x01 \x01(\fR\x04hash\"\xdf\x01\n" +
 	"\vTokenOpened\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x14\n" +
@@ -5193,7 +5209,10 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\aaddress\x18\xa6\x04 \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\x12\x11\n" +
 	"\x03sso\x18\xf8\n" +
 	" \x01(\bR\x03sso\x12\x17\n" +
-	"\asign_in\x18\x05 \x01(\bR\x06signIn\",\n" +
+	"\asign_in\x18\x05 \x01(\bR\x06signIn\x12\x1e\n" +
+	"\n" +
+	"activation\x18\x06 \x01(\rR\n" +
+	"activation\",\n" +
 	"\vTokenClosed\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\"-\n" +
@@ -5328,7 +5347,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x03say\x18\x87\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x03say\x12.\n" +
 	"\bwrap_ups\x18\xb4\x06 \x03(\v2\x12.parley.agt.WrapUpR\awrapUps\x12 \n" +
 	"\fsigned_in_at\x18\x11 \x01(\x03R\n" +
-	"signedInAt\"\x8d\x01\n" +
+	"signedInAt\"\xad\x01\n" +
 	"\x05Token\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x14\n" +
@@ -5336,7 +5355,10 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x05since\x18\x03 \x01(\x03R\x05since\x12\x18\n" +
 	"\x04name\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x1f\n" +
 	"\aaddress\x18\xf8\n" +
-	" \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\"\x87\x01\n" +
+	" \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\x12\x1e\n" +
+	"\n" +
+	"activation\x18\x05 \x01(\rR\n" +
+	"activation\"\x87\x01\n" +
 	"\fSecondFactor\x12\x12\n" +
 	"\x04salt\x18\x01 \x01(\fR\x04salt\x12\x12\n" +
 	"\x04step\x18\x02 \x01(\x03R\x04step\x12.\n" +

@@ -2888,6 +2888,11 @@ func (m *TokenOpened) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0xb2
 	}
+	if m.Activation != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Activation))
+		i--
+		dAtA[i] = 0x30
+	}
 	if m.SignIn {
 		i--
 		if m.SignIn {
@@ -4643,6 +4648,11 @@ func (m *Token) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0xc2
 	}
+	if m.Activation != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Activation))
+		i--
+		dAtA[i] = 0x28
+	}
 	if len(m.Name) > 0 {
 		i -= len(m.Name)
 		copy(dAtA[i:], m.Name)
@@ -6292,6 +6302,9 @@ func (m *TokenOpened) SizeVT() (n int) {
 	if m.SignIn {
 		n += 2
 	}
+	if m.Activation != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.Activation))
+	}
 	l = len(m.Address)
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
@@ -7044,6 +7057,9 @@ func (m *Token) SizeVT() (n int) {
 	l = len(m.Name)
 	if l > 0 {
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.Activation != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.Activation))
 	}
 	l = len(m.Address)
 	if l > 0 {
@@ -13308,6 +13324,25 @@ func (m *TokenOpened) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.SignIn = bool(v != 0)
+		case 6:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Activation", wireType)
+			}
+			m.Activation = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Activation |= uint32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		case 550:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Address", wireType)
@@ -17384,6 +17419,25 @@ func (m *Token) UnmarshalVT(dAtA []byte) error {
 			}
 			m.Name = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
+		case 5:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Activation", wireType)
+			}
+			m.Activation = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Activation |= uint32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		case 1400:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Address", wireType)
