@@ -27,11 +27,14 @@ func (f Field) Text() string { return fmt.Sprint(f.Value.Interface()) }
 // Fields returns every setting of c in the order of the struct. Setting a value changes c.
 func Fields(c *Config) []Field { return walk(reflect.ValueOf(c).Elem(), "") }
 
+// hidden stands for a secret in a printed configuration.
+const hidden = "(hidden)"
+
 // HideSecrets replaces the secrets that are set, so that the configuration can be printed.
 func (c *Config) HideSecrets() {
 	for _, f := range Fields(c) {
 		if f.secret && f.Text() != "" {
-			f.Value.SetString("(hidden)")
+			f.Value.SetString(hidden)
 		}
 	}
 }
@@ -62,6 +65,8 @@ func walk(v reflect.Value, prefix string) []Field {
 func (f Field) fault() string {
 	low, high, isRange := strings.Cut(f.Range, "..")
 	switch {
+	case f.secret && f.Text() == hidden:
+		return hidden + " is what parley config show prints in place of the secret: write the secret itself"
 	case f.Range == "":
 		return ""
 	case isRange:

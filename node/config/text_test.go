@@ -35,6 +35,37 @@ func TestWrittenFileReadsBack(t *testing.T) {
 	})
 }
 
+func TestAShownConfigurationReadsBack(t *testing.T) {
+	pieces := strings.Split("a|ä|😀| |\n|\t|\x01|\u00a0|\u2028|#| #|: |- |---|\"|'|\\|[|{|*|&|!|=|${A}|0|1e3|.inf|null|false|/", "|")
+	text := rapid.Map(rapid.SliceOfN(rapid.SampledFrom(pieces), 1, 5), func(all []string) string { return strings.Join(all, "") })
+	rapid.Check(t, func(t *rapid.T) {
+		shown := config.Loaded{Config: config.Default()}
+		shown.Data = text.Draw(t, "data")
+		var b bytes.Buffer
+		if err := config.WriteShow(&b, shown, rapid.Bool().Draw(t, "origin")); err != nil {
+			t.Fatal(err)
+		}
+		l, err := config.Load(config.Sources{FileName: "x.yaml", File: b.Bytes()})
+		if err != nil || l.Config != shown.Config {
+			t.Fatalf("read %q for %q: %v", l.Data, shown.Data, err)
+		}
+	})
+}
+
+func TestAHiddenSecretIsNotTakenForTheSecret(t *testing.T) {
+	shown := config.Loaded{Config: config.Default()}
+	shown.S3.AccessKey, shown.S3.SecretKey = "key", "secret"
+	shown.HideSecrets()
+	var b bytes.Buffer
+	if err := config.WriteShow(&b, shown, false); err != nil {
+		t.Fatal(err)
+	}
+	_, err := config.Load(config.Sources{FileName: "x.yaml", File: b.Bytes()})
+	if err == nil || !strings.Contains(err.Error(), "write the secret itself") {
+		t.Errorf("got %v", err)
+	}
+}
+
 func TestEverySettingIsDocumented(t *testing.T) {
 	c := config.Default()
 	for _, f := range config.Fields(&c) {
