@@ -5,6 +5,7 @@ import { after, before, test } from 'node:test';
 import { accessible } from './lib/axe.mjs';
 import { centre } from './lib/centre.mjs';
 import { png } from './lib/picture.mjs';
+import { administrator } from './lib/rest.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
 let place;
@@ -61,6 +62,15 @@ test('ci: pictures by keys, the list of attachments, and the conversation as a f
   const text = await readFile(await saved.path(), 'utf8');
   assert.match(text, /Anna-Lena Vogel: Hello\n[^]+: two\.png \[two\.png\]/);
   assert.doesNotMatch(text, /rude/);
+
+  // A picture that is deleted does not stay open.
+  await anna.frame.getByRole('img', { name: 'two.png' }).click();
+  await marta.page.getByRole('button', { name: 'Picture: two.png' }).click();
+  const enlarged = [anna.frame, marta.page].map((root) => root.getByRole('dialog', { name: 'two.png' }));
+  for (const dialog of enlarged) await dialog.getByText('2 / 2').waitFor();
+  const { conv, seq } = marta.frames.find((f) => f.ev === 'message' && f.body.files?.[0].name === 'two.png');
+  await (await administrator(place.demo)).call('delete_message', { conv, seq });
+  for (const dialog of enlarged) await dialog.waitFor({ state: 'detached' });
 });
 
 test('on a phone, Back closes the picture and stays on the page', async () => {

@@ -1,9 +1,12 @@
-import type { FileRef } from '@parley/client';
+import type { Connection, FileRef } from '@parley/client';
 import './gallery.css';
+import { filesOf } from './files';
+import { followEvents } from './followEvents';
 import { cleft, cright, down, x } from './icons';
 import type { Locale } from './locale';
 import { directionOf } from './i18n';
 import type { words as english } from './locales/gallery/en';
+import { isPicture } from './picture';
 
 const FILES = import.meta.glob<{ words: typeof english }>('./locales/gallery/*.ts');
 /** How far a finger moves for the next picture. */
@@ -12,8 +15,11 @@ const SWIPE_PX = 50;
 interface Gallery {
   language: Locale;
   first: FileRef;
-  /** All pictures of the conversation. Until they are known, the first one is shown alone. */
-  all: Promise<readonly FileRef[]>;
+  /** The conversation. Until its pictures are known, the first one is shown alone. */
+  conv: string;
+  connection: Connection;
+  /** Returns the messages to it that the server has not stored yet. */
+  unsent: () => readonly { files?: FileRef[] }[];
   /** Loads a picture and returns its address in this page. */
   load: (file: FileRef) => Promise<string>;
   /** Whether the browser's Back closes the dialog, which on a phone is as large as the page. */
@@ -22,9 +28,9 @@ interface Gallery {
 
 /**
  * Shows the pictures of a conversation in a dialog that covers the page. The arrow keys and swipes lead to the others.
- * The result is settled when the dialog is closed.
+ * The dialog closes when its picture is deleted. The result is settled when the dialog is closed.
  */
-export async function openGallery({ language, first, all, load, back }: Gallery): Promise<void> {
+export async function openGallery({ language, first, conv, connection, unsent, load, back }: Gallery): Promise<void> {
   const { words } = await FILES[`./locales/gallery/${language}.ts`]!();
   const before = document.activeElement as HTMLElement | null;
   const ahead = directionOf(language) === 'rtl' ? -1 : 1;
@@ -86,16 +92,18 @@ export async function openGallery({ language, first, all, load, back }: Gallery)
   dialog.showModal();
   if (back) closeOnBack(dialog);
   go(0);
-  all.then(
-    (found) => {
-      const there = found.findIndex((file) => file.hash === first.hash);
-      if (there < 0) return;
+  const closed = new Promise((done) => dialog.addEventListener('close', done));
+  const stop = followEvents(connection, conv, (events) => {
+    const shown = ({ hash }: FileRef) => hash === files[at]!.hash;
+    const found = filesOf(events ?? []).filter(isPicture);
+    const there = found.findIndex(shown);
+    if (there >= 0) {
       [files, at] = [found, there];
       count();
-    },
-    () => {},
-  ); // the first picture is still shown
-  await new Promise((closed) => dialog.addEventListener('close', closed));
+    } else if (!events || !unsent().some((message) => message.files?.some(shown))) dialog.close();
+  });
+  await closed;
+  stop();
   dialog.remove();
   before?.focus();
 }

@@ -1,7 +1,5 @@
 import { download, type FileRef } from '@parley/client';
-import { filesOf } from '../kit/files';
 import { openGallery } from '../kit/gallery';
-import { isPicture } from '../kit/picture';
 import type { Session } from './session';
 import { i18n } from './i18n';
 
@@ -18,7 +16,9 @@ export async function showPicture(session: Session, conv: string, first: FileRef
   await openGallery({
     language: i18n.locale,
     first,
-    all: session.whole().then((events) => filesOf(events).filter(isPicture)),
+    conv,
+    connection: session.connection,
+    unsent: () => session.outbox.of(conv),
     load,
     back: session.host.mode.phone,
   });

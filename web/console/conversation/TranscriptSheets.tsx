@@ -1,6 +1,7 @@
 import { type Event, type Row, Thread } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { filesOf, messages } from '../../kit/files';
+import { followEvents } from '../../kit/followEvents';
 import { save } from '../../kit/save';
 import { noteExport } from '../files/csv';
 import { t } from '../lists/locales';
@@ -32,10 +33,13 @@ export function AttachmentsSheet({ row, close }: { row: Row; close: () => void }
   const live = useLive();
   const [events, setEvents] = useState<readonly Event[] | null>(null);
   const [problem, setProblem] = useState('');
-  useEffect(
-    () => void new Thread(live.connection, row.conv).whole().then(setEvents, (e: unknown) => setProblem(errorText(e))),
-    [live, row.conv],
-  );
+  useEffect(() => {
+    const show = (now: readonly Event[] | null) => {
+      setProblem('');
+      setEvents(now ?? []);
+    };
+    return followEvents(live.connection, row.conv, show, (error) => setProblem(errorText(error)));
+  }, [live, row.conv]);
   return (
     <Sheet label={t('attachments')} close={close} className="below">
       <h2>{t('attachments')}</h2>
