@@ -33,7 +33,7 @@ func TestRetryDelay(t *testing.T) {
 	}
 }
 
-func TestReconnectDelayGrowsLateWhileNoGatewayIsReached(t *testing.T) {
+func TestReconnectDelayStaysShortWhileNoGatewayIsReached(t *testing.T) {
 	for _, tt := range []struct {
 		tries   int
 		failure error
@@ -42,7 +42,7 @@ func TestReconnectDelayGrowsLateWhileNoGatewayIsReached(t *testing.T) {
 		{0, nil, firstWait},
 		{4, ErrClosed, 8 * time.Second},
 		{4, unreachedError{ErrClosed}, time.Second},
-		{30, unreachedError{ErrClosed}, longestWait},
+		{30, unreachedError{ErrClosed}, 2 * time.Second},
 	} {
 		if got := reconnectDelay(tt.tries, tt.failure); got != tt.want {
 			t.Errorf("after %d attempts and %T: %v, want %v", tt.tries, tt.failure, got, tt.want)

@@ -261,13 +261,14 @@ const (
 	longestWait = 30 * time.Second
 )
 
-// nearTries is how often a gateway that cannot be reached is tried about once a second, because such attempts cost no server anything.
+// nearTries is how often a gateway that cannot be reached is tried about once a second. After that it is tried at least every 2 s,
+// because such attempts cost no server anything.
 const nearTries = 15
 
 // reconnectDelay returns the longest delay after so many attempts, of which the last one ended with failure.
 func reconnectDelay(tries int, failure error) time.Duration {
 	if _, unreached := errors.AsType[unreachedError](failure); unreached {
-		tries = max(1, tries-nearTries)
+		tries = min(2, max(1, tries-nearTries))
 	}
 	return backoff.Delay(firstWait, longestWait, tries)
 }

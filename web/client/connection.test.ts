@@ -64,12 +64,12 @@ describe('sign-in', () => {
 
 describe('reconnecting', () => {
   test.each([
-    ['somebody who has enough to do is left alone for longer each time', true, 1],
-    ['where nobody is, it tries about once a second at first', false, 15],
-  ])('%s, at most 30 s, and it says until when', async (_, reached, near) => {
+    ['a server that answers is left alone for longer each time, at most 30 s', true, 1, 30_000],
+    ['if no server answers, it tries about once a second, and later at least every 2 s', false, 15, 2_000],
+  ])('%s, and it says until when', async (_, reached, near, longest) => {
     const { world, states } = client();
     const waits: number[] = [];
-    for (let i = 0; i < near + 8; i++) {
+    for (let i = 0; i < near + 80; i++) {
       if (reached) world.opened();
       world.peer.drop();
       const state = states.at(-1)!;
@@ -80,8 +80,8 @@ describe('reconnecting', () => {
     expect(waits[0]).toBeGreaterThanOrEqual(250);
     expect(waits[0]).toBeLessThanOrEqual(500);
     expect(Math.max(...waits.slice(0, near + 1))).toBeLessThanOrEqual(1_000);
-    expect(Math.max(...waits)).toBeLessThanOrEqual(30_000);
-    expect(waits.at(-1)).toBeGreaterThanOrEqual(15_000);
+    expect(Math.max(...waits)).toBeLessThanOrEqual(longest);
+    expect(waits.at(-1)).toBeGreaterThanOrEqual(longest / 2);
   });
 
   test('a node that is gone is left for the next one, and the one that answers is kept', async () => {

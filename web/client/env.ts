@@ -34,11 +34,33 @@ export function system(): Env {
   return {
     now: () => Date.now(),
     random: (bytes) => void crypto.getRandomValues(bytes as Uint8Array<ArrayBuffer>),
-    after: (ms, run) => {
-      const timer = setTimeout(run, ms);
-      return () => clearTimeout(timer);
-    },
+    after,
     open: (url, protocol) => new WebSocket(url, protocol) as unknown as Socket,
+  };
+}
+
+/**
+ * In a hidden tab, Chrome runs timers only once a minute if each was started by the one before, as those of the
+ * heartbeat are. A timer that starts in a message event begins a new chain.
+ * See developer.chrome.com/blog/timer-throttling-in-chrome-88.
+ */
+function after(ms: number, run: () => void): () => void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let cancelled = false;
+  const start = () => {
+    if (!cancelled) timer = setTimeout(run, ms);
+  };
+  if ((globalThis as { document?: { hidden: boolean } }).document?.hidden) {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => {
+      port1.close();
+      start();
+    };
+    port2.postMessage(0);
+  } else start();
+  return () => {
+    cancelled = true;
+    clearTimeout(timer);
   };
 }
 
