@@ -93,6 +93,22 @@ const withoutFixCodes = {
   load: (id) => (id.endsWith('/client/codes.ts') ? readFileSync(id, 'utf8').replace(/^ +\w+: 'fix',\n/gm, '') : null),
 };
 
+/** Most design tokens are the console's. The widget gets those that its sources or the kit name, and the avatars'. */
+const withoutUnusedTokens = {
+  name: 'without-unused-tokens',
+  load(id) {
+    if (!id.endsWith('/kit/tokens.css')) return null;
+    const tokens = readFileSync(id, 'utf8').replace(/\/\*.*?\*\//gs, '');
+    const sources = ['widget', 'kit']
+      .flatMap((folder) => readdirSync(join(here, folder)).map((name) => join(here, folder, name)))
+      .filter((file) => /\.(css|tsx?)$/.test(file) && file !== id)
+      .map((file) => readFileSync(file, 'utf8'));
+    const used = new Set([...sources.join().match(/--[\w-]+/g), ...(tokens.match(/(?<=var\()--[\w-]+/g) ?? [])]);
+    const isKept = (name) => used.has(name) || /^--p\di?$/.test(name);
+    return tokens.replace(/(--[\w-]+)\s*:[^;}]*;?/g, (all, name) => (isKept(name) ? all : ''));
+  },
+};
+
 /** Scripts without a hash, by their step: their addresses stand in other people's pages. */
 const SCRIPTS = {
   loader: 'widget.js',
@@ -127,7 +143,11 @@ const steps = {
   card: () => script('card', 'proactive.ts', { formats: ['es'] }),
   // What the chat needs at once is one script, which is packed better than several.
   widget: () =>
-    page('widget', { browsers: 'widget', groups: [{ name: 'first', tags: ['$initial'] }], plugins: [withoutFixCodes] }),
+    page('widget', {
+      browsers: 'widget',
+      groups: [{ name: 'first', tags: ['$initial'] }],
+      plugins: [withoutFixCodes, withoutUnusedTokens],
+    }),
   shop: () => page('shop'),
   demo: () => page('demo', { pages: ['index.html', 'side-by-side/index.html', 'nodes/index.html'] }),
   console: async () => {
