@@ -35,6 +35,7 @@ import { trimmed } from '../kit/blank';
 import { originOf } from '../kit/gateway';
 import type { CustomerStatus, User } from '../loader/messages';
 import type { Describer } from './describer';
+import { Drafts } from './drafts';
 import type { Host, Proactive } from './host';
 import { count, t } from './i18n';
 import { Tick } from './tick';
@@ -130,8 +131,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
 
   #store: Store;
   #tab: Store;
-  /** The message in the form of this tab; the stored draft may be another tab's. */
-  #formText?: string;
+  #drafts: Drafts;
   /** How far the visitor has read in another tab. */
   #read = { conv: '', seq: 0 };
   #prefix: string;
@@ -172,6 +172,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     this.#store = store;
     this.#tab = tab;
     this.#prefix = `parley:${key}:`;
+    this.#drafts = new Drafts(store, this.#prefix);
     this.#who = new Credentials(store, this.#prefix, env);
     const connection = new Connection({
       url: `${origin.replace(/^http/, 'ws')}/ws`,
@@ -279,15 +280,11 @@ export class Session extends Emitter<{ change: null; say: string }> {
   }
 
   draft(conv: string): string {
-    const kept = this.#store.get(`${this.#prefix}draft:${conv}`) ?? '';
-    return conv === NEW ? (this.#formText ??= kept) : kept;
+    return this.#drafts.get(conv);
   }
 
   keepDraft(conv: string, text: string): void {
-    if (conv === NEW) this.#formText = text;
-    const name = `${this.#prefix}draft:${conv}`;
-    if (text) this.#store.set(name, text);
-    else this.#store.remove(name);
+    this.#drafts.set(conv, text);
   }
 
   /**
@@ -507,6 +504,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     this.connection.stop();
     this.outbox.clear();
     for (const name of this.#store.names(this.#prefix)) this.#store.remove(name);
+    this.#drafts = new Drafts(this.#store, this.#prefix);
     this.#forgetFiles();
     this.#who.renew();
   }
@@ -845,7 +843,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
       this.emit('say', t('hasEnded'));
     }
     for (const { key } of this.outbox.of(conv)) this.outbox.discard(key);
-    this.keepDraft(conv, '');
+    this.#drafts.erase(conv);
     this.keepFiles(conv, '[]');
     if (!this.convs[0]) this.#store.remove(`${this.#prefix}last`);
     if (!this.user) this.#store.remove(`${this.#prefix}who`);
