@@ -68,6 +68,14 @@ test('an agent owes an answer since the first message that has reached them, and
   expect(since([talk, said(6, ME, 'not delivered')])).toBe(undefined);
 });
 
+test('it is not said that the agent has a message below one that is unsent, refused or not delivered', () => {
+  const events = [said(4, ME, 'a')];
+  expect(unanswered(lines({ ...given, events }))).toBe(events[0]!.at);
+  expect(unanswered(lines({ ...given, events, items: [item({})], online: false }))).toBe(undefined);
+  expect(unanswered(lines({ ...given, events, items: [item({ state: 'failed' })] }))).toBe(undefined);
+  expect(unanswered(lines({ ...given, events: [...events, said(5, ME, 'b')] }))).toBe(undefined);
+});
+
 test('what happened is told in words; what changes nothing is not', () => {
   const all = lines({
     ...given,

@@ -201,7 +201,7 @@ export function lines({
 
 /**
  * Returns since when an agent who has received the customer's messages has not answered them: since the first of them,
- * or since the agent has the conversation; undefined if there are none.
+ * or since the agent has the conversation. It is undefined if there are none, or if one has not reached the agent.
  */
 export function unanswered(shown: readonly (Line | Note | Question)[]): number | undefined {
   let [since, from] = [Infinity, 0];
@@ -211,6 +211,7 @@ export function unanswered(shown: readonly (Line | Note | Question)[]): number |
     if (item.kind === 'note') from ||= item.at;
     else if (!item.mine) break;
     else if (item.progress === 'delivered' || item.progress === 'seen') since = item.at;
+    else return undefined;
   }
   return since === Infinity ? undefined : Math.max(since, from);
 }
