@@ -76,6 +76,9 @@ func setAttributes(_ context.Context, x *service.Exec, b *protocol.SetAttributes
 	}
 	r := service.Reader{}
 	change := &centre.ValueChange{Values: readValues(&r, b.Values)}
+	if r.Err == nil && x.Caller.Role == service.Customer {
+		r.Err = convertWebsiteValues(x.Backend.Config(), target.Kind, change.Values)
+	}
 	if target.Kind == id.Contact {
 		change = centre.Masked(x.Backend.Config(), x.Caller.Inbox, change) // a customer without a conversation has no inbox on the card
 		return service.Plan{Target: target, Body: &ctc.Command{Body: &ctc.Command_SetAttributes{SetAttributes: change}}}, r.Err

@@ -46,3 +46,16 @@ test('attributes and labels wait for a conversation; an attribute of the custome
   expect(warn.mock.calls.join()).toContain('plan');
   warn.mockRestore();
 });
+
+test('the warning about a value that does not fit names the type of the attribute', async () => {
+  const world = new World();
+  const connection = new Connection({ url: 'ws://x', hello: () => ({ role: 'customer' }), env: world });
+  connection.start();
+  const peer = await world.connect();
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  new Describer(connection, memory(), 'about', () => 'cnv_1').add({ values: { seats: 'many' } });
+  peer.say({ re: peer.of('set_attributes')[0]!.id, error: { code: 'invalid', details: { type: 'number' } } });
+  await settle();
+  expect(warn.mock.calls).toEqual([['parley: seats was not set. Its type is number.']]);
+  warn.mockRestore();
+});

@@ -61,10 +61,10 @@ export class Describer {
     try {
       await this.#connection.call(cmd, body);
     } catch (error) {
-      if (other && (error as Refusal).code === 'invalid') return this.#ask(name, cmd, other);
-      console.warn(
-        `parley: ${name} was not set. Does the centre define it, and may websites set it? (${(error as Refusal).code})`,
-      );
+      const { code, details } = error as Refusal;
+      if (details.type) return console.warn(`parley: ${name} was not set. Its type is ${String(details.type)}.`);
+      if (other && code === 'invalid') return this.#ask(name, cmd, other);
+      console.warn(`parley: ${name} was not set. Does the centre define it, and may websites set it? (${code})`);
     }
   }
 

@@ -2,6 +2,7 @@ import type { Inbox, Start } from '@parley/client';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { blank } from '../kit/blank';
 import { oct } from '../kit/icons';
+import { losesDigits } from '../kit/number';
 import { useEffectEvent } from '../kit/useEffectEvent';
 import { emailFault } from './format';
 import { useCalm } from './hooks';
@@ -349,7 +350,9 @@ function read(
       : {};
   if (key === 'email') return { fault: emailFault(text) };
   if (type === 'number') {
-    const n = Number(text.replace(',', '.'));
+    const digits = text.replace(',', '.');
+    if (losesDigits(digits)) return { fault: t('numberLong') };
+    const n = Number(digits);
     return Number.isFinite(n) ? { value: n } : { fault: t('aNumber') };
   }
   if (type === 'link') {

@@ -33,6 +33,7 @@ export const ar = {
   checkForm: 'لم يتم الإرسال. تحقق من النموذج ثم حاول مرة أخرى.',
   boxMissing: 'حدّد هذه الخانة للمتابعة',
   aNumber: 'هذا ليس رقمًا',
+  numberLong: 'خانات هذا الرقم كثيرة جدًا',
   anAddress: 'العنوان يشبه https://example.com',
   topicMissing: 'اختر موضوعًا ليرد عليك الفريق المناسب',
   consentMissing: 'نحتاج إلى موافقتك لبدء المحادثة',

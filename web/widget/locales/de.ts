@@ -33,6 +33,7 @@ export const de = {
   checkForm: 'Nicht gesendet. Prüfen Sie das Formular und senden Sie es erneut.',
   boxMissing: 'Kreuzen Sie das an, um fortzufahren',
   aNumber: 'Das ist keine Zahl',
+  numberLong: 'Diese Zahl hat zu viele Stellen',
   anAddress: 'Eine Adresse sieht aus wie https://example.com',
   topicMissing: 'Wählen Sie ein Thema, damit das richtige Team antwortet',
   consentMissing: 'Ohne Ihre Einwilligung können wir den Chat nicht beginnen',

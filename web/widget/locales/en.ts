@@ -37,6 +37,7 @@ export const en = {
   checkForm: 'Not sent. Check the form and send it again.',
   boxMissing: 'Check this box to go on',
   aNumber: 'This is not a number',
+  numberLong: 'This number has too many digits',
   anAddress: 'An address looks like https://example.com',
   topicMissing: 'Choose a topic, so that the right team answers',
   consentMissing: 'We need your consent to start the chat',

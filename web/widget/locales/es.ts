@@ -33,6 +33,7 @@ export const es = {
   checkForm: 'No se ha enviado. Revise el formulario y vuelva a enviarlo.',
   boxMissing: 'Marca esta casilla para continuar',
   aNumber: 'Esto no es un número',
+  numberLong: 'Este número tiene demasiadas cifras',
   anAddress: 'Una dirección es como https://example.com',
   topicMissing: 'Elige un tema para que responda el equipo adecuado',
   consentMissing: 'Necesitamos tu consentimiento para empezar el chat',

@@ -33,6 +33,7 @@ export const fr = {
   checkForm: 'Non envoyé. Vérifiez le formulaire et renvoyez-le.',
   boxMissing: 'Cochez cette case pour continuer',
   aNumber: 'Ce n’est pas un nombre',
+  numberLong: 'Ce nombre a trop de chiffres',
   anAddress: 'Une adresse ressemble à https://example.com',
   topicMissing: 'Choisissez un sujet, pour que la bonne équipe réponde',
   consentMissing: 'Il nous faut votre accord pour commencer le chat',

@@ -33,6 +33,7 @@ export const pl = {
   checkForm: 'Nie wysłano. Sprawdź formularz i wyślij go ponownie.',
   boxMissing: 'Zaznacz to pole, aby przejść dalej',
   aNumber: 'To nie jest liczba',
+  numberLong: 'Ta liczba ma za dużo cyfr',
   anAddress: 'Adres wygląda tak: https://example.com',
   topicMissing: 'Wybierz temat, aby odpowiedział właściwy zespół',
   consentMissing: 'Aby zacząć czat, potrzebujemy Twojej zgody',

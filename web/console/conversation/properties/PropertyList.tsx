@@ -1,6 +1,7 @@
 import type { BodyOf, EventOf, Row } from '@parley/client';
 import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
 import { useLocation } from 'react-router';
+import { losesDigits } from '../../../kit/number';
 import { day } from '../../format/clock';
 import { number } from '../../i18n';
 import { type Key, t } from '../../lists/locales';
@@ -172,6 +173,7 @@ function Field({
     if (typed === null && !field.validity.badInput) return;
     if (field.validity.badInput) return setProblem(t('valueRefused'));
     const text = field.value.trim();
+    if (a.type === 'number' && losesDigits(text)) return setProblem(t('numberLong'));
     put(text === '' ? null : a.type === 'number' ? Number(text) : text);
   };
   const keys = (e: KeyboardEvent) => {

@@ -136,6 +136,7 @@ export const words = {
   lacks: 'لم تُحل المحادثة. السمات الناقصة: {names}',
   fillIn: 'تعبئة',
   valueRefused: 'هذه القيمة غير مسموح بها',
+  numberLong: 'خانات هذا الرقم كثيرة جدًا',
   needsLink: 'يجب أن يبدأ الرابط بـ https:// أو http://',
   openLink: 'فتح {name}',
   noValue: 'بلا قيمة',
