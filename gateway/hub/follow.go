@@ -243,6 +243,7 @@ func (f *Follow) Show() {
 		return
 	}
 	t.showMarks(f)
+	t.showChatAvailabilityTo(f)
 	switch {
 	case f.agent:
 		t.pushTo(f, t.onlinePush())

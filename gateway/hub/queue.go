@@ -35,6 +35,8 @@ type queueState struct {
 		waiting  map[*topic]bool
 		digest   *que.Digest      // the newest digest; nil before the first one
 		override *centre.Override // in force when showOverrides was called last; nil: none
+		closed   bool             // outside its opening hours at that call
+		config   *centre.Queue    // the settings at that call
 		watched  bool             // a board shows the queue
 		kept     bool             // customers are told the availability of the queue
 	}
@@ -95,7 +97,7 @@ func (ls *queueStates) leave(q id.ID, change func(*queueState)) {
 	}
 }
 
-// showOverrides tells the customers who wait in a queue when a supervisor opens or closes it, and when that ends. It returns the time until
+// showOverrides tells the customers who wait in a queue when a supervisor or its hours open or close it. It returns the time until
 // the next such change, availableLast at most.
 func (ls *queueStates) showOverrides() time.Duration {
 	c, now := ls.hub.Backend.Config(), ls.hub.Now()
@@ -113,10 +115,15 @@ func (ls *queueStates) showOverrides() time.Duration {
 		if !o.At(now) {
 			o = nil
 		}
+		hours := c.Hours(q, zone.OrUTC)
+		if change := hours.NextChange(now); !change.IsZero() {
+			wait = min(wait, change.Sub(now))
+		}
+		closed := !hours.OpenAt(now)
 		l.mu.Lock()
-		changed := l.mu.override != o
-		l.mu.override = o
-		idle := l.mu.digest.GetUnstaffed() || o != nil
+		changed := l.mu.override != o || l.mu.closed != closed || l.mu.config != c.Queue(q)
+		l.mu.override, l.mu.closed, l.mu.config = o, closed, c.Queue(q)
+		idle := l.mu.digest.GetUnstaffed() || o != nil || closed
 		l.mu.Unlock()
 		if changed || idle && len(c.Queue(q).GetOverflow()) > 0 { // what customers are told depends on the queues of the overflow
 			l.showPositions()
@@ -132,8 +139,7 @@ func (ls *queueStates) overflowsSoon(d *que.Digest, now time.Time) bool {
 		if q == own { // whether it is full depends on the place of each customer
 			return queue.Condition(c.Queue(q), c.Hours(q, zone.OrUTC), d, now) &^ centre.Full
 		}
-		ls.keep(q)
-		return queue.Condition(c.Queue(q), c.Hours(q, zone.OrUTC), ls.digestOf(q), now)
+		return queue.Condition(c.Queue(q), c.Hours(q, zone.OrUTC), ls.keptDigestOf(q), now)
 	})
 	return to != own
 }

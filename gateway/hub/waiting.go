@@ -26,20 +26,24 @@ type waiting struct {
 	digest     *que.Digest // the newest one
 	settling   *time.Timer // holds the first position or estimate back; nil if neither was held
 	settled    bool        // that timer has fired
+
+	ticket waitingTicket
 }
 
 func (p *waiting) update(v *conv.View) {
 	p.back = v.ReturnUntil
+	p.leave()
+	if v.Kind == conv.Kind_KIND_TICKET && v.Status == conv.Status_NEW {
+		p.ticket.queue = id.FromBytes(v.Queue)
+	}
 	if conversation.Waits(v) && v.Kind == conv.Kind_KIND_LIVE {
 		p.wait(id.FromBytes(v.Queue), v.Rank)
-		return
 	}
-	p.leave()
 }
 
 func (p *waiting) wait(queue id.ID, rank *conv.Rank) { p.queue, p.rank = queue, rank }
 
-func (p *waiting) leave() { p.queue = id.ID{} }
+func (p *waiting) leave() { p.queue, p.ticket.queue = id.ID{}, id.ID{} }
 
 // Customers who are not among the first places receive a changed position less often.
 const (
@@ -59,9 +63,10 @@ func (t *topic) watch() {
 	p, want := &t.mu.waiting, id.ID{}
 	for _, f := range t.mu.follows {
 		if !f.agent {
-			want = p.queue
+			want = cmp.Or(p.queue, p.ticket.queue)
 		}
 	}
+	t.watchTicket(want)
 	if p.subscribed != want {
 		known := t.feed.hub.queueStates.move(t, p.subscribed, want)
 		p.subscribed = want
@@ -84,6 +89,9 @@ func (t *topic) digest(d *que.Digest, now time.Time) {
 // showPosition does the work of digest. The lock must be held.
 func (t *topic) showPosition(d *que.Digest, now time.Time) {
 	p := &t.mu.waiting
+	if p.ticket.queue == id.FromBytes(d.Queue) {
+		t.showChatAvailability(d, now)
+	}
 	if p.queue != id.FromBytes(d.Queue) {
 		return
 	}
@@ -175,6 +183,7 @@ func (t *topic) positionPush(show protocol.QueuePush) protocol.Push {
 
 // showPositionTo sends the last position to a session that starts to follow later.
 func (t *topic) showPositionTo(one *Follow) {
+	t.showChatAvailabilityTo(one)
 	show := t.mu.waiting.shown
 	if one.agent || show == (protocol.QueuePush{}) {
 		return

@@ -187,6 +187,7 @@ type HiddenPush struct {
 var Pushes = []Kind{
 	{"queue", QueuePush{}, "To customers, with `conv`: the place in the queue. Position 0 without other fields means that the wait is over."},
 	{"availability", Availability{}, "To customers, within 2 s of a change, also before a conversation begins. `chat`: an agent or the inbox's bot can answer at once; `wait`: the customer waits; `message`: the queue is closed, or nobody is available and it takes tickets. With topics, the first fields are those of the topic with the best state."},
+	{"chat_availability", ChatAvailabilityPush{}, "To customers, with `conv`: the queue of a waiting ticket takes no chats, so `live` would be refused, or it takes them again."},
 	{"inbox", Inbox{}, "To customers, within 2 s of a change: the form, the topics and the appearance of the inbox. It replaces the one from hello."},
 	{"typing", TypingPush{}, "To the other side. Customers get it only from agents who answer them, and not for notes."},
 	{"stream", StreamPush{}, "To both sides, with `conv`: a message that is still being written. It ends with the next message of its author, with a change of the status, or after 10 s without another one."},
@@ -228,6 +229,11 @@ type Availability struct {
 	Ticket  bool                `json:"ticket,omitempty" public:"true" doc:"the customer should leave a ticket; otherwise a message in the chat is kept until an agent answers"`
 	Topics  []TopicAvailability `json:"topics,omitempty" public:"true"`
 	Agents  *AgentAvailability  `json:"agents,omitempty" public:"true" doc:"only while a bot answers first, and state is therefore chat: the availability without the bot, which applies to tickets and to answers to an agent's proactive message"`
+}
+
+// ChatAvailabilityPush tells the customer of a waiting ticket whether it can become a chat.
+type ChatAvailabilityPush struct {
+	Available bool `json:"available" public:"true" doc:"false while the queue is closed, full or without agents"`
 }
 
 // AgentAvailability is the availability that an inbox would have without its bot.

@@ -17,7 +17,7 @@ import { type Line, type Note, type Progress, lines, unanswered } from './lines'
 import type { Session } from './session';
 import { authorName, count as counted, t } from './i18n';
 import { useStream } from './useStream';
-import { Waiting, waitsForAgent } from './waiting';
+import { offersChat, Waiting, waitsForAgent } from './waiting';
 
 const Instead = later(() => import('./instead').then((m) => m.Instead));
 const Chat = later(() => import('./instead').then((m) => m.Chat));
@@ -147,7 +147,7 @@ export function Log({ session }: { session: Session }) {
                 )}
               </div>
             )}
-            {conv && session.ticket && session.availabilityFor() && session.availabilityFor()?.state !== 'message' && (
+            {offersChat(session) && (
               <div style={calm}>
                 <Chat session={session} />
               </div>

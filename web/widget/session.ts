@@ -125,6 +125,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
   holding = 0;
   /** Whether there has been an outage since the frame was loaded. */
   lostOnce = false;
+  /** Tickets whose queue takes no chats at the moment. */
+  readonly noChat = new Set<string>();
   readonly lasting: boolean;
   readonly view: View;
   readonly reload: () => void;
@@ -603,6 +605,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     }
     if (this.current && this.current !== NEW) this.#load(this.current);
     // The server sends the reason again for conversations that wait without a position.
+    this.noChat.clear();
     for (const [conv, { shown }] of this.#places) if (shown === 0) this.#places.delete(conv);
     for (const { conv, position } of this.convs) if (position) this.#queue(conv, position);
     this.#tellHost();
@@ -697,6 +700,9 @@ export class Session extends Emitter<{ change: null; say: string }> {
           this.emit('say', say ? `${title}. ${more}` : title);
       } else if (body.position > 0) this.#queue(conv, body.position, body);
       else this.#places.delete(conv);
+    } else if (ev === 'chat_availability') {
+      if (body.available) this.noChat.delete(conv);
+      else this.noChat.add(conv);
     } else if (ev === 'conv') {
       this.convs = this.convs.map((c) =>
         c.conv === conv && c.seq <= body.conv.seq ? { ...body.conv, unread: c.unread } : c,

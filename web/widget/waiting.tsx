@@ -19,6 +19,13 @@ export function waitsForAgent({ conv, inbox, outbox, place, ticket }: Session): 
   return !inbox?.bot || ticket || place !== null || (conv?.seq ?? 0) > FIRST_EVENTS;
 }
 
+/** Whether the waiting ticket on screen can become a chat. */
+export function offersChat(session: Session): boolean {
+  const { conv, ticket, noChat } = session;
+  const state = session.availabilityFor()?.state ?? 'message';
+  return conv !== null && ticket && state !== 'message' && !noChat.has(conv.conv);
+}
+
 /**
  * The position in the queue as a number, in words and as a bar. If there is no position, it explains why and what
  * happens next.

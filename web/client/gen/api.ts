@@ -5603,6 +5603,10 @@ export interface components {
             /** @description by name */
             channels: components["schemas"]["Channel"][];
         };
+        ChatAvailabilityPush: {
+            /** @description false while the queue is closed, full or without agents */
+            available: boolean;
+        };
         Choice: {
             /** @description what the button says: one line of up to 80 characters */
             label: string;
@@ -10548,7 +10552,7 @@ export interface components {
             program?: components["schemas"]["Named"];
             survey: boolean;
         };
-        Push: components["schemas"]["PushQueue"] | components["schemas"]["PushAvailability"] | components["schemas"]["PushInbox"] | components["schemas"]["PushTyping"] | components["schemas"]["PushStream"] | components["schemas"]["PushViewing"] | components["schemas"]["PushPeek"] | components["schemas"]["PushVisits"] | components["schemas"]["PushMarks"] | components["schemas"]["PushOnline"] | components["schemas"]["PushMe"] | components["schemas"]["PushResult"] | components["schemas"]["PushRole"] | components["schemas"]["PushRow"] | components["schemas"]["PushConv"] | components["schemas"]["PushHidden"] | components["schemas"]["PushQueues"] | components["schemas"]["PushAgents"] | components["schemas"]["PushBye"];
+        Push: components["schemas"]["PushQueue"] | components["schemas"]["PushAvailability"] | components["schemas"]["PushChatAvailability"] | components["schemas"]["PushInbox"] | components["schemas"]["PushTyping"] | components["schemas"]["PushStream"] | components["schemas"]["PushViewing"] | components["schemas"]["PushPeek"] | components["schemas"]["PushVisits"] | components["schemas"]["PushMarks"] | components["schemas"]["PushOnline"] | components["schemas"]["PushMe"] | components["schemas"]["PushResult"] | components["schemas"]["PushRole"] | components["schemas"]["PushRow"] | components["schemas"]["PushConv"] | components["schemas"]["PushHidden"] | components["schemas"]["PushQueues"] | components["schemas"]["PushAgents"] | components["schemas"]["PushBye"];
         /** @description To watchers, at most 4 times a second: the agents that have changed. With `all` they replace those sent earlier, as at first and, except in the short form, after a deactivation. Watchers with the role agent get no `reason`, and `since` 0. */
         PushAgents: {
             body: components["schemas"]["AgentsPush"];
@@ -10578,6 +10582,16 @@ export interface components {
              * @enum {string}
              */
             ev: "bye";
+        };
+        /** @description To customers, with `conv`: the queue of a waiting ticket takes no chats, so `live` would be refused, or it takes them again. */
+        PushChatAvailability: {
+            body: components["schemas"]["ChatAvailabilityPush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "chat_availability";
         };
         /** @description To customers, with `conv`: the events of the conversation were read from the log. */
         PushConv: {
