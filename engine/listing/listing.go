@@ -27,13 +27,15 @@ func (x *Query) CloneFor(shards []uint32) *Query {
 }
 
 // FieldsVersion counts the releases that added fields to Query. Older nodes ignore those that they do not know.
-const FieldsVersion = 6
+const FieldsVersion = 7
 
 // Understood reports whether a page of another node follows all fields of the query, apart from Parked and ReturnsTo, which Merge applies.
 func (x *Query) Understood(p *Page) bool {
 	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != "" ||
 		len(x.Inbox) > 0 || x.Unsent || x.All || x.EndedBefore != 0
 	switch {
+	case x.EndedSince != 0:
+		return p.Version >= 7
 	case x.Channel != 0 || x.Priority != nil || x.Sla != 0 || x.Backlog || x.Column == Column_INBOX:
 		return p.Version >= 6
 	case len(x.Owners) > 0:

@@ -288,7 +288,8 @@ type Query struct {
 	Channel       conv.Channel           `protobuf:"varint,1400,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
 	Priority      *int32                 `protobuf:"varint,1401,opt,name=priority,proto3,oneof" json:"priority,omitempty"` // as in conv.Rank
 	Sla           Sla                    `protobuf:"varint,1402,opt,name=sla,proto3,enum=parley.listing.Sla" json:"sla,omitempty"`
-	Backlog       bool                   `protobuf:"varint,1403,opt,name=backlog,proto3" json:"backlog,omitempty"` // the page has the backlog
+	Backlog       bool                   `protobuf:"varint,1403,opt,name=backlog,proto3" json:"backlog,omitempty"`                         // the page has the backlog
+	EndedSince    int64                  `protobuf:"varint,1410,opt,name=ended_since,json=endedSince,proto3" json:"ended_since,omitempty"` // ended then or later, unix ms; may include those of the second before
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -608,6 +609,13 @@ func (x *Query) GetBacklog() bool {
 		return x.Backlog
 	}
 	return false
+}
+
+func (x *Query) GetEndedSince() int64 {
+	if x != nil {
+		return x.EndedSince
+	}
+	return 0
 }
 
 // Position is a place in the order of a list, also when no conversation is there any more.
@@ -962,7 +970,7 @@ var File_engine_listing_listing_proto protoreflect.FileDescriptor
 
 const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
-	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xa7\n" +
+	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xc9\n" +
 	"\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06viewer\x18\x01 \x01(\fR\x06viewer\x12\x16\n" +
@@ -1023,7 +1031,9 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\x03sla\x18\xfa\n" +
 	" \x01(\x0e2\x13.parley.listing.SlaR\x03sla\x12\x19\n" +
 	"\abacklog\x18\xfb\n" +
-	" \x01(\bR\abacklogB\a\n" +
+	" \x01(\bR\abacklog\x12 \n" +
+	"\vended_since\x18\x82\v \x01(\x03R\n" +
+	"endedSinceB\a\n" +
 	"\x05_kindB\b\n" +
 	"\x06_endedB\v\n" +
 	"\t_priority\"U\n" +

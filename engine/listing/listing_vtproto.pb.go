@@ -51,6 +51,13 @@ func (m *Query) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.EndedSince != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.EndedSince))
+		i--
+		dAtA[i] = 0x58
+		i--
+		dAtA[i] = 0x90
+	}
 	if m.Backlog {
 		i--
 		if m.Backlog {
@@ -930,6 +937,9 @@ func (m *Query) SizeVT() (n int) {
 	}
 	if m.Backlog {
 		n += 3
+	}
+	if m.EndedSince != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.EndedSince))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -2134,6 +2144,25 @@ func (m *Query) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Backlog = bool(v != 0)
+		case 1410:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field EndedSince", wireType)
+			}
+			m.EndedSince = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.EndedSince |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

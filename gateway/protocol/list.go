@@ -19,6 +19,7 @@ type List struct {
 	RatedSince int64  `json:"rated_since,omitempty" doc:"rated at that time or later; only whole seconds count"`
 	Since      int64  `json:"since,omitempty" doc:"started at that time or later"`
 	Until      int64  `json:"until,omitempty" doc:"started before that time"`
+	EndedSince int64  `json:"ended_since,omitempty" doc:"ended at that time or later, to within a second; also set since to keep the list fast"`
 	Mine       bool   `json:"mine,omitempty" doc:"open ones that one has or takes part in, and ended ones in which one took part"`
 	Unassigned bool   `json:"unassigned,omitempty" doc:"open ones that no agent and no bot has"`
 	Ended      *bool  `json:"ended,omitempty" doc:"true: resolved or closed; false: all others"`

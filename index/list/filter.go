@@ -28,6 +28,7 @@ type filter struct {
 	unsentAt     int64 // listed as unsent at that time, in seconds; 0 = all
 	everything   bool  // without a viewer, and with deleted and erased conversations
 	endedBefore  int64 // in milliseconds; 0 = no limit
+	endedSince   int64 // likewise
 	contact      id.ID
 	status       conv.Status
 	since, until int64
@@ -84,7 +85,7 @@ func (x *Index) filter(q *listing.Query) filter {
 		ratedSince: q.RatedSince / 1000, score: uint8(q.Score), inbox: number(q.Inbox), everything: q.All, endedBefore: q.EndedBefore,
 		ended: q.Ended, parked: q.Parked, returnsTo: number(q.ReturnsTo), style: uint8(q.Style), onlyMine: q.Mine, onlyUnassigned: q.Unassigned,
 		sortsByText: q.Column == listing.Column_NAME || q.Column == listing.Column_EMAIL, sortsByInbox: q.Column == listing.Column_INBOX,
-		channel: uint8(q.Channel), priority: q.Priority, sla: q.Sla, now: q.Now,
+		channel: uint8(q.Channel), priority: q.Priority, sla: q.Sla, now: q.Now, endedSince: q.EndedSince,
 	}
 	if q.Figure != 0 {
 		f.figure, f.queue = figureFilter{index: x, figure: q.Figure, queue: id.FromBytes(q.Queue), number: f.queue, now: q.Now}, 0
@@ -172,6 +173,7 @@ func (f *filter) matches(e *entry, w *firstWait) bool {
 		(!f.abandoned || e.abandoned) && f.unsentAt <= int64(e.unsent) && (f.returnsTo == 0 || f.returnsTo == e.returnsTo) &&
 		(f.everything || (e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted)) &&
 		(f.endedBefore == 0 || e.deleted != erased && e.times.Started+(int64(e.lasted)+1)*1000 < f.endedBefore) &&
+		(f.endedSince == 0 || e.ended() && e.times.Started+(int64(e.lasted)+1)*1000 > f.endedSince) &&
 		(f.priority == nil || *f.priority == int32(e.priority)) && f.matchesSLA(e) && containsAll(e.labels, f.labels) && f.figure.selects(e, w)
 }
 

@@ -230,6 +230,9 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 	if rapid.IntRange(0, 3).Draw(t, "rated?") == 0 {
 		q.Score, q.RatedSince = rapid.Int32Range(0, 3).Draw(t, "score"), begin+rapid.Int64Range(0, (c.now-begin)/1000).Draw(t, "rated since")*1000
 	}
+	if rapid.IntRange(0, 5).Draw(t, "ended lately?") == 0 {
+		q.EndedSince = begin + rapid.Int64Range(0, c.now-begin).Draw(t, "ended since")
+	}
 	if rapid.IntRange(0, 3).Draw(t, "time?") == 0 {
 		q.Since = begin + rapid.Int64Range(0, c.now-begin).Draw(t, "since")
 		q.Until = q.Since + rapid.Int64Range(0, c.now-begin).Draw(t, "until")

@@ -135,6 +135,9 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 		if q.All {
 			sees, deleted, mine = true, true, false
 		}
+		if q.EndedSince != 0 && (!ended || v.StartedAt+((v.EndedAt-v.StartedAt)/1000+1)*1000 <= q.EndedSince) {
+			continue
+		}
 		if q.EndedBefore != 0 && v.StartedAt+(max(0, v.EndedAt-v.StartedAt)/1000+1)*1000 >= q.EndedBefore {
 			continue
 		}

@@ -106,6 +106,7 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		Labels: readLabels(&r, b.Labels, config.Labels), Attributes: readValues(&r, b.Attributes), Column: service.Word(&r, "column", b.Column, columns), Descending: b.Descending,
 		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent, Figure: service.Word(&r, "figure", b.Figure, queueFigures),
 		Owners: r.Team(b.Team, config).GetMembers(), Sla: service.Word(&r, "sla", b.SLA, slaStates), Backlog: b.Backlog,
+		EndedSince: b.EndedSince,
 	}
 	if b.Parked {
 		q.SetParked()
@@ -133,6 +134,7 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		q.Score = service.Parsed(&r, "score", b.Score, wire.ScoreOf)
 	}
 	service.InRange(&r, "rated_since", b.RatedSince, 0, math.MaxInt64)
+	service.InRange(&r, "ended_since", b.EndedSince, 0, math.MaxInt64)
 	service.InRange(&r, "since", b.Since, 0, math.MaxInt64)
 	service.InRange(&r, "until", b.Until, 0, math.MaxInt64)
 	if b.Limit != nil {

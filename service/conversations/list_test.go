@@ -192,6 +192,25 @@ func TestListOfAbandonedConversations(t *testing.T) {
 
 // The wall of supervisors shows the bad ratings of a day, and the share of the good ones. A customer who rates again counts once,
 // with the last score.
+func TestListOfConversationsThatEndedSince(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		ask := protocol.Start{Text: "Hello"}
+		var convs []string
+		for customer := range byte(3) {
+			convs = append(convs, Do[protocol.StartOK](r.Visitor(customer+1), "start", ask).Conv)
+		}
+		Do[protocol.Empty](r.Visitor(1), "end", protocol.OfConv{Conv: convs[0]})
+		r.Pass(5 * time.Second)
+		since := time.Now().UnixMilli()
+		Do[protocol.Empty](r.Visitor(2), "end", protocol.OfConv{Conv: convs[1]})
+
+		l := Do[protocol.ListOK](r.As(service.Supervisor), "list", protocol.List{EndedSince: since})
+		if l.Total != 1 || l.Rows[0].Conv != convs[1] {
+			t.Errorf("got %+v, want only %s", l, convs[1])
+		}
+	})
+}
+
 func TestListOfRatedConversations(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		rated := func(customer byte, score, comment string) string {

@@ -9486,6 +9486,11 @@ export interface components {
             /** @description true: resolved or closed; false: all others */
             ended?: boolean;
             /**
+             * Format: int64
+             * @description ended at that time or later, to within a second; also set since to keep the list fast
+             */
+            ended_since?: number;
+            /**
              * @description only conversations that this figure of the queues counts; queue is then the one that counted them, also if they have moved on
              * @enum {string}
              */
