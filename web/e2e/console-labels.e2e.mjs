@@ -93,7 +93,7 @@ test('a conversation that lacks a required attribute is resolved once it is fill
   await page.keyboard.type('4711');
   await page.keyboard.press('Enter');
   await refusal.waitFor({ state: 'detached' });
-  await page.locator('.act', { hasText: 'You set Order number to 4,711.' }).waitFor();
+  await page.locator('.act', { hasText: 'You set Order number to 4711.' }).waitFor();
 
   await page.getByLabel('Invoice').fill('javascript:alert(1)');
   await page.keyboard.press('Enter');

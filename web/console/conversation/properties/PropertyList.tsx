@@ -265,12 +265,12 @@ function Field({
   );
 }
 
-/** The value of an attribute in words. */
+/** The value of an attribute in words. Digits are not grouped, because a number may be that of an order. */
 export function said(value: unknown, type: string | undefined, now: number): string {
   if (value === null || value === undefined) return t('noValue');
   if (typeof value === 'boolean') return t(value ? 'isChecked' : 'notChecked');
   return typeof value === 'number'
-    ? number(value, { maximumFractionDigits: 20 })
+    ? number(value, { maximumFractionDigits: 20, useGrouping: false })
     : type === 'date'
       ? day(new Date(`${String(value)}T12:00`).getTime(), now)
       : String(value);
