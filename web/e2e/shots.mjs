@@ -1,10 +1,12 @@
 // Pictures of every page and state in light, dark and phone width, into shots/, for people to look at.
 // The console stands over centres in memory, each with the morning of lib/scene.mjs; the widget over answers (fake/gateway.mjs).
+// layout.mjs adds pictures of the demo, and fails for clipped or overlapping text in them.
 import { mkdirSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { CUSTOMER, conversation, host, INBOX, MARTA, play, serve, talk } from './fake/gateway.mjs';
+import { checkLayout } from './layout.mjs';
 import { launch, person } from './lib/browser.mjs';
 import { build } from './lib/build.mjs';
 import { aim, enter, talk as thread } from './lib/consoleFixture.mjs';
@@ -85,9 +87,12 @@ async function takeAll() {
     }
   };
   await Promise.all(Array.from({ length: Math.min(2, availableParallelism()) }, lane));
+  const layout = await checkLayout(browser, out, only);
+  pictures += layout.pictures;
   console.log(`${pictures} pictures in shots/${failed.length > 0 ? `, ${failed.length} states did not come up:` : ''}`);
   for (const line of failed) console.error(line);
-  if (failed.length > 0 || pictures === 0) process.exitCode = 1;
+  for (const line of layout.faults) console.error(line);
+  if (failed.length > 0 || layout.faults.length > 0 || pictures === 0) process.exitCode = 1;
 }
 
 /** One line that is written over; where nobody looks, one for each tenth. */
