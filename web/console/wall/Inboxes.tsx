@@ -114,7 +114,7 @@ function Row({ row, now }: { row: InboxRow; now: number }) {
         {row.oldest_since ? marked(clock(now - row.oldest_since), tone) : t('noneNow')}
       </Cell>
       <BreachedCell n={row.overdue} {...{ name, filters }} />
-      <Cell column={t('inHand')} to={listLink('open', { kind: 'live', ...filters })} about={`${t('inHand')}, ${name}`}>
+      <Cell column={t('inHand')} to={listLink('withAgents', filters)} about={`${t('inHand')}, ${name}`}>
         {row.assigned}
       </Cell>
       <TodayCells today={row.today} goal={row.goal} {...{ name, filters }} />

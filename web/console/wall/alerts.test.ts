@@ -212,7 +212,7 @@ describe('totals', () => {
     }));
   test('whoever is cut off accepts nothing', () => {
     const t = totals([], summarize([agent('x'), agent('cut', { connected: false, workload: 1 })], {}));
-    expect(t).toMatchObject({ accepting: 1, here: 1, free: 4, limit: 4, inHand: 1 });
+    expect(t).toMatchObject({ accepting: 1, here: 1, free: 4, limit: 4 });
   });
   test('slots are those of who accepts; more than the limit is no room below nothing', () => {
     const t = totals(
@@ -231,7 +231,6 @@ describe('totals', () => {
       here: 3,
       free: 3,
       limit: 8,
-      inHand: 9,
     });
     expect(t.oldest?.id).toBe('a');
   });

@@ -295,7 +295,6 @@ export interface Totals {
   here: number;
   free: number;
   limit: number;
-  inHand: number;
 }
 
 /**
@@ -325,6 +324,5 @@ export function totals(queues: readonly QueueView[], agents: WallSummary): Total
     here: headcount(agents) - (agents.counts.offline ?? 0),
     free: agents.free,
     limit: agents.slots,
-    inHand: agents.in_hand,
   };
 }

@@ -9,7 +9,7 @@ const query = (filters: Filters) =>
 export const LISTS = {
   waiting: { kind: 'live', status: 'new' },
   tickets: { kind: 'ticket', status: 'new' },
-  open: { status: 'open' },
+  withAgents: { kind: 'live', status: 'open' },
   breached: { sla: 'overdue' },
 } as const;
 

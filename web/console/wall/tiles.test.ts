@@ -44,6 +44,7 @@ function tiles(more: Partial<WallState>) {
     access: 'all',
     backlog: [],
     backlogFailed: false,
+    withTeam: undefined,
     summary: summarize([], {}),
     ratings: { all: 0, good: 0, bad: [], lately: { within: 0, all: 0 } },
     service: service(0, 0),
@@ -93,6 +94,14 @@ test('the tiles claim nothing about queues that the reader may not see', () => {
   for (const name of ['Waiting', 'Longest wait', 'Service level', 'Abandoned', 'Tickets', 'Satisfaction'])
     expect(none[name], name).toEqual(['–', 'no access']);
   expect(tiles({ access: 'some' })['Service level']!.slice(-2)).toEqual(['no chats today', 'in your queues']);
+});
+
+test('"With agents" counts the chats of its list, and not the slots that agents use', () => {
+  const summary = summarize([{ id: 'a', name: 'Ana', workload: 7, limit: 9 } as AgentView], {});
+  const backlog = [counts('q', 'shop', { assigned: 2 })];
+  expect(tiles({ summary, backlog })['With agents']![0]).toBe('2');
+  const scope = { name: 'Owls', team: 't', queues: new Set(['q']), query: { team: 't' } };
+  expect(tiles({ summary, backlog, scope, withTeam: 3 })['With agents']![0]).toBe('3');
 });
 
 test('two inboxes that share a queue have their own numbers', () => {

@@ -124,6 +124,8 @@ export interface WallState {
   /** Of the scope, also of queues in which the reader sees only a team's conversations. */
   backlog: readonly Backlog[] | undefined;
   backlogFailed: boolean;
+  /** The number of open chats of the team's members, in all queues. */
+  withTeam: number | undefined;
   summary: WallSummary;
   ratings: Ratings | null;
   service: ServiceLevel | null;
@@ -211,22 +213,17 @@ export function tilesOf(state: WallState, agentsLink: string): Tile[] {
       lines: [t(agents.free > 0 ? 'ofAccepting' : agents.limit === 0 ? 'nobodyAccepts' : 'allInUse'), ofAllInboxes],
       to: agentsLink,
     },
-    inbox
-      ? limited(
-          {
-            name: t('inHand'),
-            value: String(sum?.assigned ?? UNKNOWN),
-            lines: [t('openNow')],
-            to: linked(listLink('open', { kind: 'live', queue, inbox })),
-          },
-          t('readableOnly'),
-        )
-      : {
-          name: t('inHand'),
-          value: String(agents.inHand),
-          lines: [t('openNow')],
-          to: !scope || scope.team ? listLink('open', { team: scope?.team }) : undefined,
-        },
+    limited(
+      {
+        name: t('inHand'),
+        value: String((scope?.team ? state.withTeam : sum?.assigned) ?? UNKNOWN),
+        lines: [t('openNow')],
+        to: scope?.team
+          ? listLink('withAgents', { team: scope.team, inbox })
+          : linked(listLink('withAgents', { queue, inbox })),
+      },
+      t('readableOnly'),
+    ),
     ofQueues(
       {
         name: t('waitingTickets'),

@@ -1,7 +1,9 @@
 import { useMemo } from 'react';
 import { useLiveState } from '../session/context';
 import { useHiddenQueues } from '../session/useQueues';
+import { useSubscription } from '../session/useSubscription';
 import { queuesOfInbox, withBreaches } from './backlog';
+import { LISTS } from './links';
 import { useRatings } from './Ratings';
 import { findExceeded } from './thresholds';
 import type { WallState } from './tiles';
@@ -22,6 +24,9 @@ export function useWallState(
   const service = useServiceLevel(scope, inbox);
   // Alert thresholds are those of whole queues, whichever inbox is chosen.
   const ofWholeQueues = useTodaysFigures(true);
+  const team = scope?.team;
+  const ofTeam = team ? { ...LISTS.withAgents, team, inbox, limit: 1 } : null;
+  const { value: withTeam } = useSubscription('list', ofTeam, { fields: ['total'] });
   const whole = useMemo(() => seen?.filter((q) => showsQueue(scope, q.id)), [seen, scope]);
   const backlog = useMemo(() => open.backlog?.filter((row) => showsQueue(scope, row.queue)), [open.backlog, scope]);
   if (!whole || (inbox && !backlog)) return null;
@@ -32,6 +37,7 @@ export function useWallState(
     access: hidden.length === 0 ? 'all' : whole.length > 0 ? 'some' : 'none',
     backlog,
     backlogFailed: open.failed,
+    withTeam: withTeam?.partial ? undefined : withTeam?.total,
     ratings,
     service,
     exceeded: findExceeded(whole, ofWholeQueues, now),
