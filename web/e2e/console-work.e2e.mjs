@@ -620,10 +620,15 @@ test('the key of a toast works after "Send and resolve", and the answers that fo
   await reply.fill('On its way');
   await page.keyboard.press('Control+Shift+Enter');
   const key = page.locator('.toast').getByRole('button', { name: 'Undo' }).locator('kbd');
+  await page
+    .getByRole('textbox', { name: /^Reply to مريم/ })
+    .and(page.locator(':focus'))
+    .waitFor();
+  await page.keyboard.press('Escape');
   await key.waitFor();
   await page.keyboard.press('z');
   await until(() => sent(one, 'reopen').length === 1, 'reopened');
-  await reply.waitFor();
+  await page.getByRole('textbox', { name: /^Reply to Anna-Lena/ }).waitFor();
   await page.getByRole('button', { name: 'Resolve', exact: true }).click();
   const note = page.getByRole('textbox', { name: 'Note for the team' });
   await note.fill('z');

@@ -10,6 +10,7 @@ import { useFilter } from '../lists/FilterButton';
 import { heldByOther, LIVE, parked, resolved, takes, takesPart } from '../lists/groups';
 import { address as root } from '../root';
 import { useLive, useLiveState, useNow } from '../session/context';
+import type { Live } from '../session/live';
 import { replyDue } from '../session/me';
 import { allowsCommand } from '../session/role';
 import { Icon, type IconName, iconOf } from '../ui/Icon';
@@ -427,7 +428,7 @@ function useActs(row: Row, own: boolean, write: () => void) {
   const choose = (on: boolean) => void (on ? loaded().then(setOpen) : setOpen(null));
   useEffect(() => void loadLabels(), []);
   const [sheet, setSheet] = useState<keyof typeof SHEETS | null>(null);
-  const run = (what: typeof unassignRow) => () => {
+  const run = (what: (live: Live, row: Row) => Promise<unknown>) => () => {
     if (busy) return;
     setBusy(true);
     void what(live, row).finally(() => setBusy(false));

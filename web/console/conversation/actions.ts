@@ -5,6 +5,7 @@ import { mine, takes } from '../lists/groups';
 import { canReopen, isParked, offline } from '../session/causes';
 import { refusal } from '../session/errorText';
 import type { Live } from '../session/live';
+import { restoreFocus } from '../ui/focus';
 import { reportRequired } from './properties/lazyProperties';
 import { conversationLabel } from './rows';
 import { STATUS } from './timeline/activity';
@@ -42,6 +43,7 @@ async function act(
   try {
     const ok = await live.command(cmd, { conv, ...(cmd === 'resolve' ? { after_ms: UNDO_MS } : more) });
     live.store.set({ refused: null });
+    restoreFocus(); // the button that was pressed may be replaced
     return ok;
   } catch (error) {
     if ((error as Refusal).code === 'attributes_required') return (void reportRequired(live, row, error), false);
@@ -65,15 +67,18 @@ async function act(
 /**
  * Resolves a conversation. The toast offers to undo it for as long as that is possible. A server that is not upgraded
  * yet may resolve immediately, which closes a live conversation for good, so there is no undo in that case.
+ * `undone` is called after an undo. Returns false if the server has refused.
  */
-export async function resolveRow(live: Live, row: Row): Promise<void> {
+export async function resolveRow(live: Live, row: Row, undone?: () => void): Promise<boolean> {
   const done = await act(live, row, 'resolve', resolveRow);
-  if (!done) return;
+  if (!done) return false;
+  const run = () => void reopenRow(live, row).then((reopened) => reopened && undone?.());
   const undo = {
-    action: { name: t('undo'), command: 'reopen' as const, run: () => void reopenRow(live, row) },
+    action: { name: t('undo'), command: 'reopen' as const, run },
     cause: canReopen(row.conv),
   };
   live.toast(t('convResolved', { conv: conversationLabel(row) }), done.resolve_at ? undo : {});
+  return true;
 }
 
 /** Sets a conversation to pending, on hold or snoozed. until is the end of a snooze, in the format of set_status. */

@@ -45,10 +45,21 @@ function Panel({ close, side = 'bottom', end = false, gap = 4, width, trapFocus,
     const panel = ref.current;
     if (panel && !e.composedPath().some((node) => node === panel || node === buttonOf(panel))) close();
   });
+  // The focus is outside if the panel has no enabled control, or if its focused control was removed.
+  const onKeyOutside = useEffectEvent((e: globalThis.KeyboardEvent) => {
+    const panel = ref.current;
+    const target = e.target as Element;
+    if (e.key !== 'Escape' || !panel || panel.contains(target)) return;
+    if (target.closest('dialog') !== panel.closest('dialog') && target !== document.body) return;
+    e.preventDefault();
+    e.stopPropagation();
+    close();
+  });
   useEffect(() => {
     const ended = new AbortController();
     for (const type of ['mousedown', 'touchstart'])
       document.addEventListener(type, (e) => onPress(e), { signal: ended.signal });
+    document.addEventListener('keydown', (e) => onKeyOutside(e), { signal: ended.signal, capture: true });
     return () => ended.abort();
   }, []);
 

@@ -21,6 +21,7 @@ import { clock } from '../../format/clock';
 import { length } from '../../format/text';
 import { number, t } from '../../i18n';
 import { CommandKeys, perform, useCommand, usePrefs, useTip } from '../../keyboard/KeyListener';
+import { useFilter } from '../../lists/FilterButton';
 import { heldByOther, asked, owns, resolved, takes } from '../../lists/groups';
 import { useLive, useLiveState, useNow } from '../../session/context';
 import { allows, allowsCommand, masksContacts } from '../../session/role';
@@ -33,7 +34,7 @@ import { lazyComponent } from '../../ui/lazyComponent';
 import { touch, usePhone } from '../../ui/mediaQuery';
 import { PopItem, PopMenu } from '../../ui/PopMenu';
 import { rich } from '../../ui/rich';
-import { resolveRow } from '../actions';
+import { resolveAndContinue } from '../resolveAndContinue';
 import { useAwaited } from '../useReturning';
 import { whisper } from '../whisper';
 import type { Mode } from './drafts';
@@ -102,6 +103,7 @@ export function Composer({ row, own, ref }: Props) {
   const phone = usePhone();
   const prefs = usePrefs();
   const tip = useTip();
+  const filter = useFilter();
   const assisted = useAssisted();
   const [wanted, setMode] = useState<Mode>(() => live.drafts.mode(row.conv));
   const box = useRef<HTMLTextAreaElement>(null);
@@ -168,7 +170,7 @@ export function Composer({ row, own, ref }: Props) {
     if (finishes) return;
     if (own ? wanted === 'note' && draft.text === '' : wanted === 'reply') {
       setMode('reply');
-      box.current?.blur();
+      if (box.current === document.activeElement) leaveField(box.current);
     }
   });
   useLayoutEffect(() => onReadersChange(), [own]);
@@ -213,8 +215,8 @@ export function Composer({ row, own, ref }: Props) {
   };
   const sendResolve = () => {
     if (!submit()) return;
-    box.current?.blur();
-    void resolveRow(live, row);
+    leaveField(box.current);
+    void resolveAndContinue(live, row, filter);
   };
   const resolves = own && allows('conversation.resolve') && !note && owns(row, live.session.agent.id);
   useCommand('reply', own ? to('reply') : null);
@@ -231,7 +233,7 @@ export function Composer({ row, own, ref }: Props) {
     const mod = MAC ? e.metaKey : e.ctrlKey;
     const enter = e.key === 'Enter' && !e.altKey;
     // The canned responses are not loaded yet; once they are, they decide what Enter does.
-    if (enter && finishes) void (e.preventDefault(), box.current?.blur());
+    if (enter && finishes) void (e.preventDefault(), leaveField(box.current));
     else if (enter && !mod && !lists.current && /(^|\s)\/\S+$/.test(draft.text))
       void (e.preventDefault(), (early.current = true));
     else if (enter && !mod && !lists.current && note && /^@\S*$/.test(draft.text)) e.preventDefault();
@@ -464,6 +466,11 @@ export function Composer({ row, own, ref }: Props) {
       </div>
     </>
   );
+}
+
+/** Moves the focus from the text field to its pane, where letters are commands. */
+function leaveField(field: HTMLElement | null): void {
+  if (field) focusPane(field);
 }
 
 function scrollLog(from: EventTarget & Element, by: number): void {

@@ -6,6 +6,7 @@ import { length, oneLine } from '../../format/text';
 import { t } from '../../i18n';
 import type { PrefStore } from '../../session/prefs';
 import type { Store, Toast } from '../../session/store';
+import { focusPane } from '../../ui/focus';
 import type { Drafts } from './drafts';
 import type { Trays } from './trays';
 
@@ -96,6 +97,8 @@ export function typeAhead(live: TypeAheadContext, conv: string): Ahead | undefin
     if (ended) return;
     end();
     before?.focus();
+    // A pane stops being focusable when it loses the focus.
+    if (before && document.activeElement !== before) focusPane(before);
   };
   /** Called when the server has answered. */
   const whenIdle = (run: () => void, ms: number) => {
