@@ -75,7 +75,7 @@ func (c *console) open(ctx context.Context, r *centreRun, token string) (err err
 	if c.page.shell = c.number(shellSubscriptions(c.id)...); c.supervises {
 		c.page.pane = c.number(wallSubscriptions(c.team)...)
 	} else {
-		c.page.pane = c.number(homeSubscriptions(c.id)...)
+		c.page.pane = c.number(homeSubscriptions()...)
 	}
 	return nil
 }

@@ -27,13 +27,13 @@ func shellSubscriptions(self string) []protocol.Subscribe {
 		subscription("short_config", protocol.ShortConfig{Part: "own"}),
 		subscription("views", protocol.Empty{}),
 		subscription("list", protocol.List{Owner: self, Parked: true, Limit: new(200)}, "rows"),
+		subscription("list", protocol.List{Status: "new", ReturnsTo: self, Sort: "unanswered", Limit: new(200)}, "rows"),
 	}
 }
 
 // homeSubscriptions returns those of an agent's page that shows no conversation.
-func homeSubscriptions(self string) []protocol.Subscribe {
+func homeSubscriptions() []protocol.Subscribe {
 	return []protocol.Subscribe{
-		subscription("list", protocol.List{Status: "new", ReturnsTo: self, Sort: "unanswered", Limit: new(200)}, "rows"),
 		subscription("list", protocol.List{Kind: "ticket", Status: "new", Sort: "unanswered", Limit: new(200)}, "rows", "more"),
 	}
 }
@@ -45,7 +45,11 @@ func cardSubscription(contact string) protocol.Subscribe {
 
 // endedSubscription returns that of an agent who has ended a conversation today.
 func endedSubscription(self string) protocol.Subscribe {
-	s := subscription("list", object{"owner": self, "ended": true, "since": midnight(), "limit": 1}, "total")
+	query := protocol.List{
+		Owner: self, Ended: new(true), EndedSince: midnight(),
+		Since: midnight() - 90*day.Milliseconds(), Limit: new(1),
+	}
+	s := subscription("list", query, "total")
 	s.OnlyRemovals = true
 	return s
 }
@@ -89,6 +93,8 @@ func wallSubscriptions(team string) []protocol.Subscribe {
 	}
 	if team != "" {
 		all = append(all, slowRows(protocol.List{Sort: "unanswered", Team: team, Ended: new(false)}))
+		withAgents := protocol.List{Status: "open", Kind: "live", Team: team, Limit: new(1)}
+		all = append(all, subscription("list", withAgents, "total"))
 	}
 	return all
 }

@@ -2,6 +2,7 @@ package gateway_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -41,6 +42,8 @@ func TestF44AMentionedAgentIsToldAndMayRead(t *testing.T) {
 		h.pass(2 * time.Minute)
 		if got := phone.heard(); len(got) != 1 || got[0].Title != p.agent.Name+" mentioned you" || strings.Contains(got[0].Body, "right") {
 			t.Errorf("the phone was told %+v", got)
+		} else if !strings.HasSuffix(got[0].URL, fmt.Sprintf("?seq=%d", seq)) {
+			t.Errorf("%s does not open the note with seq %d", got[0].URL, seq)
 		}
 		done[protocol.RowOK](other.page, "open", conv)
 		events := done[protocol.HistoryOK](other.page, "history", protocol.History{Conv: p.conv}).Events

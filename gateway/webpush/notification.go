@@ -73,7 +73,8 @@ func ofMessage(c id.ID, number uint64, name, last string, now time.Time) *notifi
 func ofMention(m *agt.Mention, by string, now time.Time) *notification {
 	c := id.FromBytes(m.Conversation)
 	return made(notification{topic: c, until: now.Add(messageLife)}, payload{
-		Tag: id.Format(id.Conversation, c), Title: by + " mentioned you", Body: fmt.Sprintf("#%d", m.Number), URL: fmt.Sprintf("/c/%d", m.Number), By: by,
+		Tag: id.Format(id.Conversation, c), Title: by + " mentioned you", Body: fmt.Sprintf("#%d", m.Number), By: by,
+		URL: fmt.Sprintf("/c/%d?seq=%d", m.Number, m.Seq),
 	})
 }
 

@@ -177,12 +177,12 @@ test('what is typed right after Pick is the beginning of the reply', async () =>
 
 test('a customer who comes back during the break waits for the agent in a list', async () => {
   const one = await place.open(talk('jurgen'));
-  const { page, line } = one;
+  const { page } = one;
   await one.box.waitFor();
   await one.me.call('set_status', { conv: one.jurgen, status: 'pending' });
   const { break_reasons: reasons } = (await one.centre.config).settings;
   await one.me.call('presence', { state: 'break', reason: reasons?.[0] });
-  await until(() => line.sent('list').some((q) => q.status === 'new' && !q.kind), 'the page knows of the break');
+  await page.locator('.me .l2', { hasText: /^Break/ }).waitFor();
   await one.says('jurgen', 'One more thing');
   await page.getByText('Waiting until you are back from your break.').waitFor();
   await page.getByText('The customer waits for the end of your break.').waitFor();

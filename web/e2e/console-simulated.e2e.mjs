@@ -16,7 +16,7 @@ const ACTIONS = new Set(['presence', 'accept', 'history', 'typing', 'marks', 'se
 /** A client sends `ping` after a long silence, and `view` if an answer has overtaken its event. */
 const BY_TIMING = new Set(['ping', 'view']);
 /** Fields whose values differ between runs. */
-const VARYING = new Set(['sub', 'token', 'since', 'until', 'rated_since']);
+const VARYING = new Set(['sub', 'token', 'since', 'until', 'rated_since', 'ended_since']);
 
 /** Sorts fields, replaces ids and times, and leaves out defaults. */
 function normalize(name, value) {
@@ -86,7 +86,7 @@ test('ci: a simulated agent sends what the console sends', async () => {
   const { page, box, line, centre, ids } = one;
   await page.getByRole('button', { name: /Change status$/ }).click();
   await page.getByRole('menuitemradio', { name: /^Online/ }).click();
-  await until(() => line.sent('list').some((body) => body.returns_to), 'the pane without a conversation');
+  await until(() => line.sent('list').some((body) => body.kind === 'ticket'), 'the pane without a conversation');
   for (const name of ['Ada', 'Bo']) {
     const customer = await centre.customer(ids.live);
     const { conv } = await customer.call('start', { text: 'Hello', name });
@@ -108,8 +108,7 @@ test('ci: a simulated agent sends what the console sends', async () => {
     await until(() => line.sent('open').length > opened, 'the end of the conversation');
   }
   await compare(one, 'agent');
-  // What the benchmark sends for two conversations. Depending on the order of pushes, a page adds `view`, and
-  // subscribes twice after its first ended conversation.
+  // What the benchmark sends for two conversations. Depending on the order of pushes, a page adds `view`.
   for (const [name, most] of Object.entries({ subscribe: 10, card: 2, history: 2, open: 4, view: 6 })) {
     const { length } = line.said.filter(({ cmd }) => cmd === name);
     assert.ok(length <= most, `${name} was sent ${length} times`);

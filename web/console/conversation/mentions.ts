@@ -19,6 +19,10 @@ export function toldOf(
     : 'mentionedYou';
 }
 
+/** Returns the address that opens a conversation at the note with a mention. */
+export const mentionPath = ({ number, conv, seq }: Pick<Mention, 'number' | 'conv' | 'seq'>): string =>
+  `/c/${number}?id=${conv}&seq=${seq}`;
+
 /** The "@" before the cursor with the part of a name after it, which may have several words; null = none. */
 export function atWord(text: string, caret: number): string | null {
   return /(?:^|[\s(])@([\p{L}\p{M}\d.'’-]*(?: [\p{L}\p{M}\d.'’-]+){0,2})$/u.exec(text.slice(0, caret))?.[1] ?? null;

@@ -5,7 +5,7 @@ import { SLOW_POLL_MS } from '../session/subscriptions';
 import { useSubscription } from '../session/useSubscription';
 
 /** Whether a conversation is in no queue, because it waits for this agent alone. */
-export const waitsForAgent = (row: ListRow, self: string): boolean =>
+export const waitsForAgent = (row: Pick<ListRow, 'returns_to' | 'route'>, self: string): boolean =>
   row.returns_to?.id === self && row.route === 'idle';
 
 /**
@@ -25,17 +25,10 @@ export function useAwaited({ conv, status, route }: Row): string | undefined {
   });
 }
 
-/** Returns the waiting conversations that this agent had last; undefined until they have arrived, or unless wanted. */
-export function useReturned(wanted: boolean): ListRow[] | undefined {
+/** Returns the waiting conversations that this agent had last; undefined until they have arrived. */
+export function useReturned(): ListRow[] | undefined {
   const self = useLive().session.agent.id;
   const query = { status: 'new', returns_to: self, sort: 'unanswered', limit: 200 } as const;
-  const { value } = useSubscription('list', wanted ? query : null, { fields: ['rows'], pollMs: SLOW_POLL_MS });
+  const { value } = useSubscription('list', query, { fields: ['rows'], pollMs: SLOW_POLL_MS });
   return value?.rows.filter((r) => r.returns_to?.id === self); // a node of 0.3.0 does not filter them
-}
-
-/** Returns how many customers wait for the end of this agent's break. */
-export function useReturning(): number {
-  const self = useLive().session.agent.id;
-  const onBreak = useLiveState((s) => s.me?.presence === 'break');
-  return useReturned(onBreak)?.filter((r) => waitsForAgent(r, self)).length ?? 0;
 }

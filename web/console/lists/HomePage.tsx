@@ -3,8 +3,9 @@ import { useEffect, useRef, useState } from 'react';
 import { Link } from 'react-router';
 import { InboxTag } from '../conversation/InboxTag';
 import { leftAt, lookedAt } from '../conversation/lastViewed';
+import { mentionPath } from '../conversation/mentions';
 import { nameOf } from '../conversation/rows';
-import { useReturned, waitsForAgent } from '../conversation/useReturning';
+import { useReturned } from '../conversation/useReturning';
 import { oneLine } from '../format/text';
 import { t as main } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
@@ -14,10 +15,11 @@ import { useSubscription } from '../session/useSubscription';
 import { Avatar } from '../ui/Avatar';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { When } from '../ui/When';
-import { needsAgent, owns, takes } from './groups';
+import { owns } from './groups';
 import type { ListQuery, ListRow } from './listTypes';
 import { t } from './locales';
 import { useStableRows } from './useStableRows';
+import { isWaiting } from './waitingForAgent';
 
 /** An agent who leaves the empty page within this time causes no subscriptions. */
 const PASSING_MS = 500;
@@ -28,6 +30,8 @@ const PAGE = 200;
 interface Waits {
   conv: string;
   number: number;
+  /** The address that opens it. */
+  to: string;
   who: Named;
   inbox?: string;
   what: string;
@@ -95,8 +99,8 @@ function Lines({ of, more, empty = false }: All & { empty?: boolean }) {
         {t('waitsMean')}
       </Empty>
     ) : null;
-  const lines = all.map(({ conv, number, who, inbox, what, text, at }) => (
-    <Link key={`${conv} ${what}`} data-conv={conv} className="arow" to={`/c/${number}?id=${conv}`}>
+  const lines = all.map(({ conv, number, to, who, inbox, what, text, at }) => (
+    <Link key={`${conv} ${what}`} data-conv={conv} className="arow" to={to}>
       <Avatar id={who.id} name={who.name} />
       <span className="cut" style={{ gridArea: 'name' }}>
         <b>
@@ -151,7 +155,7 @@ function useWaits(): All {
     useTickets(hasTickets ? { owner: self, status: 'open' } : null),
     useTickets(hasTickets ? { owner: self, status: 'on_hold' } : null),
   ];
-  const returned = useReturned(true)?.filter((r) => r.kind !== 'ticket');
+  const returned = useReturned()?.filter((r) => r.kind !== 'ticket');
   if (!tickets[0] || !returned) return { of: null, more: false };
   // A ticket whose status changes can be in two lists for a moment.
   const rows = new Map([...tickets.flatMap((page) => page?.rows ?? []), ...returned].map((r) => [r.conv, r]));
@@ -162,10 +166,8 @@ function useWaits(): All {
 }
 
 /**
- * Tickets that the agent can answer, customers who came back to the agent, and unread mentions. What came since the
- * agent left is first, the oldest of it before the others. What needs no answer is left out from when the agent has
- * looked at it until its next message. A customer who waits for this agent alone stays, because no other list of the
- * agent has the conversation.
+ * Returns the conversations that wait for the agent, and unread mentions. What came since the agent
+ * left is first, the oldest of it before the others.
  */
 export function waits(
   rows: readonly ListRow[],
@@ -175,19 +177,13 @@ export function waits(
   looked: ReadonlyMap<string, number>,
   left: number,
 ): Waits[] {
-  const returned = (r: ListRow) => r.returns_to?.id === self;
-  const ticket = (r: ListRow) =>
-    r.status === 'new' ? takes(queues, r) : r.owner?.id === self && (r.status !== 'open' || needsAgent(r));
-  const unseen = (r: ListRow) =>
-    waitsForAgent(r, self) ||
-    (r.kind === 'ticket' && r.status !== 'on_hold') ||
-    (looked.get(r.conv) ?? 0) < r.active_at;
   return [
     ...rows
-      .filter((r) => (r.kind === 'ticket' ? ticket(r) : returned(r)) && unseen(r))
+      .filter((r) => isWaiting(r, self, queues, (conv) => looked.get(conv)))
       .map((r) => ({
         conv: r.conv,
         number: r.number,
+        to: `/c/${r.number}?id=${r.conv}`,
         who: { id: r.contact, name: nameOf(r) },
         inbox: r.inbox,
         what: t(r.kind === 'ticket' ? 'aTicket' : 'cameBack'),
@@ -196,6 +192,13 @@ export function waits(
       })),
     ...mentions
       .filter((m) => m.unread)
-      .map((m) => ({ conv: m.conv, number: m.number, who: m.by, what: t('mentionsYou'), at: m.at })),
+      .map((m) => ({
+        conv: m.conv,
+        number: m.number,
+        to: mentionPath(m),
+        who: m.by,
+        what: t('mentionsYou'),
+        at: m.at,
+      })),
   ].toSorted((a, b) => Number(a.at <= left) - Number(b.at <= left) || a.at - b.at);
 }

@@ -25,11 +25,12 @@ import { lazyComponent, preload } from '../ui/lazyComponent';
 import { usePhone } from '../ui/mediaQuery';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { RowBoundary } from '../ui/RowBoundary';
+import { unloaded } from './doneToday';
 import { type Filter, FilterButton, FilterChips, useFilter } from './FilterButton';
 import { type Group, grouped, inNoQueue, ticketsToPick } from './groups';
 import { toggle, useHeld, usePicked, useStep } from './listHooks';
 import { ListRow } from './ListRow';
-import { useDeletedWork } from './useDeletedWork';
+import { MoreDone } from './MoreDone';
 import { ReadOnlyHint } from './ReadOnlyHint';
 
 const bulkBar = () => import('./bulk/BulkBar');
@@ -63,13 +64,15 @@ export function List({ current, quiet }: { current: string | undefined; quiet: b
   const bucket = filter.bucket ?? (phone ? 'reply' : undefined);
   const mineNow = grouped(rows, self, me, useToday());
   const { shown, changes, marks, apply, hold } = useHeld(mineNow, rows, me, self, current, bucket, filter.queue);
+  const moreDone = useLiveState((s) =>
+    bucket && bucket !== 'done' ? 0 : unloaded(s).filter((r) => !filter.queue || r.queue.id === filter.queue).length,
+  );
   const { handle: reveal, going } = useStep(shown, current, filter);
   const [picked, setPicked] = usePicked(shown, rows, going, pane);
   const tip = useTip();
   useCommand('apply', changes > 0 ? apply : null);
   // Loaded before a row is selected, because the keys pressed next apply to the whole selection.
   useEffect(() => void preload('lists', bulkBar), []);
-  useDeletedWork(mineNow, bucket === 'done');
   const open = rowsOf(shown);
   const loading = me === null || (me.work ?? []).some(({ conv }) => !rows.has(conv));
   return (
@@ -128,7 +131,7 @@ export function List({ current, quiet }: { current: string | undefined; quiet: b
                 <Skeleton rows={4} height={60} />
               </Late>
             )}
-            {open === 0 && !loading && (shown.length === 0 || bucket === undefined) && (
+            {open === 0 && !loading && (shown.length + moreDone === 0 || bucket === undefined) && (
               <Nothing accepting={me?.presence === 'accepting'} bucket={bucket} filter={filter} others={mineNow} />
             )}
             <Rows
@@ -141,7 +144,9 @@ export function List({ current, quiet }: { current: string | undefined; quiet: b
               marks={marks}
               handle={reveal}
               titles={!phone}
+              moreDone={moreDone}
             />
+            {moreDone > 0 && <MoreDone n={moreDone} />}
             {phone && shown.length > 0 && <Rest groups={mineNow} at={bucket ?? 'reply'} />}
           </>
         )}
@@ -179,10 +184,12 @@ interface RowsProps {
   marks: ReadonlyMap<string, string>;
   handle: React.RefObject<VirtualizerHandle | null>;
   titles: boolean;
+  /** The number of conversations that were done today and are not loaded. */
+  moreDone: number;
 }
 
 /** The rows below the headings of their groups: all of them, or only those near the visible area. */
-function Rows({ shown, rows, current, filter, picked, setPicked, marks, handle, titles }: RowsProps) {
+function Rows({ shown, rows, current, filter, picked, setPicked, marks, handle, titles, moreDone }: RowsProps) {
   const scroll = useRef<HTMLElement | null>(null);
   const [, ready] = useState(false);
   const last = useRef('');
@@ -209,7 +216,7 @@ function Rows({ shown, rows, current, filter, picked, setPicked, marks, handle, 
     row === undefined ? (
       <h2 className="gh">
         <b>{t(g.title)}</b>
-        <span>{g.rows.length}</span>
+        <span>{g.rows.length + (g.name === 'done' ? moreDone : 0)}</span>
       </h2>
     ) : (
       <RowBoundary>
@@ -281,6 +288,7 @@ function Nothing({
   const navigate = useNavigate();
   const alone = useLiveState((s) => inNoQueue(s.queues));
   const offered = useLiveState((s) => s.offers.some((c) => c.state !== 'ended'));
+  const noCapacity = useLiveState((s) => s.me?.limit === 0);
   if (!allows('conversation.reply')) return <ReadOnlyHint />;
   if (filter.queue !== undefined || (filter.bucket !== undefined && rowsOf(others) > 0 && bucket !== 'reply')) {
     return (
@@ -306,6 +314,12 @@ function Nothing({
       </Empty>
     );
   if (offered) return null; // the offer above says what to do
+  if (noCapacity && rowsOf(others) === 0)
+    return (
+      <Empty icon="pause" title={t('noOffersYet')}>
+        {t('noCapacity')}
+      </Empty>
+    );
   if (accepting || rowsOf(others) > 0)
     return (
       <Empty icon="smile" title={t('allAnswered')}>

@@ -1,6 +1,6 @@
 import { Link } from 'react-router';
 import { InboxTag } from '../conversation/InboxTag';
-import { toldOf } from '../conversation/mentions';
+import { mentionPath, toldOf } from '../conversation/mentions';
 import { t as main } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
 import { Avatar } from '../ui/Avatar';
@@ -25,10 +25,10 @@ export function MentionsPage() {
             {t('mentionsMean')}
           </Empty>
         )}
-        {mentions.map(({ conv, number, by, at, unread }) => {
+        {mentions.map(({ conv, number, seq, by, at, unread }) => {
           const said = rich(main(toldOf({ at }, rows.get(conv), self)), { name: <bdi>{by.name}</bdi> });
           return (
-            <Link key={conv} className="arow" to={`/c/${number}?id=${conv}`}>
+            <Link key={conv} className="arow" to={mentionPath({ number, conv, seq })}>
               <Avatar id={by.id} name={by.name} />
               <span className="cut">{unread ? <b>{said}</b> : said}</span>
               <span className="sub cut">

@@ -160,6 +160,7 @@ function Resting() {
   const some = useLiveState((s) => (s.me?.work ?? []).length > 0);
   const alone = useLiveState((s) => inNoQueue(s.queues));
   const full = useLiveState((s) => s.me !== null && s.me.workload >= s.me.limit);
+  const noCapacity = useLiveState((s) => s.me?.limit === 0);
   if (!allows('conversation.reply')) return <Empty icon="inbox" title={t('noConvOpen')} />;
   if (alone && !some)
     return (
@@ -167,7 +168,8 @@ function Resting() {
         {t('adminAdds')}
       </Empty>
     );
-  const next = alone ? '' : t(!accepting ? 'pickOrAccept' : full ? 'slotsFull' : 'nextIsOffered');
+  const promise = !accepting ? 'pickOrAccept' : full ? 'slotsFull' : 'nextIsOffered';
+  const next = alone ? '' : t(noCapacity ? 'noCapacity' : promise);
   return (
     <Empty icon="inbox" title={t('noConvOpen')}>
       {some && `${t('chooseOne')} `}

@@ -58,12 +58,6 @@ export function takes(queues: readonly QueueView[] | null, { queue, status }: Pi
 export const inNoQueue = (queues: readonly QueueView[] | null) =>
   !hidesQueues() && queues !== null && queues.every((q) => q.read_only);
 
-/** How many tickets wait for this agent: those of the agent's queues, and own ones without an answer. */
-export function ticketsFor(queues: readonly QueueView[] | null, rows: Iterable<Row>, self: string): number {
-  const own = [...rows].filter((r) => r.kind === 'ticket' && mine(r, self) && r.status === 'open' && needsAgent(r));
-  return own.length + ticketsToPick(queues);
-}
-
 /** How many tickets wait in the agent's queues. */
 export const ticketsToPick = (queues: readonly QueueView[] | null): number =>
   (queues ?? []).reduce((n, q) => n + (q.read_only ? 0 : (q.tickets ?? 0)), 0);
@@ -103,6 +97,17 @@ export function since(row: Row): number {
 const CLOCKS_MS = 5_000;
 
 /**
+ * Returns when the agent finished a conversation that has ended; 0 if they did not. `left` is when
+ * it last freed their slot, if `me.done` still has that.
+ */
+function doneAt(row: Row, self: string, left: number | undefined): number {
+  const end = row.ended_at ?? row.resolve_at ?? 0;
+  // The owner of an ended conversation is its last agent, who may have given it back before.
+  if (row.owner?.id === self && (resolved(row) || left === undefined)) return end;
+  return row.ended_at !== undefined && left !== undefined && left >= end - CLOCKS_MS ? left : 0;
+}
+
+/**
  * The agent's work in groups: customers who wait for an answer and snoozes that have ended, the longest wait first; customers who have got an
  * answer, the newest first; parked conversations, the next to come back first; those of colleagues in which the agent
  * takes part (an open invitation is an offer); conversations that the agent had when they ended today, as the server
@@ -122,9 +127,7 @@ export function groups(rows: Iterable<Row>, self: string, me: Me | null, today =
     else if (takesPart(row, self)) invited.push(row);
     // It was reopened or has another owner, so it is no longer done.
     if (!resolved(row) && row.status !== 'closed') continue;
-    const seen = resolved(row) && row.owner?.id === self ? (row.ended_at ?? row.resolve_at ?? 0) : 0;
-    const left = told.get(row.conv) ?? 0;
-    const at = Math.max(row.ended_at !== undefined && left >= row.ended_at - CLOCKS_MS ? left : 0, seen);
+    const at = doneAt(row, self, told.get(row.conv));
     if (at > 0 && at >= today) done.push([at, row]);
   }
   reply.sort((a, b) => since(a) - since(b));

@@ -3,9 +3,10 @@ import { type RefObject, useCallback, useEffect, useMemo, useRef, useState } fro
 import { useNavigate } from 'react-router';
 import type { VirtualizerHandle } from 'virtua';
 import { useCommand } from '../keyboard/KeyListener';
-import { useLive } from '../session/context';
+import { useLive, useLiveState } from '../session/context';
 import type { Me } from '../session/me';
 import { filtered } from './buckets';
+import { unloaded } from './doneToday';
 import type { Filter } from './FilterButton';
 import { type Group, mine } from './groups';
 import { held, reason, withCurrent } from './held';
@@ -32,9 +33,10 @@ export function useHeld(
     () => withCurrent(filtered(all, bucket, queue), last.current, current, rows),
     [all, bucket, queue, current, rows],
   );
-  // Nothing is held after the filter has changed or the list has finished loading.
+  // Nothing is held after the filter has changed or the list has loaded rows.
   const full = useFull(me, rows);
-  const of = `${bucket} ${queue} ${full}`;
+  const notLoaded = useLiveState((s) => unloaded(s).length);
+  const of = `${bucket} ${queue} ${full} ${notLoaded}`;
   const [frozen, setFrozen] = useState<{ of: string; groups: Group[] } | null>(null);
   const latest = useRef({ of, groups: fresh });
   latest.current = { of, groups: fresh };

@@ -76,7 +76,7 @@ export class Notifier {
    * Somebody assigned a conversation to this agent: one sound and one notification, as for an offer that needs no
    * answer. Several at once cause one sound.
    */
-  given(row: Row, title: string, now: number): void {
+  given(row: Row, title: string, now: number, open = () => this.#at.open(row)): void {
     const { bell, desktop, leader, inFront } = this.#at;
     bell.volume = this.#at.prefs().volume / 100;
     if (this.#heard('offer') && now - this.#gave > 3_000) bell.chime();
@@ -86,7 +86,7 @@ export class Notifier {
         tag: row.conv,
         title,
         body: about(row),
-        open: () => this.#at.open(row),
+        open,
         loud: this.#heard('offer') && bell.blocked,
       });
     }

@@ -27,10 +27,11 @@ import { originOf } from '../../kit/gateway';
 import { Drafts } from '../conversation/composer/drafts';
 import { asNotes } from '../conversation/composer/notes';
 import { Trays } from '../conversation/composer/trays';
-import { toldOf } from '../conversation/mentions';
+import { mentionPath, toldOf } from '../conversation/mentions';
 import { conversationLabel, firstName } from '../conversation/rows';
 import { t } from '../i18n';
 import { Keymap } from '../keyboard/keymap';
+import { DoneToday } from '../lists/doneToday';
 import { asked, mine, parked, takesPart } from '../lists/groups';
 import type { ListRow } from '../lists/listTypes';
 import { SeenBuckets } from '../lists/seenBuckets';
@@ -94,6 +95,7 @@ export class Live {
   readonly onlyOffered = new Set<string>();
   readonly conversations: Conversations;
   readonly directory: Directory;
+  readonly doneToday: DoneToday;
   readonly subjects: Subjects;
   readonly kept: Kept;
   /** Opens an address of the console; set by the page. */
@@ -163,6 +165,13 @@ export class Live {
     this.lane = new Lane(this.connection);
     this.conversations = new Conversations(this.connection, this.lane, this.store, session.agent.id);
     this.conversations.told = (conv) => this.#gave(conv);
+    this.doneToday = new DoneToday({
+      self: session.agent.id,
+      store: this.store,
+      subscriptions: this.subscriptions,
+      ask: (cmd, body) => connection.call(cmd, body),
+      view: (conv) => this.view(conv),
+    });
     this.#given = new AssignmentTracker(session.agent.id);
     this.subjects = new Subjects((conv, before) => this.connection.request('history', { conv, before }));
     this.outbox = new Outbox(this.connection, kept, `parley.line.${session.agent.id}.`);
@@ -262,6 +271,11 @@ export class Live {
     this.notifier.seen(conv);
     this.conversations.saw(conv, seq);
     this.#readMentions();
+  }
+
+  /** A conversation was opened at one of its messages. */
+  openedAt(conv: string, seq: number): void {
+    this.#readMentions({ conv, seq });
   }
 
   /** only: no other agents are needed. The returned function ends it. */
@@ -609,13 +623,16 @@ export class Live {
     const row = this.store.state.rows.get(conv) ?? (await this.view(conv).catch(() => undefined));
     if (!row || this.seen(conv) >= seq) return;
     const said = t(toldOf(mention, row, this.session.agent.id), { name: by.name });
-    this.notifier.given(row, said, this.now());
-    this.toast(`${said}: ${conversationLabel(row)}`, { action: { name: t('open'), run: () => this.#open(row) } });
+    const open = () => this.go(mentionPath(mention));
+    this.notifier.given(row, said, this.now(), open);
+    this.toast(`${said}: ${conversationLabel(row)}`, { action: { name: t('open'), run: open } });
   }
 
-  #readMentions(): void {
+  /** `shown` is a note that is on the screen, although the agent has not read up to it. */
+  #readMentions(shown?: { conv: string; seq: number }): void {
     for (const { conv, seq, unread } of this.store.state.me?.mentions ?? []) {
-      if (!unread || this.seen(conv) < seq || this.#readNow.has(`${conv} ${seq}`)) continue;
+      const read = this.seen(conv) >= seq || (shown?.conv === conv && shown.seq === seq);
+      if (!unread || !read || this.#readNow.has(`${conv} ${seq}`)) continue;
       this.#readNow.add(`${conv} ${seq}`);
       this.connection.call('read_mention', { conv }).catch(() => this.#readNow.delete(`${conv} ${seq}`));
     }

@@ -2,6 +2,7 @@ import type { Centre, Item, Limits, Named, Role, Row, State as Net, VisitedPage 
 import type { Streamed } from '../../client/streamed';
 import { useSyncExternalStore } from 'react';
 import type { Line } from '../conversation/timeline/timelineItems';
+import type { ListRow } from '../lists/listTypes';
 import type { OfferCard } from '../offers/offerCards';
 import type { Properties } from './centre';
 import type { AgentsPush, AgentView, Me, QueueView, WallSummary } from './me';
@@ -66,6 +67,8 @@ export interface State {
   limits: Limits;
   me: Me | null;
   rows: ReadonlyMap<string, Row>;
+  /** The conversations that the agent has ended today, as the server last listed them. */
+  done: readonly ListRow[];
   /** Unread customer messages, by conversation. */
   unread: ReadonlyMap<string, number>;
   /** The conversations whose customer is typing; until = server's time at which it expires. */
@@ -138,6 +141,7 @@ export function empty(): State {
     limits: DEFAULT_LIMITS,
     me: null,
     rows: new Map(),
+    done: [],
     unread: new Map(),
     typing: new Map(),
     peek: new Map(),

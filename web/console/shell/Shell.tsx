@@ -1,11 +1,13 @@
 import { Suspense, useEffect, useMemo, useState } from 'react';
 import { Link, NavLink, Outlet, useLocation, useNavigate } from 'react-router';
-import { useReturning } from '../conversation/useReturning';
 import { type Key, t } from '../i18n';
 import { KeyListener, perform, useCommand, usePrefs, useTip } from '../keyboard/KeyListener';
-import { grouped, mine, ticketsFor } from '../lists/groups';
+import { unloaded } from '../lists/doneToday';
+import { grouped, mine } from '../lists/groups';
 import { useFull } from '../lists/listHooks';
 import { followViews } from '../lists/savedViews';
+import { useDoneToday } from '../lists/useDoneToday';
+import { useWaitingCount } from '../lists/waitingForAgent';
 import { FloatingOffers } from '../offers/Offers';
 import { ROOT } from '../root';
 import { useLive, useLiveState, useNow, useToday } from '../session/context';
@@ -90,6 +92,7 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
   usePanes();
   useUpgrade();
   useGo();
+  useDoneToday(pathname === '/work/done' || new URLSearchParams(search).get('in') === 'done');
   useCommand('fold', phone || full || inSettings ? null : () => live.prefs.set({ folded: !prefs.folded }));
   useEffect(() => {
     document.documentElement.dataset.density = prefs.density;
@@ -401,9 +404,6 @@ function QueueLinks() {
   );
 }
 
-/** The server sends at most this many finished conversations (engine/agent/state.go). */
-const DONE_MOST = 50;
-
 function WorkLinks() {
   const live = useLive();
   const rows = useLiveState((s) => s.rows);
@@ -415,14 +415,8 @@ function WorkLinks() {
   const n = (name: string) => all.find((g) => g.name === name)?.rows.length ?? 0;
   const mentions = me?.mentions ?? [];
   const fresh = mentions.filter((m) => m.unread).length;
-  const waits =
-    ticketsFor(
-      useLiveState((s) => s.queues),
-      rows.values(),
-      live.session.agent.id,
-    ) +
-    fresh +
-    useReturning();
+  const waits = useWaitingCount();
+  const doneCount = n('done') + useLiveState((s) => unloaded(s).length);
   const beside = new URLSearchParams(search).get('in');
   const done = pathname === '/work/done' || beside === 'done';
   const on =
@@ -458,9 +452,8 @@ function WorkLinks() {
       >
         <Icon name="check" />
         <span>{t('doneToday')}</span>
-        <span key={n('done')} className="count">
-          {full ? n('done') : UNKNOWN}
-          {n('done') >= DONE_MOST && '+'}
+        <span key={doneCount} className="count">
+          {full ? doneCount : UNKNOWN}
         </span>
       </Link>
       <NavLink className="nav" to="/home">

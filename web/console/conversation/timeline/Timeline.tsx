@@ -121,6 +121,9 @@ export function Timeline({
   useEffect(() => {
     if (!settled && !reached && found === undefined && first > 0) load();
   }, [settled, reached, found, first, load]);
+  useEffect(() => {
+    if (settled && found !== undefined && !watch) live.openedAt(conv, found);
+  }, [settled, found, watch, conv, live]);
   useGrowAbove(scroll, shift, first, load);
   useStickToEnd(scroll, stick, toEnd, items.length + unsent.length);
   useBelow(events, self.id, stick, setBelow);
@@ -306,12 +309,12 @@ function useOpening(
   const place = useRef(() => {});
   place.current = () => {
     const box = scroll.current;
-    const mark = box?.querySelector('.day.new');
+    const mark = box?.querySelector(found === undefined ? '.day.new' : '.it.found');
     if (
       !box ||
       !(stick.current || (found === undefined && atEnd(box))) || // a scroll event may come here before it sets stick
       wantsEnd.current ||
-      (found === undefined && mark && mark.getBoundingClientRect().top >= box.getBoundingClientRect().top)
+      (mark && mark.getBoundingClientRect().top >= box.getBoundingClientRect().top)
     )
       return;
     stick.current = false;
