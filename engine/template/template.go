@@ -22,9 +22,9 @@ var (
 func (v *Values) of(name string) (value string, known bool) {
 	switch strings.ToLower(name) {
 	case "customer.name":
-		return v.Customer, true
+		return fullName(v.Customer), true
 	case "customer.first_name":
-		return firstName(v.Customer), true
+		return givenName(v.Customer), true
 	case "customer.email":
 		return v.Email, true
 	case "agent.name":
@@ -37,22 +37,6 @@ func (v *Values) of(name string) (value string, known bool) {
 		return v.Number, true
 	}
 	return "", false
-}
-
-// firstName skips titles, and a family name before a comma, as the console does: both "Dr. Anna Berg" and "Berg, Anna" are Anna.
-// Several words after a comma are taken for a company.
-func firstName(name string) string {
-	words := func(text string) []string {
-		return slices.DeleteFunc(strings.Fields(text), func(word string) bool { return strings.HasSuffix(word, ".") })
-	}
-	before, after, _ := strings.Cut(name, ",")
-	switch first, second := words(before), words(after); {
-	case len(first) == 1 && len(second) == 1:
-		return second[0]
-	case len(first) > 0:
-		return first[0]
-	}
-	return name
 }
 
 // Plain reports whether a text has neither variables nor versions, so that Render returns it unchanged.

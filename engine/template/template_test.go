@@ -13,6 +13,7 @@ func TestRender(t *testing.T) {
 		{"Hi {{customer.first_name}}!", "", "Berg, Dr. Anna", "Hi Anna!"},
 		{"Hi {{customer.first_name}}!", "", "Anna, ACME GmbH", "Hi Anna!"},
 		{"Hi {{customer.name|there}}!", "", "", "Hi there!"},
+		{"Hi {{customer.name|there}}!", "", "p.lund@web.example", "Hi there!"},
 		{"Hi {{customer.name}}{{agent.name}}", "", "{{agent.name}}\n[de]\n$1", "Hi {{agent.name}}\n[de]\n$1"},
 		{"{{unknown}} [de] [link](https://example.org)", "de", "", "{{unknown}} [de] [link](https://example.org)"},
 		{"Welcome to {{inbox.name}}", "", "", "Welcome to Nordlicht"},

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { event, row } from '../../client/fake';
 import { groups } from '../lists/groups';
 import type { Me } from '../session/me';
-import { firstName, writer } from './rows';
+import { writer } from './rows';
 import { unread } from './unread';
 
 const marta = { id: 'agt_1', name: 'Marta' };
@@ -78,10 +78,4 @@ describe('unread', () => {
     expect(unread(row({ seq: 4, last: { text: 'x', at: 1, from: 'customer' } }), [], 2)).toBe(1);
     expect(unread(row({ seq: 4, last: { text: 'x', at: 1, from: 'agent' } }), [], 2)).toBe(0);
   });
-});
-
-test('a first name is neither a title nor a family name before a comma', () => {
-  expect(new Set(['Dr. Anna Berg', 'Berg, Anna', 'Anna Berg, Acme', 'Anna, ACME GmbH'].map(firstName))).toEqual(
-    new Set(['Anna']),
-  );
 });

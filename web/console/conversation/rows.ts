@@ -1,5 +1,6 @@
 import type { LastLine, Row } from '@parley/client';
 import { t } from '../i18n';
+import { firstName } from './firstName';
 
 /** The customer's name, or else their e-mail address: the form of a ticket may ask only for that. */
 export function nameOf(of: Pick<Row, 'name' | 'email'> | undefined): string {
@@ -28,14 +29,6 @@ export function writer(last: LastLine, self: string): string {
 /** `Rated bad`: the customer's rating. */
 export function rated(score: string): string {
   return t(score === 'bad' ? 'ratedBad' : score === 'fine' ? 'ratedFine' : 'ratedGood');
-}
-
-/** Dr. Jonas Berger is called Jonas, and so is "Berger, Jonas". Several words after a comma are a company. */
-export function firstName(name: string): string {
-  const [first = [], second = []] = name
-    .split(',')
-    .map((part) => part.split(' ').filter((word) => word && !word.endsWith('.')));
-  return (first.length === 1 && second.length === 1 ? second[0] : first[0]) ?? name;
 }
 
 /** Whether the customer is on the page; undefined for tickets and messaging channels, where that does not count. */

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
-import { firstName } from '../conversation/rows';
+import { firstName } from '../conversation/firstName';
 import { useLive } from '../session/context';
 import { allows } from '../session/role';
 import { SetState } from '../supervise/lazyState';

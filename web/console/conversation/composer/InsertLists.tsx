@@ -24,7 +24,7 @@ import { lazySheet } from '../../ui/lazyComponent';
 import { touch } from '../../ui/mediaQuery';
 import { useDrawn } from '../../ui/useDrawn';
 import { MentionedReaders } from '../NewReaders';
-import { firstName } from '../rows';
+import { firstName, fullName, givenName } from '../firstName';
 import type { Draft } from './useDraft';
 import { useEmoji } from './useEmoji';
 import { Colleagues, useMention } from './useMention';
@@ -193,12 +193,13 @@ function useCanned(
   const brand = useLiveState((s) => s.properties?.inboxes?.find((i) => i.id === row.inbox)?.public_name);
   const ownName = useOwnName();
   const agent = useLiveState((s) => s.properties?.aliases?.[live.session.agent.id]) ?? ownName;
+  const customer = fullName(row.name);
   const values = {
-    'customer.name': row.name,
-    'customer.first_name': firstName(row.name),
+    'customer.name': customer,
+    'customer.first_name': givenName(row.name),
     'customer.email': masksContacts() ? undefined : row.email,
-    customer: row.name,
-    name: row.name,
+    customer,
+    name: customer,
     'agent.name': agent,
     'agent.first_name': firstName(agent),
     agent,
