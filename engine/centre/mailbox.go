@@ -180,14 +180,23 @@ func (m *Mailbox) Addresses() (all []string) {
 	return all
 }
 
-// OwnsAddress reports whether e-mail to an address reaches an inbox, whatever follows a plus sign in it. The address has its normal form.
+// Owns reports whether e-mail to an address reaches the mailbox, whatever follows a plus sign in it.
+// The address has its normal form. m may be nil.
+func (m *Mailbox) Owns(address string) bool {
+	for _, own := range m.Addresses() {
+		local, domain, _ := strings.Cut(own, "@")
+		if address == own || strings.HasPrefix(address, local+"+") && strings.HasSuffix(address, "@"+domain) {
+			return true
+		}
+	}
+	return false
+}
+
+// OwnsAddress reports whether any mailbox owns an address.
 func (c *Config) OwnsAddress(address string) bool {
 	for _, m := range c.Mailboxes {
-		for _, own := range m.Addresses() {
-			local, domain, _ := strings.Cut(own, "@")
-			if address == own || strings.HasPrefix(address, local+"+") && strings.HasSuffix(address, "@"+domain) {
-				return true
-			}
+		if m.Owns(address) {
+			return true
 		}
 	}
 	return false

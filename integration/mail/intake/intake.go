@@ -293,22 +293,16 @@ type taken struct {
 // conversation returns the conversation that the message answers, or nil: by the address to which it went, or by the ids of the
 // messages before it.
 func (t *taken) conversation(ctx context.Context) (*conv.View, error) {
-	of, ok := id.ID{}, false
-	derive := text.Derive(t.Service.Backend.Derive)
-	for _, to := range t.mail.To {
-		if of, ok = derive.FromAddress(to); ok {
-			break
+	for _, of := range t.tokens() {
+		v, err := t.view(ctx, of)
+		if v == nil || !t.leaves(v) {
+			return v, err
 		}
 	}
-	if !ok {
-		if of, ok = derive.FromMessageIDs(strings.Join(t.mail.References, " ")); !ok {
-			if own, err := t.continued(ctx); own != nil || err != nil || t.from.Address == "" {
-				return own, err
-			}
-			return t.continuedInCopy(ctx)
-		}
+	if own, err := t.continued(ctx); own != nil || err != nil || t.from.Address == "" {
+		return own, err
 	}
-	return t.view(ctx, of)
+	return t.continuedInCopy(ctx)
 }
 
 // continued returns the ticket of the sender that has a message to which this one refers, or nil. The customer's record
