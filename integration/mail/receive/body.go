@@ -143,24 +143,35 @@ func (l line) hasWords() bool {
 func (b *body) message(p *enmime.Part) []line {
 	if b.forwards < maxForwards {
 		if m, err := parse(p.Content, b.forwards+1); err == nil {
-			for _, f := range append(m.Files, m.QuotedFiles...) {
-				f.id = "" // it means nothing in the outer message
-				b.add(f)
-			}
-			b.cut, b.messages = b.cut || m.Cut, append(b.messages, m)
-			all := []string{m.Subject, strings.TrimSpace(m.From.Name + " <" + m.From.Address + ">"), "", m.Text}
-			if m.Quoted != "" {
-				all = append(all, "", m.Quoted)
-			}
-			var lines []line
-			for l := range strings.SplitSeq(strings.Join(all, "\n"), "\n") {
-				lines = append(lines, line{strings.TrimRight("> "+l, " "), attached})
-			}
-			return lines
+			return b.quote(m)
 		}
 	}
 	b.add(File{Name: fileName(p.FileName, "message/rfc822"), Type: "message/rfc822", Data: p.Content})
 	return nil
+}
+
+// quote returns the lines of an attached message, and collects its files.
+func (b *body) quote(m *Mail) []line {
+	for _, f := range append(m.Files, m.QuotedFiles...) {
+		f.id = "" // it means nothing in the outer message
+		b.add(f)
+	}
+	b.cut, b.messages = b.cut || m.Cut, append(b.messages, m)
+	all := []string{m.Subject}
+	if m.From.Address != "" {
+		all = append(all, strings.TrimSpace(m.From.Name+" <"+m.From.Address+">"))
+	} else if m.From.Name != "" {
+		all = append(all, m.From.Name)
+	}
+	all = append(all, "", m.Text)
+	if m.Quoted != "" {
+		all = append(all, "", m.Quoted)
+	}
+	var lines []line
+	for l := range strings.SplitSeq(strings.Join(all, "\n"), "\n") {
+		lines = append(lines, line{strings.TrimRight("> "+l, " "), attached})
+	}
+	return lines
 }
 
 // signed returns the text of a message that S/MIME has signed in one piece. One that is encrypted is a file.
@@ -177,34 +188,13 @@ func (b *body) signed(p *enmime.Part) []line {
 	return nil
 }
 
-// winmail unpacks what Outlook sends to recipients of whom it believes that they use Outlook. In most messages the text is there a second
-// time, beside the part.
-func (b *body) winmail(p *enmime.Part) []line {
-	files, text, isHTML, err := unpackTNEF(p.Content)
-	for _, f := range files {
-		b.add(f)
-	}
-	if err != nil {
-		b.add(File{Name: fileName(p.FileName, ""), Type: p.ContentType, Data: p.Content})
-	}
-	if p.Parent != nil && p.Parent.DepthMatchFirst(hasText) != nil {
-		return nil
-	}
-	if isHTML {
-		return htmlLines(string(b.withoutImages([]byte(text))))
-	}
-	return plainLines(text)
-}
-
-func hasText(p *enmime.Part) bool {
-	return (p.ContentType == "" || strings.HasPrefix(p.ContentType, "text/")) && p.Disposition != "attachment" && len(bytes.TrimSpace(p.Content)) > 0
-}
-
 // text returns the lines of a text part.
 func (b *body) text(p *enmime.Part) []line {
 	data := p.Content
 	if p.ContentType == "text/html" {
 		data = b.withoutImages(data)
+	} else {
+		data = b.withoutUUFiles(data)
 	}
 	if len(data) > maxBody {
 		end := maxBody

@@ -174,7 +174,7 @@ func read(raw []byte) (*enmime.Part, error) {
 		p.Content = transferDecoded(p)
 		if p.Header.Get("Content-Type") == "" { // the parser has then read no other header
 			if disposition, params, _, err := mediatype.Parse(p.Header.Get("Content-Disposition")); err == nil {
-				p.Disposition, p.FileName = disposition, decoded(params["filename"])
+				p.Disposition, p.FileName = disposition, cmp.Or(decoded(params["filename"]), p.FileName)
 			}
 			p.ContentID = strings.Trim(p.Header.Get("Content-Id"), "<> ")
 			p.Charset = ""

@@ -78,11 +78,19 @@ var rtfSigns = map[string]string{
 var rtfCharsets = map[int]int{0: 1252, 128: 932, 129: 949, 134: 936, 136: 950, 161: 1253, 162: 1254, 163: 1258, 177: 1255, 178: 1256, 186: 1257, 204: 1251, 222: 874, 238: 1250}
 
 // codepages are those whose charset is not called windows- and the number.
-var codepages = map[int]string{932: "shift_jis", 936: "gbk", 949: "euc-kr", 950: "big5", 65001: "utf-8"}
+var codepages = map[int]string{
+	866: "ibm866", 932: "shift_jis", 936: "gbk", 949: "euc-kr", 950: "big5", 1200: "utf-16le",
+	10000: "macintosh", 20127: "us-ascii", 20866: "koi8-r", 20932: "euc-jp", 21866: "koi8-u",
+	38598: "iso-8859-8-i", 50220: "iso-2022-jp", 50221: "iso-2022-jp", 50222: "iso-2022-jp",
+	51932: "euc-jp", 51949: "euc-kr", 54936: "gb18030", 65000: "utf-7", 65001: "utf-8",
+}
 
 func codepageName(n int) string {
 	if name := codepages[n]; name != "" {
 		return name
+	}
+	if part := n - 28590; part >= 1 && part <= 16 {
+		return fmt.Sprintf("iso-8859-%d", part)
 	}
 	return fmt.Sprintf("windows-%d", n)
 }

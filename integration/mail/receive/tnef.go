@@ -18,87 +18,116 @@ const (
 	attachTitle    = 0x00018010
 	attachContent  = 0x0006800f
 	attachProps    = 0x00069005
+	messageSubject = 0x00018004
 	messageText    = 0x0002800c
 	messageProps   = 0x00069003
 	oemCodepage    = 0x00069007
-	propBody       = 0x1000
-	propRTF        = 0x1009
-	propHTML       = 0x1013
-	propData       = 0x3701
-	propLongName   = 0x3707
-	propMediaType  = 0x370e
-	propContentID  = 0x3712
-	maxTNEFEntries = 10_000
+
+	propSubject       = 0x0037
+	propSenderName    = 0x0c1a
+	propSenderAddress = 0x0c1f // within Exchange it is the name of a directory entry
+	propBody          = 0x1000
+	propRTF           = 0x1009
+	propHTML          = 0x1013
+	propDisplayName   = 0x3001
+	propData          = 0x3701
+	propLongName      = 0x3707
+	propMediaType     = 0x370e
+	propContentID     = 0x3712
+	propHTMLCodepage  = 0x3fde // PidTagInternetCodepage
+	propSenderSMTP    = 0x5d01
+
+	typeInteger = 0x03
+	typeObject  = 0x0d // begins with the id of an interface
+	typeNarrow  = 0x1e
+	typeWide    = 0x1f
+
+	interfaceIDBytes = 16
+	maxTNEFEntries   = 10_000
 )
 
 var errTNEF = errors.New("damaged winmail.dat")
 
-// unpackTNEF returns the files of a winmail.dat, and its text or HTML; of a damaged one, what comes before the damage.
-func unpackTNEF(data []byte) (files []File, text string, isHTML bool, err error) {
+// tnefMessage is the content of a winmail.dat.
+type tnefMessage struct {
+	codepage      string // of the texts that are not in Unicode, except the HTML
+	subject, text string // of the attributes; the properties may have them too
+	props         properties
+	attachments   []tnefAttachment
+}
+
+// tnefAttachment is a file, or an object such as another message.
+type tnefAttachment struct {
+	title string
+	data  []byte // nil if the attribute is missing
+	props properties
+}
+
+// unpackTNEF reads a winmail.dat; of a damaged one, what comes before the damage.
+func unpackTNEF(data []byte) (*tnefMessage, error) {
+	m := &tnefMessage{codepage: "windows-1252"}
 	r := bytesReader{data}
 	if r.uint32() != tnefSignature {
-		return nil, "", false, errTNEF
+		return m, errTNEF
 	}
 	r.take(2)
-	codepage := "windows-1252"
-	var file *File
+	var attachment *tnefAttachment
 	for n := 0; len(r.rest) > 0; n++ {
 		r.take(1) // whether it belongs to the message or to a file
 		id, value := r.uint32(), r.take(int(r.uint32()))
 		r.take(2) // checksum
 		if r.failed() || n == maxTNEFEntries {
-			err = errTNEF
-			break
-		}
-		if id == attachBegins {
-			if len(files) == maxFiles {
-				break
-			}
-			files = append(files, File{})
-			file = &files[len(files)-1]
+			return m, errTNEF
 		}
 		switch {
 		case id == oemCodepage && len(value) >= 4:
-			codepage = codepageName(int(binary.LittleEndian.Uint32(value)))
+			m.codepage = codepageName(int(binary.LittleEndian.Uint32(value)))
+		case id == messageSubject:
+			m.subject = narrow(value, m.codepage)
 		case id == messageText:
-			text = narrow(value, codepage)
+			m.text = narrow(value, m.codepage)
 		case id == messageProps:
-			p := properties(value, codepage)
-			switch {
-			case len(p[propBody]) > 0:
-				text = string(p[propBody])
-			case text != "":
-			case len(p[propHTML]) > 0:
-				text, isHTML = narrow(p[propHTML], codepage), true
-			default:
-				text, isHTML = textOfRTF(inflateRTF(p[propRTF]))
-			}
-		case file == nil:
-		case id == attachTitle && file.Name == "":
-			file.Name = narrow(value, codepage)
+			m.props = readProperties(value)
+		case id == attachBegins && len(m.attachments) == maxFiles:
+			return m, errTNEF
+		case id == attachBegins:
+			m.attachments = append(m.attachments, tnefAttachment{})
+			attachment = &m.attachments[len(m.attachments)-1]
+		case attachment == nil:
+		case id == attachTitle:
+			attachment.title = narrow(value, m.codepage)
 		case id == attachContent:
-			file.Data = value
+			attachment.data = value
 		case id == attachProps:
-			p := properties(value, codepage)
-			if name := p[propLongName]; len(name) > 0 {
-				file.Name = string(name)
-			}
-			if file.Data == nil {
-				file.Data = p[propData]
-			}
-			file.Type, file.id = string(p[propMediaType]), string(p[propContentID])
+			attachment.props = readProperties(value)
 		}
 	}
-	for i := range files {
-		files[i].Name = fileName(files[i].Name, files[i].Type)
-	}
-	return files, clean(strings.ReplaceAll(text, "\r\n", "\n")), isHTML, err
+	return m, nil
 }
 
-// properties reads the texts and bytes of a list of MAPI properties by their ids. Texts are returned in UTF-8. A damaged
-// list ends where the damage begins.
-func properties(data []byte, codepage string) map[uint16][]byte {
-	found := map[uint16][]byte{}
+// mapiValue is the value of a MAPI property, or the last of its values.
+type mapiValue struct {
+	kind  uint16
+	value []byte
+}
+
+// properties are MAPI properties by their ids.
+type properties map[uint16]mapiValue
+
+// text returns a property in UTF-8, or "" if it is no text.
+func (p mapiValue) text(codepage string) string {
+	switch p.kind {
+	case typeNarrow:
+		return narrow(p.value, codepage)
+	case typeWide:
+		return wide(p.value)
+	}
+	return ""
+}
+
+// readProperties reads a list of properties. A damaged list ends where the damage begins.
+func readProperties(data []byte) properties {
+	found := properties{}
 	r := bytesReader{data}
 	for range min(r.uint32(), maxTNEFEntries) {
 		kind, id := r.uint16(), r.uint16()
@@ -124,14 +153,7 @@ func properties(data []byte, codepage string) map[uint16][]byte {
 			if r.failed() {
 				return found
 			}
-			switch kind {
-			case 0x1e:
-				found[id] = []byte(narrow(value, codepage))
-			case 0x1f:
-				found[id] = []byte(wide(value))
-			case 0x102:
-				found[id] = value
-			}
+			found[id] = mapiValue{kind, value}
 		}
 	}
 	return found

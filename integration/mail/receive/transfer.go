@@ -12,12 +12,19 @@ import (
 
 // transferDecoded returns the content of a part without its Content-Transfer-Encoding. The parser itself takes the header only in its exact form,
 // and would convert text files to UTF-8.
+// A uuencoded file without a name gets that of its first line.
 func transferDecoded(p *enmime.Part) []byte {
 	switch name := strings.ToLower(p.Header.Get("Content-Transfer-Encoding")); {
 	case strings.Contains(name, "base64"):
 		return fromBase64(p.Content)
 	case strings.Contains(name, "printable"):
 		return decodedAs("Content-Type: application/octet-stream\nContent-Transfer-Encoding: quoted-printable", p.Content)
+	case strings.Contains(name, "uue"): // also x-uuencode and x-uue
+		file, data := uuPart(p.Content)
+		if p.FileName == "" && !strings.HasPrefix(p.ContentType, "text/") {
+			p.FileName = file
+		}
+		return data
 	}
 	return p.Content
 }
