@@ -193,7 +193,7 @@ func (s *Session) customer(ctx context.Context, re uint64, h *protocol.Hello) *p
 	case len(card.Joined) > 0:
 		return protocol.NewError(string(contact.ErrSignedIn.Code))
 	}
-	views, err := s.own(ctx, caller.ID, card, h.Resume)
+	views, err := s.own(ctx, &caller, card, h.Resume)
 	if err != nil {
 		return err
 	}
@@ -265,11 +265,15 @@ func (s *Session) card(ctx context.Context, ref id.Ref) (*ctc.View, *protocol.Er
 }
 
 // own reads a customer's newest conversations and those that the client wants to resume, sorted from the newest to the oldest.
-func (s *Session) own(ctx context.Context, customer id.ID, card *ctc.View, resume []protocol.Cursor) ([]*conv.View, *protocol.Error) {
+// It leaves out those of other inboxes, which may be other brands.
+func (s *Session) own(ctx context.Context, customer *service.Caller, card *ctc.View, resume []protocol.Cursor) ([]*conv.View, *protocol.Error) {
 	var wanted []id.ID
-	for i, line := range slices.Backward(card.GetConversations()) {
+	for _, line := range slices.Backward(card.GetConversations()) {
+		if id.FromBytes(line.Inbox) != customer.Inbox {
+			continue
+		}
 		c := id.FromBytes(line.Conversation)
-		if len(card.Conversations)-i <= maxHelloConversations || slices.ContainsFunc(resume, func(r protocol.Cursor) bool {
+		if len(wanted) < maxHelloConversations || slices.ContainsFunc(resume, func(r protocol.Cursor) bool {
 			return r.Conv == id.Format(id.Conversation, c)
 		}) {
 			wanted = append(wanted, c)
@@ -278,7 +282,7 @@ func (s *Session) own(ctx context.Context, customer id.ID, card *ctc.View, resum
 	for tries := joiningTries; ; tries-- {
 		views, err := s.views(ctx, wanted)
 		views = slices.DeleteFunc(views, func(v *conv.View) bool { return v.DeletedAt != 0 })
-		mine := slices.DeleteFunc(slices.Clone(views), func(v *conv.View) bool { return id.FromBytes(v.Contact) != customer })
+		mine := slices.DeleteFunc(slices.Clone(views), func(v *conv.View) bool { return id.FromBytes(v.Contact) != customer.ID })
 		if err != nil || len(mine) == len(views) || tries == 0 {
 			return mine, err
 		}

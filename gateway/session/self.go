@@ -100,6 +100,7 @@ func (s *Session) followSilently(c id.ID) {
 }
 
 // showPublic sends those of the marked conversations that are followed silently and that the customer may read by now, from their first event.
+// Those of other inboxes stay silent.
 func (s *Session) showPublic(marked []id.ID) {
 	var shown []*hub.Follow
 	s.state.Lock()
@@ -108,7 +109,8 @@ func (s *Session) showPublic(marked []id.ID) {
 		if p == nil || !p.silent {
 			continue
 		}
-		if v := p.follow.View(); v.GetMessages() > 0 && v.DeletedAt == 0 {
+		v := p.follow.View()
+		if v.GetMessages() > 0 && v.DeletedAt == 0 && id.FromBytes(v.Inbox) == s.caller.Load().Inbox {
 			p.silent, shown = false, append(shown, p.follow)
 		}
 	}
