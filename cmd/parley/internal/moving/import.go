@@ -23,7 +23,7 @@ import (
 // Options are those of an import.
 type Options struct {
 	DryRun       bool                // write nothing, and count what would be written
-	SkipSettings bool                // ignore the settings of an export
+	SkipSettings bool                // ignore the settings of an export, except for names
 	Getenv       func(string) string // returns the secrets that the settings name
 	Plan         io.Writer           // gets the changes of the settings
 }
@@ -42,6 +42,7 @@ type writer struct {
 	responses     map[string]bool   // by queue and short name
 	articles      map[string]int    // by articleKey: how many of the centre's articles no record has matched yet
 	takesSettings bool              // the centre had no conversations when the settings came
+	skipped       map[string]names  // by nameKey: of the settings that are not applied
 
 	largeUpload chan struct{} // large files take turns, because on a slow connection they would all miss their deadlines
 
@@ -133,7 +134,9 @@ func (w *writer) write(ctx context.Context, r Record) error {
 		}
 	case r.Customer != nil:
 		return w.customer(ctx, r.Customer)
-	case r.Settings != "" && !w.SkipSettings:
+	case r.Settings != "" && w.SkipSettings:
+		w.readNames(r.Settings)
+	case r.Settings != "":
 		return w.settings(ctx, r.Settings)
 	case r.Integrations != nil && w.takesSettings:
 		o.integrations(r.Integrations)

@@ -83,7 +83,10 @@ func (o *objects) queue(name string) string {
 
 func (o *objects) inbox(name, queue string) string {
 	return o.ensure(id.Inbox, "inboxes", name, func(i string) any {
-		return protocol.InboxConfig{ID: i, Name: name, Style: "messaging", Queue: o.queue(queue), Redact: &[]string{redact.Card}, MailOriginals: new("unless_masked")}
+		return protocol.InboxConfig{
+			ID: i, Name: name, PublicName: o.namesOf(id.Inbox, name).public, Style: "messaging",
+			Queue: o.queue(queue), Redact: &[]string{redact.Card}, MailOriginals: new("unless_masked"),
+		}
 	})
 }
 
@@ -101,7 +104,11 @@ func (o *objects) attribute(a protocol.Attribute) {
 // agent gives a new account the lowest role, whichever it had in the source.
 func (o *objects) agent(a Agent) string {
 	return o.ensure(id.Agent, "agents", a.Login, func(i string) any {
-		c := protocol.AgentConfig{ID: i, Login: spelling.Login(a.Login), Name: cmp.Or(a.Name, a.Login), Role: "agent", Deactivated: a.Deactivated}
+		known := o.namesOf(id.Agent, a.Login)
+		c := protocol.AgentConfig{
+			ID: i, Login: spelling.Login(a.Login), Name: cmp.Or(a.Name, known.internal, a.Login),
+			Alias: known.public, Role: "agent", Deactivated: a.Deactivated,
+		}
 		if address := spelling.Email(a.Email); spelling.IsEmail(address) {
 			c.Email = &address
 		}
