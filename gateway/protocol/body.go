@@ -76,7 +76,7 @@ type Ticket struct {
 	Proactive string `json:"proactive,omitempty" doc:"as in start; the ticket counts as an answer, but does not show the message"`
 
 	Contact string `json:"contact,omitempty" doc:"agents, without conv: the customer; left out: whoever has the e-mail address"`
-	Inbox   string `json:"inbox,omitempty" doc:"agents, without conv: from which it is answered; left out: one that sends e-mails, of the queue if there is one"`
+	Inbox   string `json:"inbox,omitempty" doc:"agents, without conv: from which it is answered; left out: that of the customer’s site, or else one that sends e-mails, of the queue if there is one"`
 	Queue   string `json:"queue,omitempty" doc:"agents: where the ticket waits; left out: in the queue of the conversation or inbox"`
 	Agent   string `json:"agent,omitempty" doc:"agents: to whom it is assigned; left out: it waits in the queue"`
 }

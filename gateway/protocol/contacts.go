@@ -2,7 +2,7 @@ package protocol
 
 // FindContacts is the body of contacts.
 type FindContacts struct {
-	Query string `json:"query,omitempty" doc:"part of the name or the e-mail address"`
+	Query string `json:"query,omitempty" doc:"part of the name or the e-mail address, or the beginnings of their words in any order; also from before a merge"`
 	Page
 }
 

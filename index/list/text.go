@@ -12,7 +12,8 @@ import (
 )
 
 // The text of a conversation contains what a row shows, as it is searched and sorted: name, e-mail address, number, subject and
-// last line. The attributes follow after a mark. Each part ends with a zero byte.
+// last line. The customer's other addresses may follow, and then the attributes, each after a mark.
+// Each part ends with a zero byte.
 const (
 	endOfPart  = 0
 	attributes = 1 // begins each of them
@@ -27,13 +28,26 @@ func textOf(v *conv.View) []byte {
 	for _, part := range [...]string{customer.Name, customer.Email, "#" + strconv.FormatUint(v.Number, 10), v.Subject, v.Last.GetText()} {
 		b = append(append(b, strings.Map(printable, spelling.Search(part))...), endOfPart)
 	}
-	if to := v.Messaging.GetCustomer(); to != nil {
-		b = append(append(b, strings.Map(printable, spelling.Search(to.Id+" "+to.Alias))...), endOfPart)
+	if others := otherAddresses(v); others != "" {
+		b = append(append(b, strings.Map(printable, spelling.Search(others))...), endOfPart)
 	}
 	for _, a := range v.Attributes {
 		b = append(b, attributeText(a)...)
 	}
 	return b
+}
+
+// otherAddresses returns by what the customer is known in a conversation beside what its row shows:
+// the ids in a messaging channel, and the name and the address from before a merge.
+func otherAddresses(v *conv.View) string {
+	var all []string
+	if to := v.Messaging.GetCustomer(); to != nil {
+		all = append(all, to.Id, to.Alias)
+	}
+	if v.Record != nil {
+		all = append(all, v.Name, v.Email)
+	}
+	return strings.Join(all, " ")
 }
 
 func attributeText(v *centre.Value) []byte {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"parley/engine/centre"
 	"parley/engine/contact"
@@ -12,9 +11,7 @@ import (
 	"parley/engine/listing"
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/idn"
-	"parley/engine/spelling"
 	"parley/gateway/protocol"
-	"parley/internal/contactmask"
 	"parley/service"
 )
 
@@ -30,22 +27,18 @@ func findContacts(ctx context.Context, x *service.Exec, b *protocol.FindContacts
 	if r.Err != nil {
 		return nil, r.Err
 	}
-	query := spelling.Search(strings.TrimSpace(b.Query))
+	query := parseContactQuery(b.Query)
 	ok, seen := &protocol.ContactsOK{Contacts: []protocol.ContactRow{}}, map[string]bool{}
 	after, most := b.After, listing.MaxLimit
 	for range maxSearched / listing.MaxLimit {
-		page, err := listPage(ctx, x, &protocol.List{Text: b.Query, After: after, Limit: &most, CountLimit: 1})
+		page, indexed, err := listPage(ctx, x, &protocol.List{Text: query.text, After: after, Limit: &most, CountLimit: 1})
 		if err != nil {
 			return nil, err
 		}
 		ok.Partial = ok.Partial || page.Partial
-		for _, r := range page.Rows {
+		for i, r := range page.Rows {
 			after = r.Cursor
-			name, email := r.Name, r.Email
-			if x.Caller.Masked() {
-				name, email = contactmask.Text(name), ""
-			}
-			if seen[r.Contact] || !strings.Contains(spelling.Search(name), query) && !strings.Contains(spelling.Search(email), query) {
+			if seen[r.Contact] || !query.matches(searchedDetails(x, indexed[i].View)) {
 				continue
 			}
 			seen[r.Contact] = true
@@ -112,7 +105,8 @@ func separateContacts(_ context.Context, x *service.Exec, b *protocol.SeparateCo
 	return service.Plan{Target: x.Target, Body: &ctc.Command{Body: &ctc.Command_Separate{Separate: c}}}, r.Err
 }
 
-// addWithoutConversation fills the last page of a search with customers who have no conversation. No index has them, so the query must be their e-mail address.
+// addWithoutConversation fills the last page of a search with customers who have a record without a conversation, also a merged one.
+// No index has such a record, so the query must be its e-mail address.
 func addWithoutConversation(ctx context.Context, x *service.Exec, ok *protocol.ContactsOK, query string, limit int) *protocol.Error {
 	address, _ := contact.NormaliseEmail(query)
 	if address == "" || x.Caller.Masked() || x.NeedsAllQueues() != nil {
@@ -125,9 +119,22 @@ func addWithoutConversation(ctx context.Context, x *service.Exec, ok *protocol.C
 		if err != nil || len(ok.Contacts) == limit {
 			return err
 		}
-		listed := slices.ContainsFunc(ok.Contacts, func(r protocol.ContactRow) bool { return r.Contact == ref.String() }) // by a merged record
-		if x.ReadsWithoutConversation(v) && v.Email == address && v.Into == nil && !listed {
-			ok.Contacts = append(ok.Contacts, protocol.ContactRow{Contact: ref.String(), Name: v.Name, Email: v.Email, ActiveAt: v.Since})
+		if !x.ReadsWithoutConversation(v) || v.Email != address {
+			continue
+		}
+		if v.Into != nil {
+			v, err = x.LoadContact(ctx, ref)
+		}
+		if err == nil {
+			err = x.MayReadOf(ctx, v)
+		}
+		if service.Passing(err) != nil {
+			return err
+		}
+		customer := id.Format(id.Contact, id.FromBytes(v.GetId()))
+		listed := slices.ContainsFunc(ok.Contacts, func(r protocol.ContactRow) bool { return r.Contact == customer })
+		if err == nil && !listed {
+			ok.Contacts = append(ok.Contacts, protocol.ContactRow{Contact: customer, Name: v.Name, Email: v.Email, ActiveAt: v.Since})
 		}
 	}
 	return err

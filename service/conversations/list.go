@@ -38,7 +38,7 @@ const maxListText = 200
 const maxListFilters = 100
 
 func list(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol.ListOK, *protocol.Error) {
-	ok, err := listPage(ctx, x, b)
+	ok, _, err := listPage(ctx, x, b)
 	if err != nil {
 		return nil, err
 	}
@@ -48,22 +48,22 @@ func list(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol.Lis
 }
 
 // listPage returns the conversations of an agent's queues and teams, and those in which they took part. Filtered by a customer whom they are
-// serving, it returns all of that customer's.
-func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol.ListOK, *protocol.Error) {
+// serving, it returns all of that customer's. It also returns the rows as the index has them.
+func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol.ListOK, []*listing.Row, *protocol.Error) {
 	c := x.Backend.Config()
 	q, bad := listQuery(b, c)
 	switch {
 	case bad != nil:
-		return nil, bad
+		return nil, nil, bad
 	case q.Deleted && !x.Caller.Can(service.ConversationDelete):
-		return nil, x.Caller.Lacks(service.ConversationDelete)
+		return nil, nil, x.Caller.Lacks(service.ConversationDelete)
 	case q.Now == 0:
 		q.Now = x.Now().UnixMilli()
 	}
 	serving := false
 	if len(q.Contact) > 0 && !q.Deleted { // of deleted conversations only queue and team count
 		if serving, bad = x.ServesWhole(ctx, id.FromBytes(q.Contact)); bad != nil {
-			return nil, bad
+			return nil, nil, bad
 		}
 	}
 	q.Viewer, q.Readable = x.Caller.ID.Bytes(), !serving
@@ -75,7 +75,7 @@ func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol
 		}
 	}
 	if b.Team != "" && len(q.Owners) == 0 { // the index would take this for no filter
-		return &protocol.ListOK{Rows: []protocol.ListRow{}}, nil
+		return &protocol.ListOK{Rows: []protocol.ListRow{}}, nil, nil
 	}
 	page, partial := index.List.Ask(ctx, x.Backend, q)
 	ok := &protocol.ListOK{Rows: make([]protocol.ListRow, 0, len(page.Rows)), More: page.More, Total: int(page.Total), Partial: partial,
@@ -88,7 +88,7 @@ func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol
 	for _, counts := range page.Backlog {
 		ok.Backlog = append(ok.Backlog, wire.Backlog(counts))
 	}
-	return ok, nil
+	return ok, page.Rows, nil
 }
 
 func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protocol.Error) {

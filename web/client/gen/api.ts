@@ -7653,7 +7653,7 @@ export interface components {
              * @description 1 to 200, 50 when left out
              */
             limit?: number;
-            /** @description part of the name or the e-mail address */
+            /** @description part of the name or the e-mail address, or the beginnings of their words in any order; also from before a merge */
             query?: string;
         };
         FindSetAside: {
@@ -13508,7 +13508,7 @@ export interface components {
             fields?: {
                 [key: string]: unknown;
             };
-            /** @description agents, without conv: from which it is answered; left out: one that sends e-mails, of the queue if there is one */
+            /** @description agents, without conv: from which it is answered; left out: that of the customer’s site, or else one that sends e-mails, of the queue if there is one */
             inbox?: string;
             language?: string;
             /** @description at most 200 characters */
