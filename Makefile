@@ -38,7 +38,7 @@ pages: ## every browser test; make test runs the everyday ones
 shots: ## pictures of every page and state into shots/, or make shots ONLY=settings
 	node web/e2e/shots.mjs $(ONLY)
 
-pictures: ## the pictures of README.md, of a running demo
+pictures: ## the pictures of README.md and of the guides, of a running demo
 	node web/e2e/pictures.mjs
 
 demo: ## a contact centre on loopback

@@ -3,7 +3,7 @@ package docs
 
 import "embed"
 
-// Files are the Markdown pages and their diagrams, named as in the repository.
+// Files are the Markdown pages and their pictures, named as in the repository.
 //
-//go:embed index.md */*.md pictures/*.svg
+//go:embed index.md */*.md pictures/*.svg pictures/*.webp
 var Files embed.FS

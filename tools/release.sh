@@ -40,7 +40,7 @@ package() {
   install -D -m 644 deploy/debian/default "$root/etc/default/parley"
   install -D -m 644 -t "$root/usr/share/doc/parley" LICENSE NOTICE "${2%/*}/THIRD_PARTY" CHANGELOG.md
   local page
-  for page in docs/index.md docs/*/*.md docs/pictures/*.svg; do install -D -m 644 "$page" "$root/usr/share/doc/parley/${page#docs/}"; done
+  for page in docs/index.md docs/*/*.md docs/pictures/*.{svg,webp}; do install -D -m 644 "$page" "$root/usr/share/doc/parley/${page#docs/}"; done
   install -D -m 644 deploy/prometheus/alerts.yaml deploy/grafana/parley.json -t "$root/usr/share/doc/parley/monitoring"
   install -D -m 644 deploy/nginx.conf deploy/Caddyfile -t "$root/usr/share/doc/parley/examples"
   mkdir -p "$root/etc/parley" "$root/DEBIAN"

@@ -39,6 +39,10 @@ test('every page opens from the list and has one title; axe has nothing to say',
     await page.goto(href);
     assert.equal(await page.getByRole('heading', { level: 1 }).textContent(), title);
     assert.equal(await page.locator('[aria-current=page]').textContent(), title);
+    const broken = await page.evaluate(() =>
+      [...document.images].filter((i) => i.naturalWidth === 0).map((i) => i.src),
+    );
+    assert.deepEqual(broken, []);
     if (LOOKED_AT.includes(new URL(href).pathname)) await accessible(one, href);
   }
   await quiet(one);

@@ -1,50 +1,101 @@
-// The pictures of the README, taken of a running demo: an agent's console, and the chat on the shop page. Writes docs/pictures/.
-import { mkdirSync } from 'node:fs';
+// Takes the pictures of the README and of the guides from running demos, and writes them to docs/pictures/.
+// With names as arguments it takes only those pictures, such as `readme` or `dashboard`.
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from './lib/build.mjs';
 import { centre } from './lib/centre.mjs';
+import { GUIDE_PICTURES, guideScene } from './lib/guidePictures.mjs';
 
 const out = join(dirname(fileURLToPath(import.meta.url)), '..', '..', 'docs', 'pictures');
+const only = process.argv.slice(2);
+/** @param {string} name */
+const wanted = (name) => only.length === 0 || only.includes(name);
+
+/** An agent's console, and the chat on the shop page. */
+async function readmePictures() {
+  const place = await centre();
+  try {
+    const marta = await place.agent(0, { viewport: { width: 1360, height: 800 } });
+    await marta.presence('Online');
+    const talk = async (name, email, text, answer) => {
+      const one = await place.visitor({ viewport: { width: 1100, height: 720 } });
+      await one.open();
+      await one.begin({ name, email, text });
+      await marta.accept(name);
+      await marta.line(text).waitFor();
+      if (answer) await marta.say(answer);
+      if (answer) await one.line(answer).waitFor();
+      return one;
+    };
+    await talk(
+      'Tomasz Wiśniewski',
+      'tomasz@example.org',
+      'Is the Fjell 3 tent in stock in your Hamburg shop?',
+      'Yes, two of them. Shall I put one aside for you?',
+    );
+    await talk('Lucía Fernández', 'lucia@example.org', 'Could I change the delivery address?');
+    const anna = await talk(
+      'Anna Vogel',
+      'anna@example.org',
+      'Hello! The second box arrived today, but the pole set is missing.',
+      'I am sorry about that. I am asking our warehouse right now.',
+    );
+    await marta.note('The warehouse says: the poles left in a parcel of their own, due tomorrow.');
+    await marta.say('The poles are in a parcel of their own. It arrives tomorrow.');
+    await anna.say('Great, just in time for the weekend. Thank you!');
+    await marta.line('just in time').waitFor();
+    await anna.line('just in time').waitFor();
+    await marta.page.waitForTimeout(2_000); // the numbers of the queues come once a second
+    await marta.page.screenshot({ path: join(out, 'console.png') });
+    await anna.page.screenshot({ path: join(out, 'chat.png') });
+  } finally {
+    await place.close();
+  }
+}
+
+/**
+ * Saves the window as WebP, which Playwright does not offer. The program embeds these files, and as
+ * PNG they would be over twice as large.
+ * @param {import('playwright-core').Page} page
+ * @param {string} name
+ */
+async function saveWebP(page, name) {
+  await page.mouse.move(0, 0);
+  await page.waitForTimeout(2_000); // the numbers of the queues come once a second
+  const session = await page.context().newCDPSession(page);
+  const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 80 });
+  writeFileSync(join(out, `${name}.webp`), data, 'base64');
+}
+
+/** @param {string[]} names */
+async function guidePictures(names) {
+  const place = await centre({ history: true });
+  try {
+    const scene = await guideScene(place);
+    for (const name of names) {
+      try {
+        await saveWebP(await GUIDE_PICTURES[name](scene), name);
+      } catch (error) {
+        console.error(`${name}: ${error.message}`);
+        process.exitCode = 1;
+      }
+    }
+  } finally {
+    await place.close();
+  }
+}
+
+const unknown = only.filter((name) => name !== 'readme' && !(name in GUIDE_PICTURES));
+if (unknown.length > 0) throw new Error(`there is no picture ${unknown.join(', ')}`);
+
 mkdirSync(out, { recursive: true });
 const built = build();
-const place = await centre();
 try {
-  const marta = await place.agent(0, { viewport: { width: 1360, height: 800 } });
-  await marta.presence('Online');
-  const talk = async (name, email, text, answer) => {
-    const one = await place.visitor({ viewport: { width: 1100, height: 720 } });
-    await one.open();
-    await one.begin({ name, email, text });
-    await marta.accept(name);
-    await marta.line(text).waitFor();
-    if (answer) await marta.say(answer);
-    if (answer) await one.line(answer).waitFor();
-    return one;
-  };
-  await talk(
-    'Tomasz Wiśniewski',
-    'tomasz@example.org',
-    'Is the Fjell 3 tent in stock in your Hamburg shop?',
-    'Yes, two of them. Shall I put one aside for you?',
-  );
-  await talk('Lucía Fernández', 'lucia@example.org', 'Could I change the delivery address?');
-  const anna = await talk(
-    'Anna Vogel',
-    'anna@example.org',
-    'Hello! The second box arrived today, but the pole set is missing.',
-    'I am sorry about that. I am asking our warehouse right now.',
-  );
-  await marta.note('The warehouse says: the poles left in a parcel of their own, due tomorrow.');
-  await marta.say('The poles are in a parcel of their own. It arrives tomorrow.');
-  await anna.say('Great, just in time for the weekend. Thank you!');
-  await marta.line('just in time').waitFor();
-  await anna.line('just in time').waitFor();
-  await marta.page.waitForTimeout(2_000); // the numbers of the queues come once a second
-  await marta.page.screenshot({ path: join(out, 'console.png') });
-  await anna.page.screenshot({ path: join(out, 'chat.png') });
+  if (wanted('readme')) await readmePictures();
+  const names = Object.keys(GUIDE_PICTURES).filter(wanted);
+  if (names.length > 0) await guidePictures(names);
 } finally {
-  await place.close();
   built.remove();
 }
 console.log(`pictures in ${out}`);

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"mime"
 	"net/http"
 	"path"
 	"strings"
@@ -24,7 +25,7 @@ type Help struct {
 	groups    []group
 	pages     map[string]*page
 	redirects map[string]*page  // by name without the folder, which was the address up to 0.3.0
-	pictures  map[string][]byte // SVG, by path
+	pictures  map[string][]byte // by path
 	style     []byte
 	tag       string // strong ETag of everything: pages change with the binary only
 }
@@ -146,7 +147,7 @@ func (h *Help) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if picture := h.pictures[name]; picture != nil {
-		head.Set("Content-Type", "image/svg+xml")
+		head.Set("Content-Type", mime.TypeByExtension(path.Ext(name)))
 		_, _ = w.Write(picture)
 		return
 	}

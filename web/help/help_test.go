@@ -67,6 +67,17 @@ func TestPages(t *testing.T) {
 	}
 }
 
+// A browser shows a picture only with its type, because the answers forbid sniffing.
+func TestPicturesHaveTheirType(t *testing.T) {
+	h := made(t)
+	for name, want := range map[string]string{"architecture.svg": "image/svg+xml", "dashboard.webp": "image/webp"} {
+		w := get(h, "/help/pictures/"+name)
+		if got := w.Header().Get("Content-Type"); w.Code != http.StatusOK || got != want {
+			t.Errorf("%s: %d with the type %q, want %q", name, w.Code, got, want)
+		}
+	}
+}
+
 // The addresses of 0.3.0 lead to their pages, also behind a proxy that serves parley below a path.
 func TestOldAddressesRedirect(t *testing.T) {
 	h := made(t)
