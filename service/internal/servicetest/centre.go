@@ -1,5 +1,6 @@
 // Package servicetest runs the table of commands on a node in memory, for the tests of the packages below service. A Client calls the
-// table directly, so there are no sockets, pushes, rate limits or masked contact details. The tests of gateway cover those.
+// table directly, so there are no sockets, pushes or rate limits. The tests of gateway cover those. Answers are
+// projected for the caller, as a transport does.
 package servicetest
 
 import (

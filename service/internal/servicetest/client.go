@@ -16,6 +16,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/gateway/rest/openapitest"
 	"parley/service"
+	"parley/service/wire"
 )
 
 // address is the network address of all clients.
@@ -137,7 +138,12 @@ func (c *Client) run(command *service.Command, key string, raw []byte) (any, *pr
 	}
 	ctx, cancel := context.WithTimeout(c.T.Context(), cmp.Or(command.Within, 5*time.Second))
 	defer cancel()
-	return command.Await(ctx, x, body)
+	ok, err := command.Await(ctx, x, body)
+	reader, config := caller.Reader(), x.Backend.Config()
+	if err != nil {
+		return nil, wire.Project(reader, config, err)
+	}
+	return wire.Project(reader, config, ok), nil
 }
 
 func (c *Client) encode(v any) []byte {
