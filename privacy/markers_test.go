@@ -22,9 +22,6 @@ const card = "4111111111111111"
 
 var marker = regexp.MustCompile(`\[parley\.([\w.]+)/` + card + `\]`)
 
-// mailHeaders are the fields that contain only e-mail addresses, which contactmask recognises by their form.
-var mailHeaders = []protoreflect.Name{"from", "to", "cc", "reply_to", "copies"}
-
 // marked returns messages of a type with a marker in every string, at any depth. Together they have every case of every oneof.
 func marked[M proto.Message](empty M) (all []M) {
 	for _, m := range variants(empty.ProtoReflect().New(), nil) {
@@ -68,11 +65,7 @@ func variants(m protoreflect.Message, within []protoreflect.MessageDescriptor) [
 func valuesOf(m protoreflect.Message, f protoreflect.FieldDescriptor, within []protoreflect.MessageDescriptor) (all []protoreflect.Value) {
 	switch {
 	case f.Kind() == protoreflect.StringKind:
-		text := "[" + string(f.FullName()) + "/" + card + "]"
-		if sensitive.Of(f) == contactDetail && slices.Contains(mailHeaders, f.Name()) {
-			text += "@example.org"
-		}
-		return append(all, protoreflect.ValueOfString(text))
+		return append(all, protoreflect.ValueOfString("["+string(f.FullName())+"/"+card+"]"))
 	case f.Kind() == protoreflect.BytesKind:
 		return append(all, protoreflect.ValueOfBytes(anyID.Bytes()))
 	case f.Kind() == protoreflect.Uint64Kind: // a text may count only with the seq of its event
