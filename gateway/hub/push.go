@@ -18,8 +18,8 @@ func (t *topic) onlinePush() protocol.Push {
 
 func (t *topic) name() string { return id.Format(id.Conversation, t.feed.ref.ID) }
 
-// push encodes a frame once for each reader and sends it to the follows selected by to. The frame may be dropped. Agents who have lost the
-// conversation do not receive it. The lock must be held.
+// push encodes a frame once for each reader and sends it to the follows selected by to. The frame may be
+// dropped. Agents who have lost the conversation do not receive it. The lock must be held.
 func (t *topic) push(p protocol.Push, to func(f *Follow) bool) {
 	var frames [centre.Readers][]byte
 	c := t.feed.hub.Backend.Config()

@@ -16,7 +16,10 @@ import (
 
 // ScopeOf returns the scope for the events of a conversation.
 func ScopeOf(r centre.Reader, v *conv.View, c *centre.Config) *Scope {
-	return &Scope{Reader: r, Conv: id.FromBytes(v.Id), Contact: id.FromBytes(v.Contact), Customer: v.Name, Config: c, View: v}
+	return &Scope{
+		Reader: r, Config: c, View: v,
+		Conv: id.FromBytes(v.Id), Contact: id.FromBytes(v.Contact), Customer: v.Name,
+	}
 }
 
 // Row returns a conversation for an agent. In the view the customer's marks are public numbers; toSeq translates them.
