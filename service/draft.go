@@ -55,6 +55,9 @@ func (d *Draft) Load(ctx context.Context, command string, body json.RawMessage) 
 	return err
 }
 
+// Config returns the present configuration. Later commands do not change the result.
+func (d *Draft) Config() *centre.Config { return d.backend.Config() }
+
 // Run executes a command that changes the configuration. It returns the answer, and by how much the version has grown, which is 0 if
 // the command has no effect.
 func (d *Draft) Run(ctx context.Context, command string, body json.RawMessage) (ok any, versions uint64, _ *protocol.Error) {

@@ -102,6 +102,7 @@ func TestThePlanShowsEachChange(t *testing.T) {
     resolve: 2d
 - label "007" (archived)
 - policy "Billing"
+! agent "marta" gains all permissions of the role administrator; access to all conversations
 3 to create, 6 to change, 2 to remove.
 `)
 		for i, q := range before.Queues {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"parley/client"
+	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/internal/backoff"
 )
@@ -127,7 +128,18 @@ func snapshotOf(version uint64, answers values) (*snapshot, error) {
 			s.objects[k] = append(s.objects[k], o)
 		}
 	}
+	s.dropDeletedBots()
 	return s, nil
+}
+
+// dropDeletedBots removes the id that an inbox keeps of a deleted bot. It has no effect, and a file cannot name it.
+func (s *snapshot) dropDeletedBots() {
+	for _, inbox := range s.objects[kindOf(id.Inbox)] {
+		isItsBot := func(bot *object) bool { return bot.id == inbox.values["bot"] }
+		if !slices.ContainsFunc(s.objects[kindOf(id.Bot)], isItsBot) {
+			delete(inbox.values, "bot")
+		}
+	}
 }
 
 // listSecrets adds the sections of the parts of inboxes to the answers, and a variable for each secret that the centre has.

@@ -179,9 +179,13 @@ func (d *decoder) scalar(s *shape, key, text string, at position) any {
 		}
 		d.faults.add(at, "%s is %s, not %.60q", key, want, text)
 	case s.refers != 0 && text != "":
+		if s.notifies {
+			text, _ = cutNotified(text)
+		}
 		return d.resolve(kindOf(s.refers), text, at)
 	case s.mentions:
-		return MentionsByID(text, func(k id.Kind, name string) string { return d.resolve(kindOf(k), name, at) })
+		find := func(k id.Kind, name string) string { return d.resolve(kindOf(k), name, at) }
+		return unescapeMentions(MentionsByID(text, find))
 	case s.words != nil && !slices.Contains(s.words, text):
 		d.faults.add(at, "%s is one of %s, not %.60q", key, strings.Join(s.words, ", "), text)
 	default:

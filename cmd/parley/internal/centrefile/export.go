@@ -212,10 +212,12 @@ var (
 // text returns a text as files have it: with names in place of ids, and without a password.
 func (w *writer) text(s *shape, v string) string {
 	switch {
+	case s.refers != 0 && s.notifies:
+		v = formatNotified(w.names[v])
 	case s.refers != 0:
 		v = w.names[v]
 	case s.mentions:
-		v = MentionsByName(v, w.names)
+		v = MentionsByName(escapeMentions(v), w.names)
 	case isURL(s.name):
 		v = RedactURL(v)
 	}

@@ -156,9 +156,12 @@ func (m *matcher) identify(k *kind) {
 }
 
 // isNewFallbackRole recognises the role that another centre has created for people without a group. Its id gives it that meaning.
+// A role that only has its name must not get the id, because people who lose a group would then get its rights.
 func (m *matcher) isNewFallbackRole(e *entry) bool {
+	is := func(key, value string) bool { return e.node.get(key) != nil && e.node.get(key).text == value }
 	permissions := e.node.get("permissions")
-	return e.label == centre.FallbackRoleName && (permissions == nil || len(permissions.items) == 0) &&
+	return e.label == centre.FallbackRoleName && is("base", "agent") && is("scope", centre.ScopeOwn) &&
+		(permissions == nil || permissions.form == list && len(permissions.items) == 0) &&
 		!slices.ContainsFunc(m.centre.objects[e.kind], func(o *object) bool { return o.id == id.Format(id.Role, centre.FallbackRole) })
 }
 
@@ -241,7 +244,33 @@ func (m *matcher) read(e *entry) {
 	before := len(*m.faults)
 	e.values = e.kind.shape.clean(m.record(e.kind.shape, e.node, also...)).(values)
 	e.faulty = len(*m.faults) > before
+	if e.old != nil {
+		m.keepNotified(e)
+	}
 	if e.old != nil && e.values["pool"] == nil && e.old.values["pool"] != nil { // a queue stays in its pool
 		e.values["pool"] = e.old.values["pool"]
+	}
+}
+
+// keepNotified reads notify: supervisors as the agent with that login, if that is whom the action notifies in the
+// centre. Exports of release 0.4 have the same word for both.
+func (m *matcher) keepNotified(e *entry) {
+	actions, _ := e.values["actions"].([]any)
+	old, _ := e.old.values["actions"].([]any)
+	notifies := func(whom string) bool {
+		return slices.ContainsFunc(old, func(action any) bool { return same(values{"do": "notify", "value": whom}, action) })
+	}
+	for i, one := range actions {
+		action, _ := one.(values)
+		word, _ := action["value"].(string)
+		if action["do"] != "notify" || !isAudience(word) {
+			continue
+		}
+		for _, agent := range m.present[kindOf(id.Agent)][word] {
+			inPlace := i < len(old) && same(values{"do": "notify", "value": agent.id}, old[i])
+			if inPlace || notifies(agent.id) && !notifies(word) {
+				action["value"] = agent.id
+			}
+		}
 	}
 }

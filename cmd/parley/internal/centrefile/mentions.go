@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 
+	"parley/engine/centre"
 	"parley/engine/id"
 )
 
@@ -12,6 +13,43 @@ var (
 	mentionByID   = regexp.MustCompile(`@(` + id.Agent.Prefix() + `|` + id.Team.Prefix() + `)_[0-9a-f]{32}`)
 	mentionByName = regexp.MustCompile(`@\{(agent|team):([^}\n]+)\}`)
 )
+
+// A text that only looks like a mention gets a backslash behind its @, and so does one that looks like the result.
+var (
+	likeMention    = regexp.MustCompile(`@(\\*\{(?:agent|team):)`)
+	escapedMention = regexp.MustCompile(`@\\(\\*\{(?:agent|team):)`)
+)
+
+func escapeMentions(text string) string   { return likeMention.ReplaceAllString(text, `@\$1`) }
+func unescapeMentions(text string) string { return escapedMention.ReplaceAllString(text, `@$1`) }
+
+// isAudience reports whether the value of the action notify is a word for people, and not an agent.
+func isAudience(value string) bool {
+	return value == centre.NotifyAssignee || value == centre.NotifySupervisors
+}
+
+// notifiedPrefix marks a login in the action notify that would be taken for a word.
+const notifiedPrefix = "agent:"
+
+// formatNotified returns a login as the action notify has it.
+func formatNotified(login string) string {
+	if _, marked := cutNotified(login); marked || isAudience(login) {
+		return notifiedPrefix + login
+	}
+	return login
+}
+
+// cutNotified is the inverse of formatNotified. Other logins that begin with the prefix stay as they are.
+func cutNotified(text string) (login string, marked bool) {
+	word := text
+	for strings.HasPrefix(word, notifiedPrefix) {
+		word = word[len(notifiedPrefix):]
+	}
+	if word == text || !isAudience(word) {
+		return text, false
+	}
+	return text[len(notifiedPrefix):], true
+}
 
 // MentionedIDs returns the ids by which a text mentions agents and teams.
 func MentionedIDs(text string) (all []string) {

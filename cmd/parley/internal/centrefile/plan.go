@@ -36,6 +36,7 @@ type Plan struct {
 	names   map[string]string // by id
 	changes []*change
 	steps   []step
+	gains   []string // of rights, as lines
 }
 
 // change is an object that is created, changed or removed.
@@ -259,7 +260,7 @@ func (p *Plan) EachNew(visit func(section, id, name string)) {
 // Writes returns how many commands Apply sends. Without changes, these send secrets.
 func (p *Plan) Writes() int { return len(p.steps) }
 
-// Print writes the changes, the notes and a summary.
+// Print writes the changes, the gains of rights, the notes and a summary.
 func (p *Plan) Print(out io.Writer) error {
 	w := &writer{names: p.names}
 	created, removed := 0, 0
@@ -280,8 +281,8 @@ func (p *Plan) Print(out io.Writer) error {
 			}
 		}
 	}
-	for _, note := range p.Notes {
-		w.WriteString(note + "\n")
+	for _, line := range slices.Concat(p.gains, p.Notes) {
+		w.WriteString(line + "\n")
 	}
 	if len(p.changes) == 0 {
 		w.WriteString("No changes.\n")

@@ -45,6 +45,7 @@ func (p *Plan) schedule(ctx context.Context, centre *snapshot, faults *Faults) e
 			}
 		}
 	}
+	before := s.draft.Config()
 	// New bots are first, because only the server knows whether it may send requests to their addresses. Secrets alone are last.
 	turn := func(c *change) int { return slices.Index([]bool{c.isNewBot(), !c.secrets, true}, true) }
 	pending := slices.SortedStableFunc(slices.Values(p.changes), func(a, b *change) int { return turn(a) - turn(b) })
@@ -57,6 +58,7 @@ func (p *Plan) schedule(ctx context.Context, centre *snapshot, faults *Faults) e
 	}
 	s.writeAll(ctx, slices.DeleteFunc(pending, func(c *change) bool { return slices.Contains(roles, c) }))
 	s.writeAll(ctx, roles)
+	p.gains = listGains(before, s.draft.Config())
 	return ctx.Err()
 }
 

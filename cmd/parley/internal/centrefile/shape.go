@@ -38,6 +38,7 @@ type shape struct {
 	words     []string // all that a text can be; nil = any text
 	refers    id.Kind  // of the object whose id a text is
 	mentions  bool     // a text can mention agents and teams
+	notifies  bool     // a text is a login, or a word that isAudience accepts
 	required  bool
 	byDefault any             // has the same meaning as no value; nil = only the zero value has
 	setting   *centre.Setting // nil for a field that is not declared in engine/centre
@@ -152,7 +153,7 @@ func (s *shape) in(f *shape, v values) *shape {
 		return f
 	}
 	value := *f
-	value.refers, value.mentions = s.valueKind(v), v["do"] == "note"
+	value.refers, value.mentions, value.notifies = s.valueKind(v), v["do"] == "note", v["do"] == "notify"
 	return &value
 }
 
@@ -166,7 +167,7 @@ func conditionRefers(v values) id.Kind {
 
 func actionRefers(v values) id.Kind {
 	do, _ := v["do"].(string)
-	if do == "notify" && (v["value"] == centre.NotifyAssignee || v["value"] == centre.NotifySupervisors) {
+	if value, _ := v["value"].(string); do == "notify" && isAudience(value) {
 		return 0
 	}
 	return map[string]id.Kind{"add_label": id.Label, "remove_label": id.Label, "assign": id.Agent, "notify": id.Agent, "transfer": id.Queue}[do]
