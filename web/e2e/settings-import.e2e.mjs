@@ -22,8 +22,8 @@ const FILE = [
 
 const open = (path, prepare) => place.open(path, { self: 'Lindiwe', calm: true, before: prepare });
 
-async function choose({ page }, text) {
-  const file = { name: 'agents.csv', mimeType: 'text/csv', buffer: Buffer.from(text, 'latin1') };
+async function choose({ page }, text, encoding = 'latin1') {
+  const file = { name: 'agents.csv', mimeType: 'text/csv', buffer: Buffer.from(text, encoding) };
   await page.getByRole('button', { name: 'Import agents' }).click();
   await page.locator('dialog input[type=file]').setInputFiles(file);
   return page.getByRole('dialog');
@@ -87,6 +87,29 @@ test('ci: imported agents get their links by e-mail, and a reply does not give a
   await choose(one, FILE);
   await sheet.getByText('New agents: 0. Changed: 0. Unchanged: 2.').waitFor();
   assert.equal(await sheet.getByRole('button', { name: 'Save agents' }).count(), 0);
+  await one.leave();
+});
+
+test('a custom role named Admin survives its export, and the preview marks a promotion', async () => {
+  const one = await open('/settings/agents', async ({ centre }) => {
+    const { Lindiwe } = centre.agents;
+    const { id } = await Lindiwe.call('put_role', { name: 'Admin', base: 'agent', scope: 'own', mask_contacts: true });
+    await Lindiwe.call('put_agent', { name: 'Tom Weber', login: 'tom', role: 'agent', custom_role: id });
+  });
+  const download = one.page.waitForEvent('download');
+  await one.page.getByRole('button', { name: 'Export', exact: true }).click();
+  const exported = await readFile(await (await download).path(), 'utf8');
+  assert.match(exported, /,tom,,Admin \(custom\),/);
+  const sheet = await choose(one, exported.replace(' (custom)', ''), 'utf8'); // as release 0.4 wrote it
+  assert.match(await sheet.getByText(/^New agents:/).textContent(), /^New agents: 0\. Changed: 0\./);
+  await sheet.getByRole('button', { name: 'Close' }).click();
+
+  await choose(one, 'username,name,role\nida,Ida,agent\ntom,,administrator\njo,Jo,admin');
+  await sheet.getByText('Agents who get more rights: 1.').waitFor();
+  await sheet.getByText('Row 4: "admin" can mean more than one role').waitFor();
+  const first = await sheet.getByRole('row').nth(1).textContent();
+  assert.match(first, /Higher role: Administrator.*Sees contact details.*Wider scope: All.*Tom Weber/);
+  await look(one, 'gains');
   await one.leave();
 });
 

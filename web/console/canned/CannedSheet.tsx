@@ -16,7 +16,7 @@ import { Icon } from '../ui/Icon';
 import { Sheet } from '../ui/Sheet';
 import { useDrawn } from '../ui/useDrawn';
 import { ActionEditor } from './ActionEditor';
-import { type Fault, parts, read, write } from './cannedFile';
+import { changedLines, type Fault, parts, read, write } from './cannedFile';
 import type { CannedList } from './cannedList';
 import { filled } from './variables';
 import { count, t } from './locales';
@@ -422,7 +422,7 @@ export function Import({ file, scope: usual = 'own', done, changed }: ImportProp
     const sum = { added: 0, changed: 0 };
     const told = () => t('imported', { added: number(sum.added), changed: number(sum.changed) });
     try {
-      for (const part of parts(found!.lines)) {
+      for (const part of parts(changedLines(found!.lines, await everything(live)))) {
         const ok = await live.connection.call('import_answers', part);
         sum.added += ok.added;
         sum.changed += ok.changed;

@@ -1,7 +1,8 @@
 import type { Canned } from '@parley/client';
 import { expect, test } from 'vitest';
+import { Dice, SEEDS } from '../files/awkward.setup';
 import { example, guessed } from '../files/examples.setup';
-import { parts, read, write } from './cannedFile';
+import { changedLines, parts, read, write } from './cannedFile';
 
 const QUEUES = [{ id: 'que_1', name: 'Sales' }];
 const canned = (short: string, text: string, scope: Canned['scope'] = 'own', queue?: string): Canned => ({
@@ -33,6 +34,23 @@ test('what is written is read back, formulas and quotes with it', () => {
   expect(back.lines.map(({ row: _, ...line }) => line)).toEqual(
     all.map(({ short, text, scope, queue }) => ({ short, text, scope, queue })),
   );
+});
+
+test('an export that is imported sends nothing, and a changed text is sent', () => {
+  for (const seed of SEEDS) {
+    const dice = new Dice(seed);
+    const queues = dice.names(4).map((name, n) => ({ id: `que_${n}`, name }));
+    const shorts = dice.names(8).filter((short) => !/\s/.test(short));
+    const texts = dice.names(shorts.length);
+    const all = shorts.map((short, n) => {
+      const scope = dice.pick(['own', 'everyone', 'queue'] as const);
+      return canned(`${short}${n}`, texts[n]!, scope, scope === 'queue' ? dice.pick(queues).id : undefined);
+    });
+    const { lines: found, faults } = read(write(all, queues), queues, { scope: 'own' })!;
+    expect([faults, changedLines(found, all)], `seed ${seed}`).toEqual([[], []]);
+    const others = all.map((one) => ({ ...one, text: `${one.text}!` }));
+    expect(changedLines(found, others), `seed ${seed}`).toHaveLength(all.length);
+  }
 });
 
 const TABLE = 'Short name;Text\r\nhi;Grüße, Anna\r\n\r\nbye;Tschüss\r\n';

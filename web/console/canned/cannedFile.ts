@@ -1,6 +1,7 @@
 import type { Canned, Named } from '@parley/client';
+import { byName } from '../files/byName';
 import { csv } from '../files/csv';
-import { readCsv, type RowFault, sameName } from '../files/readCsv';
+import { readCsv, type RowFault } from '../files/readCsv';
 
 /** A canned response of a file, with its row there. */
 export interface Line {
@@ -51,16 +52,16 @@ export function read(
   const lines: Line[] = [];
   const faults: Fault[] = table.faults;
   const seen = new Set<string>();
+  const queuesNamed = byName(queues, (q) => q.name);
   for (const { row, cells } of table.rows) {
     const cell = (at: number) => cells[at] ?? '';
     const line: Line = { row, short: cell(short).replace(/^\//, ''), text: cell(text), ...other };
     const named = cell(scope).toLowerCase();
     if (named === 'own' || named === 'everyone') Object.assign(line, { scope: named, queue: undefined });
-    if (named === 'queue' || (named === '' && cell(queue) !== ''))
-      Object.assign(line, {
-        scope: 'queue',
-        queue: queues.find((q) => sameName(q.name, cell(queue)))?.id,
-      });
+    if (named === 'queue' || (named === '' && cell(queue) !== '')) {
+      const found = queuesNamed(cell(queue));
+      Object.assign(line, { scope: 'queue', queue: found.length === 1 ? found[0]!.id : undefined });
+    }
     const key = `${line.scope} ${line.queue} ${line.short.toLowerCase()}`;
     const fault = (what: Fault['what'], name = line.short) => faults.push({ row, what, name });
     if (line.short === '' || /\s/.test(line.short) || [...line.short].length > 50) fault('short');
@@ -75,6 +76,17 @@ export function read(
     }
   }
   return { lines, faults: faults.sort((a, b) => a.row - b.row) };
+}
+
+/**
+ * Returns the lines that differ from the present responses. A cell loses the white space around its text, and a slash
+ * before a short name, so these do not count.
+ */
+export function changedLines(lines: readonly Line[], present: readonly Canned[]): Line[] {
+  const key = ({ scope, queue, short, text }: Omit<Line, 'row'>) =>
+    JSON.stringify([scope, queue || '', short.replace(/^\/+/, ''), text.trim().normalize()]);
+  const known = new Set(present.map(key));
+  return lines.filter((line) => !known.has(key(line)));
 }
 
 /** What one command may bring: a frame of the protocol holds it in any language, and so does an entry of the log. */

@@ -1,5 +1,6 @@
 import { type ReactNode, useId } from 'react';
 import { number } from '../i18n';
+import { Icon } from '../ui/Icon';
 import { usePaged } from '../ui/Pager';
 import { list, t } from './locales';
 import type { RowFault } from './readCsv';
@@ -87,6 +88,16 @@ export function ImportPreview<T>({ source, problem, summary, faults, columns, ro
       )}
       {pager}
     </div>
+  );
+}
+
+/** Marks a change that gives somebody more rights. */
+export function GainMark({ children }: { children: ReactNode }) {
+  return (
+    <span className="gain t-warn">
+      <Icon name="warn" className="sm" />
+      <span>{children}</span>
+    </span>
   );
 }
 

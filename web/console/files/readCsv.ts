@@ -41,8 +41,8 @@ export function readCsv(text: string, isHeader: (cells: readonly string[]) => bo
   return undefined;
 }
 
-/** The form in which a cell and a name are compared. Case, no-break spaces and the storage of accents do not count. */
-export const nameKey = (name: string) => name.normalize('NFKC').toLowerCase();
+/** The form in which a cell and a name are compared. Case, kinds of spaces and the storage of accents do not count. */
+export const nameKey = (name: string) => name.normalize('NFKC').toLowerCase().trim();
 
 export const sameName = (a: string, b: string) => nameKey(a) === nameKey(b);
 
@@ -81,7 +81,7 @@ function split(text: string, separator: string): (Row & { open: boolean })[] {
       }
       if (text[at] !== separator) break;
     }
-    row.cells = row.cells.map((cell) => unescaped(cell.replaceAll('\0', '').trim()));
+    row.cells = row.cells.map((cell) => unescaped(cell.replaceAll('\0', '')).trim());
   }
   return rows;
 }

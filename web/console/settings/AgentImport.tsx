@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { save as saveFile } from '../../kit/save';
-import { FaultList, ImportPreview, rowFaultText } from '../files/ImportPreview';
-import { t } from '../files/locales';
+import { FaultList, GainMark, ImportPreview, rowFaultText } from '../files/ImportPreview';
+import { list, t } from '../files/locales';
 import { type OpenFile, openFile, useSource } from '../files/source';
 import { number } from '../i18n';
 import { useLive } from '../session/context';
@@ -14,9 +14,12 @@ import { useEditor, useEditorState } from './editorContext';
 import { InviteImported, Progress } from './InviteImported';
 import { t as s } from './locales';
 import { writeAgents } from './model/agentExport';
-import { type AgentRow, type AgentTable, type Column, columnLabel, COLUMNS, readAgents } from './model/agentImport';
+import { type AgentRow, type Column, columnLabel, COLUMNS } from './model/agentFile';
+import { type AgentTable, readAgents } from './model/agentImport';
 import { byId, type Config } from './model/config';
 import { optionsOf } from './model/fields';
+import { type Gain, GAINS, gainsIn } from './model/gains';
+import { BUILT_IN, CUSTOM } from './model/roleNames';
 import { saveAgents, type SavedAgents } from './model/saveAgents';
 import { useLoadAgents } from './useShownAgents';
 import './agents.css';
@@ -99,7 +102,8 @@ function AgentSheet({ file, present, close }: { file: OpenFile; present: Config;
   const source = useSource(file);
   const [config] = useState(present);
   const found = useMemo(() => readAgents(source.text, config), [source.text, config]);
-  const changes = useMemo(() => found?.rows.filter((r) => r.change !== 'same') ?? [], [found]);
+  const changes = useMemo(() => changesOf(found?.rows ?? [], config), [found, config]);
+  const gaining = changes.filter((r) => r.gains.length > 0).length;
   const columns = useMemo(
     () => COLUMNS.filter((column) => changes.some((r) => cell(r, column, config) !== '')),
     [changes, config],
@@ -133,15 +137,16 @@ function AgentSheet({ file, present, close }: { file: OpenFile; present: Config;
         <ImportPreview
           source={source}
           problem={found ? undefined : t('agentsNoColumn')}
-          summary={found && summary(found)}
+          summary={
+            <>
+              {found && summary(found)}
+              {gaining > 0 && <GainMark>{t('agentsGaining', { n: number(gaining) })}</GainMark>}
+            </>
+          }
           faults={found?.faults.map(faultText) ?? []}
           columns={[t('rowNumber'), t('agentsChange'), ...columns.map(columnLabel)]}
           rows={changes}
-          cells={(r) => [
-            r.row,
-            t(r.change === 'new' ? 'agentsNew' : 'agentsChanged'),
-            ...columns.map((c) => cell(r, c, config)),
-          ]}
+          cells={(r) => [r.row, <Change key="change" row={r} />, ...columns.map((c) => cell(r, c, config))]}
         />
       )}
       {saving && <Progress done={done} of={changes.length} />}
@@ -161,10 +166,37 @@ function AgentSheet({ file, present, close }: { file: OpenFile; present: Config;
   );
 }
 
+type ChangedRow = AgentRow & { gains: Gain[] };
+
+/** Returns the rows that change something. Those with the most serious gains come first, so the first page has them. */
+function changesOf(rows: readonly AgentRow[], config: Config): ChangedRow[] {
+  const gainsOf = gainsIn(config);
+  const place = ({ gains }: ChangedRow) => Math.min(GAINS.length, ...gains.map(({ what }) => GAINS.indexOf(what)));
+  return rows
+    .filter((r) => r.change !== 'same')
+    .map((r) => ({ ...r, gains: gainsOf(r) }))
+    .sort((a, b) => place(a) - place(b));
+}
+
+function Change({ row: { change, gains } }: { row: ChangedRow }) {
+  return (
+    <>
+      {t(change === 'new' ? 'agentsNew' : 'agentsChanged')}
+      {gains.map(({ what, names }) => (
+        <GainMark key={what}>
+          {list('gains')[what]} <bdi>{listed(names)}</bdi>
+        </GainMark>
+      ))}
+    </>
+  );
+}
+
 function cell({ agent, teams }: AgentRow, column: Column, { queues, roles }: Config): string {
   switch (column) {
-    case 'role':
-      return (roles?.find(({ id }) => id === agent.custom_role) ?? optionsOf('agent', 'role')[agent.role]!).name;
+    case 'role': {
+      const custom = roles?.find(({ id }) => id === agent.custom_role);
+      return custom ? t('agentsCustomRole', { name: custom.name }) : optionsOf('agent', 'role')[agent.role]!.name;
+    }
     case 'queues':
       return (agent.queues ?? []).map((m) => `${byId(queues).get(m.queue)?.name}: ${m.rank || 1}`).join('\n');
     case 'skills':
@@ -208,10 +240,13 @@ const FAULTS = {
   role: 'agentsRole',
   notSupervisor: 'agentsNotSupervisor',
   value: 'agentsValue',
+  ambiguous: 'agentsAmbiguous',
 } as const;
 
 function faultText(f: AgentTable['faults'][number]): string {
   if (f.what === 'cells' || f.what === 'quote') return rowFaultText({ ...f, what: f.what });
+  if (f.what === 'ambiguousRole')
+    return t('agentsAmbiguousRole', { row: f.row, name: f.name, custom: CUSTOM, builtIn: BUILT_IN });
   const column = 'column' in f && f.column ? columnLabel(f.column) : '';
   return t(FAULTS[f.what], { row: f.row, name: f.name, column, other: 'other' in f ? (f.other ?? '') : '' });
 }

@@ -1,4 +1,4 @@
-import { ImportPreview, rowFaultText } from '../files/ImportPreview';
+import { GainMark, ImportPreview, rowFaultText } from '../files/ImportPreview';
 import { ImportSheet } from '../files/ImportSheet';
 import { t as files } from '../files/locales';
 import { type OpenFile, useSource } from '../files/source';
@@ -54,7 +54,13 @@ export function GridImport({
             agent.name,
             queues.find((q) => q.id === p.queue)!.name,
             rank(rankOf(agent, p.queue)),
-            rank(p.rank),
+            rankOf(agent, p.queue) === undefined ? (
+              <>
+                {rank(p.rank)} <GainMark>{files('gainJoins')}</GainMark>
+              </>
+            ) : (
+              rank(p.rank)
+            ),
           ];
         }}
       />

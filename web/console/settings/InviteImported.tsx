@@ -8,7 +8,7 @@ import { address } from '../root';
 import { useLive } from '../session/context';
 import { invitationError, NoInvitations, useInvitations } from './Invitation';
 import { t as s } from './locales';
-import type { AgentRow } from './model/agentImport';
+import type { AgentRow } from './model/agentFile';
 
 /** As long as the link of an invitation. */
 const LINK_MS = 7 * 86_400_000;

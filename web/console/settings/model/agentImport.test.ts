@@ -4,6 +4,7 @@ import { guessed } from '../../files/examples.setup';
 import { writeAgents } from './agentExport';
 import { readAgents } from './agentImport';
 import type { Agent, Config, Team } from './config';
+import { gainsIn } from './gains';
 import { saveAgents } from './saveAgents';
 
 const ana: Agent = {
@@ -64,6 +65,11 @@ test.each([
     emptied: {},
   });
   expect(readAgents(FILE, { ...config, agents: [{ ...agent, id: 'agt_2' }] })!.rows[0]!.change).toBe('same');
+});
+
+test('a name is the same however its accents are stored', () => {
+  const agents = [{ ...ana, name: 'Zo\u00eb' }];
+  expect(readAgents('login,name\nana,Zoe\u0308', { ...config, agents })!.rows[0]!.change).toBe('same');
 });
 
 test('an agent is found by the address, and keeps what the file does not say', () => {
@@ -259,4 +265,81 @@ test('teams are saved after their agents and before the own account, and keep wh
   const saved = await saveAgents({ call, config: centre, file, self: ana.id, stop, progress: () => {} });
   expect(written).toEqual(['Cy', 'North, East agt_9,agt_2', 'South agt_cy,agt_1', 'Anna']);
   expect(saved).toMatchObject({ refused: [], refusedTeams: [{ name: 'Full' }] });
+});
+
+const LOOKALIKES: Config['roles'] = [
+  { id: 'rol_1', name: 'Admin', base: 'agent', scope: 'own', mask_contacts: true, permissions: ['conversation.note'] },
+  { id: 'rol_2', name: 'Supervisor', base: 'agent', scope: 'team', permissions: ['conversation.note', 'contact.edit'] },
+  { id: 'rol_3', name: 'Agent', base: 'administrator', scope: 'all' },
+  { id: 'rol_4', name: 'Agent (custom)', base: 'agent', scope: 'own' },
+];
+
+test.each([
+  ['Admin', 'agent rol_1'],
+  ['admin (custom)', 'agent rol_1'],
+  ['ADMIN', 'ambiguousRole'],
+  ['admin', 'ambiguousRole'],
+  ['Admin (built-in)', 'administrator undefined'],
+  ['administrator', 'administrator undefined'],
+  ['Supervisor', 'agent rol_2'],
+  ['supervisor', 'ambiguousRole'],
+  ['supervisor (built-in)', 'supervisor undefined'],
+  ['Agent', 'ambiguousRole'],
+  ['Agent (custom)', 'ambiguousRole'],
+  ['administrator (custom)', 'role'],
+])('the role %s beside custom roles with such names', (cell, want) => {
+  const { rows, faults } = readAgents(`login,name,role\ncy,Cy,${cell}`, { ...config, roles: LOOKALIKES })!;
+  expect(faults[0]?.what ?? `${rows[0]!.agent.role} ${rows[0]!.agent.custom_role}`).toBe(want);
+});
+
+test.each([
+  ['North, East', 'ambiguous'],
+  ['""North, East""', 'North, East'],
+  ['""North"", ""East""', 'North + East'],
+  ['East\nNorth\n\nWest', 'East + North + West'],
+])('the teams %j where each is a team', (cell, want) => {
+  const all = ['North', 'East', 'North, East'].map((name, n) => ({ id: `tem_${n}`, name }));
+  const { rows, faults } = readAgents(`login,teams\nana,"${cell}"`, { ...config, teams: all })!;
+  expect(faults[0]?.what ?? rows[0]!.teams!.members!.join(' + ')).toBe(want);
+});
+
+test.each([
+  ['role\nbo,administrator', 'role Administrator; scope All'],
+  ['role\nbo,Admin', ''],
+  ['role\ncy,administrator', 'role Administrator; builtIn Administrator; unmasked; scope All'],
+  ['role,teams\ncy,Supervisor,South', 'unmasked; permissions contact.edit; scope Team; teams South'],
+  ['role\ndi,agent (built-in)', 'builtIn Agent'],
+  ['role\nana,agent (built-in)', ''],
+  ['email,queues,teams\nbo,bo@shop.example,Sales,South', 'email bo@shop.example; queues Sales'],
+  ['supervised teams,queues\nana,"South, North, East",Level 2', 'supervises South'],
+  ['name,email,queues\ned,Ed,ed@shop.example,Sales', ''],
+  ['name,role\ned,Ed,administrator', 'role Administrator; scope All'],
+])('the gains of %j', (file, want) => {
+  const cy = { ...bo, id: 'agt_3', login: 'cy', custom_role: 'rol_1' };
+  const di = { ...ana, id: 'agt_4', login: 'di', custom_role: 'rol_3' };
+  const centre = { ...config, agents: [ana, bo, cy, di], roles: LOOKALIKES, teams };
+  const gains = gainsIn(centre)(readAgents(`login,${file}`, centre)!.rows[0]!);
+  expect(gains.map(({ what, names }) => [what, ...names].join(' ')).join('; ')).toBe(want);
+});
+
+test('saving does not give back a role that somebody has taken away since the preview', async () => {
+  const admins = ['bo', 'cy', 'di'].map((login) => ({ ...ana, id: `agt_${login}`, name: login, login }));
+  const demoted = admins.map((a) => (a.login === 'di' ? a : { ...a, role: 'agent' }));
+  const written: string[] = [];
+  const call = (async (cmd: string, body: Agent & { expect: number }) => {
+    if (cmd === 'config') return { ...config, version: 9, agents: demoted };
+    if (body.expect !== 9) throw new Refusal({ code: 'config_changed', message: '' });
+    written.push(body.name);
+    return { version: 10 };
+  }) as SendCommand;
+  const saved = await saveAgents({
+    call,
+    config: { ...config, agents: admins },
+    file: 'login,name,role\nbo,Bob,administrator\ncy,cy,administrator\ndi,Diana,administrator',
+    self: ana.id,
+    stop: new AbortController().signal,
+    progress: () => {},
+  });
+  expect(written).toEqual(['Diana']);
+  expect(saved.refused).toMatchObject([{ row: 2, error: { code: 'config_changed' } }]);
 });

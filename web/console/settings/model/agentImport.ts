@@ -1,23 +1,29 @@
+import { byName } from '../../files/byName';
 import { nameKey, readCsv, type Row, type RowFault, sameName } from '../../files/readCsv';
-import { t } from '../locales';
-import { type Agent, type Config, type CustomRole, type Member, type Role, same, type Team } from './config';
-import { field, optionsOf } from './fields';
+import { AgentCells } from './agentCells';
+import { type AgentRow, type Centre, type Column, columnLabel, COLUMNS, TEAM_LISTS, TITLES } from './agentFile';
+import { type Agent, type CustomRole, type Member, same } from './config';
+import { field } from './fields';
+import { isWithin } from './gains';
 import { FIRST, LAST } from './members';
-import { type TeamList, teamsByAgent } from './teams';
-
-/** An agent as a row of the file makes it. That of a new agent has an empty id. */
-export interface AgentRow {
-  row: number;
-  agent: Agent;
-  change: 'new' | 'changed' | 'same';
-  /** The names of the teams that list the agent, for the columns that the file has. */
-  teams?: Partial<Record<TeamList, string[]>>;
-}
+import { type Entry, readList } from './nameList';
+import { hasKind, type NamedRole, rolesNamed } from './roleNames';
+import type { TeamList } from './teams';
 
 /** Why a row is left out. name is the value; other is the row that has the same sign-in name. */
 export interface AgentFault {
   row: number;
-  what: 'noLogin' | 'noName' | 'twice' | 'sharedEmail' | 'queue' | 'role' | 'notSupervisor' | 'value';
+  what:
+    | 'noLogin'
+    | 'noName'
+    | 'twice'
+    | 'sharedEmail'
+    | 'queue'
+    | 'role'
+    | 'notSupervisor'
+    | 'value'
+    | 'ambiguous'
+    | 'ambiguousRole';
   name: string;
   column?: Column;
   other?: number;
@@ -36,33 +42,8 @@ export interface AgentTable {
   emptied: Partial<Record<Column, number>>;
 }
 
-/** The English titles of the columns. Those of the page's own language are known too. */
-const TITLES = {
-  name: /^(name|fullname|displayname|agent)$/,
-  alias: /^(public)?alias$/,
-  login: /^(login|signinname|username)$/,
-  email: /^e?mail(address|adresse)?$/,
-  role: /^role$/,
-  queues: /^queues?$/,
-  skills: /^skills?$/,
-  limit: /^(limit|capacity)$/,
-  members: /^(teams?|teamnames?|équipes?|equipos?|zespół|zespoły|الفريق|الفرق)$/,
-  supervisors: /^(supervises|supervisedteams?|supervisorof)$/,
-};
-export type Column = keyof typeof TITLES;
-export const COLUMNS = Object.keys(TITLES) as Column[];
-
-/** These columns have the teams that list the agent. The others are fields of the agent. */
-export const TEAM_LISTS: readonly TeamList[] = ['members', 'supervisors'];
 type Setting = Exclude<Column, TeamList>;
 const SETTINGS = COLUMNS.filter((c): c is Setting => !TEAM_LISTS.includes(c as TeamList));
-
-export function columnLabel(column: Column): string {
-  if (column === 'members') return t('teams');
-  return column === 'supervisors' ? t('supervisedTeams') : field('agent', column).label;
-}
-
-export type Centre = Pick<Config, 'agents' | 'queues' | 'roles' | 'teams'>;
 
 /** The titles of the parts of a name, as personnel lists have them in the languages of the console. */
 const NAME_PARTS = {
@@ -135,44 +116,30 @@ export function readAgents(file: string, config: Centre): AgentTable | undefined
 class Reader {
   readonly emptied: AgentTable['emptied'] = {};
   #columns: readonly (Source | undefined)[];
-  #byLogin: Map<string, Agent>;
+  #cells: AgentCells;
+  #byLogin: (login: string) => readonly Agent[];
   #byEmail = new Map<string, Agent[]>();
-  #queues: Map<string, string>;
   #archivedQueues: Set<string>;
-  #teams: Map<string, Team>;
   /** The first spelling of each team that does not exist yet. */
   #newTeams = new Map<string, string>();
-  #teamsOf: Record<TeamList, Map<string, Team[]>>;
-  #skills = new Set<string>();
   /** The words behind which a number is a part of the skill's name, as in "Tier 1". */
   #stems = new Set<string | undefined>(['tier', 'level']);
-  #roles = new Map<string, string>([['admin', 'administrator']]);
-  #customRoles: Map<string, CustomRole>;
+  #roles: readonly CustomRole[];
   /** The rows that were read, by sign-in name. */
   #seen = new Map<string, number>();
   #seenEmails = new Set<string>();
 
-  constructor(
-    { agents, queues, roles, teams }: Centre,
-    columns: readonly (Source | undefined)[],
-    rows: readonly Row[],
-  ) {
+  constructor(centre: Centre, columns: readonly (Source | undefined)[], rows: readonly Row[]) {
     this.#columns = columns;
-    this.#byLogin = new Map(agents.map((a) => [nameKey(a.login), a]));
-    this.#queues = new Map(queues.filter((q) => !q.archived).map((q) => [nameKey(q.name), q.id]));
-    this.#archivedQueues = new Set(queues.filter((q) => q.archived).map((q) => q.id));
-    this.#teams = new Map(teams?.map((team) => [nameKey(team.name), team]));
-    this.#teamsOf = { members: teamsByAgent(teams), supervisors: teamsByAgent(teams, 'supervisors') };
-    this.#customRoles = new Map(roles?.map((role) => [nameKey(role.name), role]));
-    for (const a of agents) {
+    this.#cells = new AgentCells(centre);
+    this.#byLogin = byName(centre.agents, (a) => a.login);
+    this.#archivedQueues = new Set(centre.queues.filter((q) => q.archived).map((q) => q.id));
+    this.#roles = centre.roles ?? [];
+    for (const a of centre.agents)
       if (a.email) this.#byEmail.set(nameKey(a.email), [...(this.#byEmail.get(nameKey(a.email)) ?? []), a]);
-      for (const skill of a.skills ?? []) this.#skills.add(nameKey(skill.name));
-    }
-    for (const [role, { name }] of Object.entries(optionsOf('agent', 'role')))
-      this.#roles.set(role, role).set(nameKey(name), role);
-    for (const skill of this.#skills) this.#stems.add(stemOf(skill));
+    for (const skill of this.#cells.skills) this.#stems.add(stemOf(skill));
     for (const { cells } of rows) {
-      const all = entries(cells[columns.indexOf('skills')] ?? '', (text) => this.#skills.has(nameKey(text)));
+      const all = readList(cells[columns.indexOf('skills')] ?? '', this.#cells.lists.skills).entries;
       for (const { name, number, bare } of all) {
         if (!bare) this.#stems.add(stemOf(name));
         else if (all.some((other) => other.bare && sameName(other.name, name) && other.number !== number))
@@ -183,28 +150,28 @@ class Reader {
 
   newSkills(rows: readonly AgentRow[]): string[] {
     const names = rows.flatMap(({ agent }) => agent.skills?.map(({ name }) => name) ?? []);
-    return [...new Set(names.filter((name) => !this.#skills.has(nameKey(name))))];
+    return [...new Set(names.filter((name) => !this.#cells.skills.has(nameKey(name))))];
   }
 
   newTeams(rows: readonly AgentRow[]): string[] {
     const names = new Set(rows.flatMap(({ teams }) => Object.values(teams ?? {}).flat()));
-    return [...names].filter((name) => !this.#teams.has(nameKey(name)));
+    return [...names].filter((name) => this.#cells.teamsNamed(name).length === 0);
   }
 
   read({ row, cells }: Row): AgentRow {
     const cell = (column: Source) =>
       this.#columns.includes(column) ? (cells[this.#columns.indexOf(column)] ?? '') : undefined;
-    const [name, alias, email, role, queues, skills, limit] = [
-      (cell('name') || fullName(cell('firstName') ?? '', cell('lastName') ?? '')).replace(/\s+/g, ' '),
-      cell('alias')?.replace(/\s+/g, ' '),
-      cell('email'),
-      cell('role'),
-      cell('queues'),
-      cell('skills'),
-      cell('limit'),
-    ];
-    const login = this.#login(cell('login'), email, row);
-    const old = this.#byLogin.get(nameKey(login));
+    const login = this.#login(cell('login'), cell('email'), row);
+    const [old, ...others] = this.#byLogin(login);
+    if (others.length > 0) throw new Refused('ambiguous', login, { column: 'login' });
+    // A cell that is as it was exported is not interpreted, so no name, however odd, can be misread in it.
+    const edited = (column: Column) => {
+      const text = cell(column);
+      return old && text && this.#cells.isExported(text, old, column) ? undefined : text;
+    };
+    const fullText = cell('name') ? edited('name') : fullName(cell('firstName') ?? '', cell('lastName') ?? '');
+    const [name, alias] = [fullText, edited('alias')].map((text) => text?.replace(/\s+/g, ' '));
+    const [email, role, queues, skills, limit] = (['email', 'role', 'queues', 'skills', 'limit'] as const).map(edited);
     const agent: Agent = { id: '', name: '', login, role: 'agent', limit: -1, ...old };
     if (name) agent.name = checked('name', name);
     if (!agent.name) throw new Refused('noName', login);
@@ -218,8 +185,9 @@ class Reader {
     let unchanged = old && same(agent.custom_role, old.custom_role) && SETTINGS.every((c) => same(agent[c], old[c]));
     let teams: AgentRow['teams'];
     for (const list of TEAM_LISTS.filter((column) => this.#columns.includes(column))) {
-      const before = (this.#teamsOf[list].get(agent.id) ?? []).map((team) => team.name);
-      const names = this.#teamNames(cell(list)!, list);
+      const before = (this.#cells.teamsOf[list].get(agent.id) ?? []).map((team) => team.name);
+      const text = edited(list);
+      const names = text === undefined ? before : this.#teamNames(text, list);
       const added = names.find((team) => !before.includes(team));
       if (added && list === 'supervisors' && agent.role === 'agent') throw new Refused('notSupervisor', added);
       unchanged &&= !added && names.length === before.length;
@@ -233,15 +201,22 @@ class Reader {
 
   /** Reports whether the empty cell of a column removes a value of an agent. */
   #loses(old: Agent, now: Agent, column: Column): boolean {
-    if (column === 'members' || column === 'supervisors') return this.#teamsOf[column].has(old.id);
+    if (column === 'members' || column === 'supervisors') return this.#cells.teamsOf[column].has(old.id);
     // An empty name may be replaced by the columns with its parts.
     return column !== 'name' && !same(old[column], now[column]);
   }
 
+  #entries(cell: string, column: keyof AgentCells['lists']): Entry[] {
+    const { entries, ambiguous } = readList(cell, this.#cells.lists[column]);
+    if (ambiguous) throw new Refused('ambiguous', cell, { column });
+    return entries;
+  }
+
   /** A number at the end, as in "Team 2", is always a part of the name. */
   #teamNames(cell: string, column: TeamList): string[] {
-    const names = entries(cell, (text) => this.#teams.has(nameKey(text)), false).map(({ name }) => {
-      const team = this.#teams.get(nameKey(name));
+    const names = this.#entries(cell, column).map(({ name }) => {
+      const [team, ...others] = this.#cells.teamsNamed(name);
+      if (others.length > 0) throw new Refused('ambiguous', name, { column });
       if (team?.archived || field('team', 'name').fault(name)) throw new Refused('value', name, { column });
       if (!team && !this.#newTeams.has(nameKey(name))) this.#newTeams.set(nameKey(name), name);
       return team?.name ?? this.#newTeams.get(nameKey(name))!;
@@ -251,15 +226,22 @@ class Reader {
 
   /** The base of an agent's custom role changes nothing, so that a file without custom roles lifts no restriction. */
   #giveRole(agent: Agent, name: string): void {
-    const builtIn = this.#roles.get(nameKey(name)) as Role | undefined;
-    const custom = this.#customRoles.get(nameKey(name));
-    if (builtIn) {
-      if (agent.custom_role && builtIn !== agent.role) agent.custom_role = '';
-      agent.role = builtIn;
-    } else if (custom && (!custom.archived || custom.id === agent.custom_role)) {
-      agent.role = custom.base;
-      agent.custom_role = custom.id;
-    } else throw custom ? new Refused('value', name, { column: 'role' }) : new Refused('role', name);
+    const { base, custom } = this.#role(name);
+    if (custom?.archived && custom.id !== agent.custom_role) throw new Refused('value', name, { column: 'role' });
+    if (custom) agent.custom_role = custom.id;
+    else if (agent.custom_role && base !== agent.role) agent.custom_role = '';
+    agent.role = base;
+  }
+
+  /** Of several roles, a cell means the one that is spelled exactly so, unless that one allows more than another. */
+  #role(name: string): NamedRole {
+    const all = rolesNamed(name, this.#roles);
+    if (all.length === 0) throw new Refused('role', name);
+    const exact = hasKind(name) ? [] : all.filter((r) => (r.custom?.name ?? r.base).trim() === name);
+    const [role, ...others] = all.length === 1 ? all : exact;
+    if (!role || others.length > 0 || !all.every((other) => isWithin(role, other)))
+      throw new Refused('ambiguousRole', name);
+    return role;
   }
 
   /** Without a sign-in name, a row is about the agent with its address, and a new agent signs in with the address. */
@@ -279,8 +261,11 @@ class Reader {
   #members(cell: string, old: readonly Member[]): Member[] {
     // A file cannot name an archived queue, so it does not take anybody out of one.
     const members = new Map(old.filter((m) => this.#archivedQueues.has(m.queue)).map((m) => [m.queue, m]));
-    for (const { name, number } of entries(cell, (text) => this.#queues.has(nameKey(text)))) {
-      const queue = this.#queues.get(nameKey(name));
+    for (const { name, number } of this.#entries(cell, 'queues')) {
+      const named = this.#cells.queuesNamed(name).map((q) => q.id);
+      const served = named.filter((id) => old.some((m) => m.queue === id));
+      const [queue, ...others] = served.length > 0 ? served : named;
+      if (others.length > 0) throw new Refused('ambiguous', name, { column: 'queues' });
       if (!queue) throw new Refused('queue', number === undefined ? name : `${name} ${number}`);
       if (number !== undefined && (number < FIRST || number > LAST))
         throw new Refused('value', `${name} ${number}`, { column: 'queues' });
@@ -293,7 +278,7 @@ class Reader {
 
   #skillsOf(cell: string, old: readonly Skill[]): Skill[] {
     const skills = new Map(old.map((s) => [nameKey(s.name), undefined as Skill | undefined])); // in their saved order
-    for (const entry of entries(cell, (text) => this.#skills.has(nameKey(text)))) {
+    for (const entry of this.#entries(cell, 'skills')) {
       const { name, number } = this.#endsWithItsNumber(entry) ? { name: entry.bare!, number: undefined } : entry;
       const before = old.find((s) => nameKey(s.name) === nameKey(name));
       const level = number ?? before?.level ?? 1;
@@ -309,7 +294,7 @@ class Reader {
 
   /** Whether the number of "Tier 1" or "Windows 11" is a part of the name. Behind a skill that exists, it is the level. */
   #endsWithItsNumber({ name, number, bare }: Entry): boolean {
-    if (!bare || this.#skills.has(nameKey(name))) return false;
+    if (!bare || this.#cells.skills.has(nameKey(name))) return false;
     return number! > MAX_LEVEL || this.#stems.has(nameKey(name));
   }
 }
@@ -331,35 +316,4 @@ function limitOf(cell: string): number {
   const digits = /^(\d{1,4})([.,]00?)?$/.exec(cell.normalize('NFKC'))?.[1];
   if (!digits || field('agent', 'limit').fault(Number(digits))) throw new Refused('value', cell, { column: 'limit' });
   return Number(digits);
-}
-
-interface Entry {
-  name: string;
-  number?: number;
-  /** The whole entry, if only a space stands before its number. */
-  bare?: string | undefined;
-}
-
-/**
- * The entries of a cell such as "Support, Sales: 2", each with the rank or level behind it. A known name can contain a
- * separator or end with a number, so the longest known one is taken first.
- */
-function entries(cell: string, known: (name: string) => boolean, numbers = true): Entry[] {
-  const parts = cell.split(/([,;|،\r\n])/); // the separators have the odd indexes
-  const found: Entry[] = [];
-  const entry = (from: number, to: number): Entry => {
-    const text = parts
-      .slice(from, to + 1)
-      .join('')
-      .trim();
-    const numbered = !numbers || known(text) ? null : /^(.*?\S)(?:\s*[:=(]\s*(\d+)\)?|\s+(\d{1,2}))$/.exec(text);
-    if (!numbered) return { name: text };
-    return { name: numbered[1]!, number: Number(numbered[2] ?? numbered[3]), bare: numbered[3] && text };
-  };
-  for (let from = 0, to = 0; from < parts.length; from = to + 2) {
-    to = Math.min(from + 6, parts.length - 1);
-    while (to > from && !known(entry(from, to).name)) to -= 2;
-    if (entry(from, to).name) found.push(entry(from, to));
-  }
-  return found;
 }

@@ -1,5 +1,6 @@
+import { byName } from '../../files/byName';
 import { csv } from '../../files/csv';
-import { nameKey, readCsv, type RowFault, sameName } from '../../files/readCsv';
+import { readCsv, type RowFault } from '../../files/readCsv';
 import type { Agent, Queue } from './config';
 import { FIRST, LAST, rankOf } from './members';
 
@@ -40,19 +41,23 @@ export function readGrid(
   const places: Place[] = [];
   const faults: Fault[] = table.faults;
   const columns = new Map<number, string>();
+  const queuesNamed = byName(queues, (q) => q.name);
   header.cells.forEach((name, at) => {
-    if (at === login || name === '' || (NAME.test(name) && !queues.some((q) => sameName(q.name, name)))) return;
-    const queue = queues.find((q) => sameName(q.name, name))?.id;
+    const [queue, ...others] = queuesNamed(name).map((q) => q.id);
+    // The second column of an export has the agents' names, also if a queue is called "Name".
+    const hasNames = NAME.test(name) && (!queue || (at === login + 1 && name === 'name'));
+    if (at === login || name === '' || hasNames) return;
     if (!queue) faults.push({ row: header.row, what: 'column', name });
-    else if ([...columns.values()].includes(queue)) faults.push({ row: header.row, what: 'twice', name });
+    else if (others.length > 0 || [...columns.values()].includes(queue))
+      faults.push({ row: header.row, what: 'twice', name });
     else columns.set(at, queue);
   });
-  const byLogin = new Map(agents.map((a) => [nameKey(a.login), a]));
+  const byLogin = byName(agents, (a) => a.login);
   const seen = new Set<string>();
   table.rows.forEach(({ row, cells }) => {
     const name = cells[login] ?? '';
-    const agent = byLogin.get(nameKey(name));
-    if (!agent) return void faults.push({ row, what: 'agent', name });
+    const [agent, ...others] = byLogin(name);
+    if (!agent || others.length > 0) return void faults.push({ row, what: 'agent', name });
     if (seen.has(agent.id)) return void faults.push({ row, what: 'twice', name });
     seen.add(agent.id);
     for (const [at, queue] of columns) {

@@ -1,7 +1,9 @@
 import { Refusal, type SendCommand } from '@parley/client';
-import { sameName } from '../../files/readCsv';
-import { type AgentRow, readAgents, TEAM_LISTS } from './agentImport';
+import { byName } from '../../files/byName';
+import { type AgentRow, TEAM_LISTS } from './agentFile';
+import { readAgents } from './agentImport';
 import { type Config, same, type Team } from './config';
+import { gainsIn } from './gains';
 import { withIds } from './teams';
 
 /** The server's reason not to save a row. */
@@ -21,8 +23,9 @@ export interface SavedAgents {
 
 /**
  * Saves the rows of a file that differ from the configuration, one by one. If somebody else saves meanwhile, the
- * remaining rows are read again, so that fields which the file lacks keep their newest values. The teams are saved
- * after their agents, also if the import is stopped.
+ * remaining rows are read again, so that fields which the file lacks keep their newest values. A row is then refused
+ * if it would give rights that the preview did not show. The teams are saved after their agents, also if the import is
+ * stopped.
  */
 export async function saveAgents(o: {
   call: SendCommand;
@@ -39,6 +42,22 @@ export async function saveAgents(o: {
   const rowsIn = (config: Config) => (readAgents(o.file, config)?.rows ?? []).sort((a, b) => turn(a) - turn(b));
   let rows = rowsIn(o.config);
   const open = new Set(rows.map((r) => r.row));
+  const previewed = new Map(rows.map((r) => [r.row, r]));
+  const previewedGains = gainsIn(o.config);
+  /** Reads the remaining rows again. Those that the preview has shown as unchanged stay so. */
+  const readAgain = (config: Config, error: Refusal) => {
+    const gains = gainsIn(config);
+    const again = new Map(rowsIn(config).map((r) => [r.row, r]));
+    return [...open].flatMap((row) => {
+      const [before, now] = [previewed.get(row)!, again.get(row)];
+      if (before.change === 'same') return before;
+      const shown = previewedGains(before);
+      if (now && gains(now).every((gain) => shown.some((other) => same(gain, other)))) return now;
+      open.delete(row);
+      result.refused.push({ row, error });
+      return [];
+    });
+  };
   let { version } = o.config;
   let done = 0;
   let teamsSaved = false;
@@ -49,7 +68,6 @@ export async function saveAgents(o: {
   try {
     for (let at = 0; at < rows.length && !o.stop.aborted; at += 1) {
       const next = rows[at]!;
-      if (!open.has(next.row)) continue;
       if (next.agent.id === o.self) await saveTeamsOnce([...result.rows, next]);
       try {
         if (next.change !== 'same') {
@@ -62,7 +80,7 @@ export async function saveAgents(o: {
       } catch (error) {
         if (error instanceof Refusal && error.code === 'config_changed') {
           const config = await o.call('config', {});
-          [rows, version, at] = [rowsIn(config), config.version, -1];
+          [rows, version, at] = [readAgain(config, error), config.version, -1];
           continue;
         }
         if (!(error instanceof Refusal) || error.do !== 'fix') throw error;
@@ -88,13 +106,16 @@ async function saveTeams(
   if (rows.length === 0) return;
   const { teams = [], version } = await call('config', { only: {} });
   const named = new Set(rows.flatMap((r) => Object.values(r.teams!).flat()));
-  const missing = [...named].filter((name) => !teams.some((team) => sameName(team.name, name)));
+  const teamsNamed = byName(teams, (team) => team.name);
+  const missing = [...named].filter((name) => teamsNamed(name).length === 0);
   const among = new Set(rows.map((r) => r.agent.id));
   let expect = version;
   for (const team of [...teams, ...missing.map((name): Team => ({ id: '', name }))]) {
     const next = { ...team };
     for (const list of TEAM_LISTS.filter((column) => rows[0]!.teams![column])) {
-      const listed = rows.filter((r) => r.teams![list]!.some((name) => sameName(name, team.name)));
+      const listed = rows.filter((r) =>
+        r.teams![list]!.some((name) => (teamsNamed(name)[0]?.name ?? name) === team.name),
+      );
       const ids = listed.map((r) => r.agent.id);
       next[list] = withIds(team[list], among, ids);
     }
