@@ -74,7 +74,7 @@ attributes: [{key: plan, name: Plan, type: text, subject: contact}, {key: order,
 
 		set := map[string]bool{}
 		for _, other := range strings.Fields(`ArchivedConversation.Number ArchivedConversation.Revision ArchivedConversation.More ArchivedEvent.N
-			ArchivedEvent.Files ArchivedEvent.Additions`) { // the centre gives the number, the import sets the next three, and the last two have tests of their own
+			ArchivedEvent.Files ArchivedEvent.Additions ArchivedCustomer.Entered`) { // the centre gives the number, the import sets the next three, and the others have tests of their own
 			set[other] = true
 		}
 		noteFields(reflect.ValueOf(history{c, muted}), set)
