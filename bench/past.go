@@ -87,7 +87,7 @@ type generator struct {
 	number uint64
 	inbox  *centre.Inbox
 	events []event.Event
-	pub    uint64
+	end    entity.Position
 	err    error // of the first refused step; later ones are skipped
 }
 
@@ -156,14 +156,9 @@ func (t *generator) decide(in entity.Input) {
 		return
 	}
 	for _, n := range out.Events {
-		e := event.Event{Seq: uint64(len(t.events) + 1), At: t.now, By: in.By, Key: in.Key, Body: n.Body, Version: 1}
-		if n.By != (event.Author{}) {
-			e.By, e.Key = n.By, n.Key
-		}
-		if n.Pub {
-			t.pub++
-			e.Pub = t.pub
-		}
+		var e event.Event
+		t.end.Next(&e, &n, &in, t.now)
+		e.Version = 1 // the version of the decision
 		t.state.Evolve(&e)
 		t.events = append(t.events, e)
 		t.past.Text += int64(len(n.Body.(*conv.Event).GetPosted().GetText()))

@@ -47,15 +47,19 @@ func (d *draftConfig) Ask(a actors.Ask) {
 		a.Done(actors.Answer{Err: actors.ErrNotHere})
 		return
 	}
-	out, err := d.org.Decide(entity.Input{By: a.By, Key: a.Key, Body: a.Body}, &d.env)
+	in := entity.Input{By: a.By, Key: a.Key, Body: a.Body}
+	out, err := d.org.Decide(in, &d.env)
 	if refusal, ok := errors.AsType[*entity.Refusal](err); ok {
 		a.Done(actors.Answer{Refusal: refusal})
 		return
 	}
-	for _, e := range out.Events {
-		d.env.Seq++
-		d.org.Evolve(&event.Event{Seq: d.env.Seq, At: d.env.Now, By: a.By, Body: e.Body})
+	end := entity.Position{Seq: d.env.Seq}
+	for _, n := range out.Events {
+		var e event.Event
+		end.Next(&e, &n, &in, d.env.Now)
+		d.org.Evolve(&e)
 	}
+	d.env.Seq = end.Seq
 	a.Done(actors.Answer{Reply: out.Reply, Err: err})
 }
 

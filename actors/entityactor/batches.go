@@ -20,8 +20,7 @@ func Batches(ref id.Ref, kind *entity.Type, events []event.Event) (batches []*jo
 		b := &journal.Batch{Entity: ref, Version: p.seq}
 		for i := range part {
 			e := &part[i]
-			e.Version = 1 // of a kind without Since
-			data, err := event.EncodeSince(e, kind.Since)
+			data, err := kind.Encode(e, entity.Version)
 			if err != nil {
 				return nil, err
 			}

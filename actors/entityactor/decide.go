@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"runtime/debug"
 	"slices"
-	"time"
 
 	"parley/actors"
 	"parley/actors/stages"
@@ -80,11 +79,11 @@ func (e *entityActor) decide(c *Call) {
 		h.Log.Error("a command failed", "kind", e.ref.Kind, "entity", e.ref, "err", err)
 		e.answer(c, actors.Answer{Err: actors.ErrInternal})
 	case c.Input.Answered != nil:
-		e.verdict(c, out, refusal, now)
+		e.verdict(c, out, refusal, &env)
 	case refused:
 		e.answer(c, actors.Answer{Refusal: refusal, Reply: replyOf(refusal)})
 	case !e.shed(c, &out):
-		e.accept(c, out, now)
+		e.accept(c, out, &env)
 	}
 }
 
@@ -138,7 +137,7 @@ func (e *entityActor) panicked(c *Call) {
 }
 
 // accept proposes a batch with the outcome. The answer is sent when the batch is committed.
-func (e *entityActor) accept(c *Call, out entity.Outcome, now time.Time) {
+func (e *entityActor) accept(c *Call, out entity.Outcome, env *entity.Env) {
 	a := actors.Answer{Reply: out.Reply}
 	switch {
 	case len(out.Events) > 0 || len(out.Effects) > 0:
@@ -151,14 +150,14 @@ func (e *entityActor) accept(c *Call, out entity.Outcome, now time.Time) {
 		return
 	}
 	f := e.flight()
-	if !e.write(c, out, f, now) {
+	if !e.write(c, out, f, env) {
 		return
 	}
 	f.items = append(f.items, item{call: c, answer: a, awaits: out.Await})
 	if out.Await != 0 {
 		e.await(c, out.Await)
 	}
-	e.remember(c, f, a, &out, now)
+	e.remember(c, f, a, &out, env.Now)
 	c.enter(stages.Commit)
 	e.launch(f)
 }
@@ -175,7 +174,7 @@ func (e *entityActor) await(c *Call, effect uint64) {
 
 // verdict handles the answer to an effect of this entity: it proposes the resulting events, marks the effect as finished, and
 // answers the calls that wait for it. If there are no events, a later batch of the shard has the mark.
-func (e *entityActor) verdict(c *Call, out entity.Outcome, refusal *entity.Refusal, now time.Time) {
+func (e *entityActor) verdict(c *Call, out entity.Outcome, refusal *entity.Refusal, env *entity.Env) {
 	v := c.Input.Answered
 	a := actors.Answer{Reply: out.Reply}
 	switch {
@@ -193,7 +192,7 @@ func (e *entityActor) verdict(c *Call, out entity.Outcome, refusal *entity.Refus
 	var f *flight
 	if len(out.Events) > 0 || len(out.Effects) > 0 || len(e.owed[v.Seq]) > 0 && !parked {
 		f = e.flight()
-		if !e.write(c, out, f, now) {
+		if !e.write(c, out, f, env) {
 			return
 		}
 		if !parked {

@@ -22,7 +22,7 @@ func (e *entityActor) flight() *flight {
 
 // write applies an outcome to the state and adds everything that results from it to the flight. After a panic the state is
 // incomplete: it is read again, and the call is refused.
-func (e *entityActor) write(c *Call, out entity.Outcome, f *flight, now time.Time) (ok bool) {
+func (e *entityActor) write(c *Call, out entity.Outcome, f *flight, env *entity.Env) (ok bool) {
 	defer func() {
 		if r := recover(); r != nil {
 			e.discardState(c, fmt.Errorf("panic: %v\n%s", r, debug.Stack()))
@@ -33,7 +33,7 @@ func (e *entityActor) write(c *Call, out entity.Outcome, f *flight, now time.Tim
 	b, events := f.batch, make([]event.Event, len(out.Events))
 	b.Essential = essential(&c.Input)
 	for i := range events {
-		if err := e.event(c, &out.Events[i], &events[i], b, now); err != nil {
+		if err := e.event(c, &out.Events[i], &events[i], b, env); err != nil {
 			e.discardState(c, err)
 			return false
 		}
@@ -68,28 +68,16 @@ func (e *entityActor) discardState(c *Call, err error) {
 }
 
 // event sets ev to the next event of the entity, applies it, and adds it to the batch.
-func (e *entityActor) event(c *Call, n *entity.New, ev *event.Event, b *journal.Batch, now time.Time) error {
-	*ev = event.Event{Seq: e.log.seq + 1, At: now, By: c.Input.By, Key: c.Input.Key, Cause: c.Input.Cause, Body: n.Body}
-	n.Past.Stamp(ev)
-	if n.By != (event.Author{}) {
-		ev.By = n.By
-	}
-	if !n.Key.IsZero() || n.By.IsRule() { // what a rule does is no part of the command that has triggered it
-		ev.Key = n.Key
-	}
-	if n.Pub {
-		ev.Pub = e.log.pub + 1
-		e.log.pub = ev.Pub
-	}
-	data, err := event.EncodeSince(ev, e.kind().Since)
+func (e *entityActor) event(c *Call, n *entity.New, ev *event.Event, b *journal.Batch, env *entity.Env) error {
+	end := entity.Position{Seq: e.log.seq, Pub: e.log.pub}
+	end.Next(ev, n, &c.Input, env.Now)
+	data, err := e.kind().Encode(ev, env.ClusterVersion)
 	if err != nil {
 		return err
 	}
-	if ev.Version == 0 || ev.Version > 1 && ev.Version > e.lease.host.Node.ClusterVersion() {
-		return fmt.Errorf("event kind %d is of cluster version %d, and the cluster is at %d", ev.Kind, ev.Version, e.lease.host.Node.ClusterVersion())
-	}
 	e.machine.Evolve(ev)
-	e.log.seq, e.log.at, e.log.newest = ev.Seq, now.UnixMilli(), max(e.log.newest, ev.Version)
+	e.log.seq, e.log.pub = end.Seq, end.Pub
+	e.log.at, e.log.newest = env.Now.UnixMilli(), max(e.log.newest, ev.Version)
 	e.grown += int32(len(data))
 	if x, ok := n.Body.(textEraser); ok && x.ErasesText() {
 		e.grown = headBytes // the last head row contains the text

@@ -62,13 +62,9 @@ func TestASignInAfterTheReactivationOutlivesALateWakeUp(t *testing.T) {
 func TestAnUpgradeSignsNobodyOut(t *testing.T) {
 	s := ready(t)
 	s.Config.Agents[ana].Deactivations = 2
-	env := s.Env()
-	env.ClusterVersion = 5
-	out, err := s.Machine.Decide(entity.Input{Body: open(1, time.Hour)}, env)
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.Machine.Evolve(&event.Event{Seq: view(s).Version + 1, At: s.Now, Body: out.Events[0].Body})
+	s.Version = 5
+	must(t, s, event.System, open(1, time.Hour))
+	s.Version = entity.Version
 	if out := s.Wake(); len(out.Events) > 0 {
 		t.Errorf("after the upgrade: %v", out.Events)
 	}

@@ -12,6 +12,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
+	"parley/engine/stage"
 )
 
 type fataler interface {
@@ -65,6 +66,8 @@ type card struct {
 	seldom  bool // check only after every 50th event, because the test has many
 }
 
+var contactType = contact.Type()
+
 func newCard(t fataler) *card {
 	return &card{t: t, s: contact.New(), now: began, config: centreConfig(), rows: map[string]entity.Row{}}
 }
@@ -89,10 +92,9 @@ func (k *card) step(in entity.Input) (entity.Outcome, error) {
 		}
 		return out, err
 	}
-	for _, n := range out.Events {
-		e := &event.Event{Seq: uint64(len(k.log) + 1), At: k.now, By: in.By, Body: n.Body}
-		k.log, k.wrote = append(k.log, e), append(k.wrote, n.Body.(*ctc.Event))
-		k.s.Evolve(e)
+	for _, e := range stage.Record(&contactType, &entity.Position{Seq: env.Seq}, in, env, out) {
+		k.log, k.wrote = append(k.log, &e), append(k.wrote, e.Body.(*ctc.Event))
+		k.s.Evolve(&e)
 	}
 	for _, row := range k.s.Dirty() {
 		if k.rows[string(row.Rest)] = row; row.Value == nil {

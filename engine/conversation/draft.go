@@ -56,20 +56,19 @@ func (d *draft) emit(body *conv.Event) { d.emitAs(body, event.Author{}, id.ID{})
 
 // emitAs adds an event with another actor; zero = that of the draft. The agents whom a note mentions are told.
 func (d *draft) emitAs(body *conv.Event, by event.Author, key id.ID) {
-	by = cmp.Or(by, d.actor)
 	d.recordTeamMembers(body.GetPosted())
-	n := entity.New{Body: body, Pub: public(body), By: by, Key: key}
-	d.out.Events = append(d.out.Events, n)
-	e := event.Event{Seq: d.seq + 1, At: d.env.Now, By: by, Body: body}
-	if by == (event.Author{}) {
-		e.By = d.in.By
-	}
-	if n.Pub {
-		e.Pub = d.pub + 1
-	}
+	var e event.Event
+	d.add(&e, entity.New{Body: body, Pub: public(body), By: cmp.Or(by, d.actor), Key: key})
 	d.timeUnread(body.GetPosted(), e.By)
 	d.apply(&e)
 	d.notifyMentioned(body.GetPosted(), e.By.ID)
+}
+
+// add adds an event to the outcome, and sets e to what the host will make of it.
+func (d *draft) add(e *event.Event, n entity.New) {
+	d.out.Events = append(d.out.Events, n)
+	end := entity.Position{Seq: d.seq, Pub: d.pub}
+	end.Next(e, &n, &d.in, d.env.Now)
 }
 
 // answer replies with the last event.

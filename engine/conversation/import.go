@@ -189,13 +189,9 @@ func (d *draft) emitPast(at int64, position uint64, by event.Author, body *conv.
 	if position == 0 {
 		at = max(at, d.imported.GetAt())
 	}
-	n := entity.New{Body: body, Pub: public(body), By: by, Past: &entity.Past{At: at, Imported: &event.Imported{WrittenAt: d.now(), Position: position}}}
-	d.out.Events = append(d.out.Events, n)
-	e := event.Event{Seq: d.seq + 1, By: by, Body: body}
-	if n.Pub {
-		e.Pub = d.pub + 1
-	}
-	n.Past.Stamp(&e)
+	past := &entity.Past{At: at, Imported: &event.Imported{WrittenAt: d.now(), Position: position}}
+	var e event.Event
+	d.add(&e, entity.New{Body: body, Pub: public(body), By: by, Past: past})
 	d.apply(&e)
 }
 

@@ -15,6 +15,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
+	"parley/engine/stage"
 )
 
 func name(s string) (i id.ID) {
@@ -83,6 +84,8 @@ type talk struct {
 	outside followers
 }
 
+var conversationType = conversation.Type()
+
 func newTalk(t fataler) *talk {
 	return &talk{t: t, s: conversation.New(), cfg: centreConfig(), version: entity.Version, now: began, rows: map[string]entity.Row{}}
 }
@@ -103,7 +106,8 @@ func (k *talk) env() *entity.Env {
 func (k *talk) step(in entity.Input) (entity.Outcome, error) {
 	k.t.Helper()
 	before := k.s.Head()
-	out, err := k.s.Decide(in, k.env())
+	env := k.env()
+	out, err := k.s.Decide(in, env)
 	if string(before) != string(k.s.Head()) {
 		k.t.Fatalf("a decision changed the state")
 	}
@@ -115,17 +119,11 @@ func (k *talk) step(in entity.Input) (entity.Outcome, error) {
 		}
 		return out, err
 	}
-	for _, n := range out.Events {
-		e := &event.Event{Seq: uint64(len(k.log) + 1), At: k.now, By: in.By, Key: in.Key, Cause: in.Cause, Body: n.Body, Version: 1}
-		if n.By != (event.Author{}) {
-			e.By, e.Key = n.By, n.Key
-		}
-		if n.Pub {
-			e.Pub = k.s.View().Pub + 1
-		}
-		k.log = append(k.log, e)
-		k.shown = append(k.shown, e)
-		k.s.Evolve(e)
+	end := entity.Position{Seq: uint64(len(k.log)), Pub: k.s.View().Pub}
+	for _, e := range stage.Record(&conversationType, &end, in, env, out) {
+		k.log = append(k.log, &e)
+		k.shown = append(k.shown, &e)
+		k.s.Evolve(&e)
 	}
 	for _, row := range k.s.Dirty() {
 		k.rows[string(row.Rest)] = row

@@ -133,12 +133,7 @@ func (x *Explorer) result(s *snapshot, in entity.Input, out entity.Outcome, err 
 	}
 	result := outcome{state: state}
 	if len(out.Events) > 0 {
-		for i := range out.Events {
-			if out.Events[i].By == (event.Author{}) {
-				out.Events[i].By = in.By
-			}
-		}
-		result.state = x.evolve(s, s.who, out.Events, now)
+		result.state = x.evolve(s, &in, out.Events, now)
 	}
 	for _, e := range out.Effects {
 		if to := who(e.Target); to >= 0 {

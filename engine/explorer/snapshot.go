@@ -46,19 +46,14 @@ func (s *snapshot) load() entity.Machine {
 	return m
 }
 
-// evolve returns the state after events.
-func (x *Explorer) evolve(from *snapshot, who int, events []entity.New, now int64) uint32 {
-	m := types[who].New()
-	rows := map[string]row{}
-	if from != nil {
-		m, rows = from.load(), maps.Clone(from.rows)
-	}
-	for i, n := range events {
-		e := event.Event{Seq: uint64(i) + 2, At: timeAt(now), By: n.By, Body: n.Body, Version: 1}
-		if n.Pub {
-			e.Pub = e.Seq
-		}
-		data, err := event.Encode(&e)
+// evolve returns the state after the events that an input has caused.
+func (x *Explorer) evolve(from *snapshot, in *entity.Input, events []entity.New, now int64) uint32 {
+	who, m, rows := from.who, from.load(), maps.Clone(from.rows)
+	end := entity.Position{Seq: 1, Pub: 1} // normalise removes the true position
+	for i := range events {
+		var e event.Event
+		end.Next(&e, &events[i], in, timeAt(now))
+		data, err := types[who].Encode(&e, entity.Version)
 		if err != nil {
 			panic(err)
 		}

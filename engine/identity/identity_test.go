@@ -35,14 +35,17 @@ func link(contact id.ID) *idn.Command {
 
 func fromContact(c id.ID) event.Author { return event.Entity(id.Ref{Kind: id.Contact, ID: c}) }
 
+func newStage() *stage.Stage {
+	s := stage.New(identity.Type(), self, nil)
+	s.Now = now
+	return s
+}
+
 // give links a contact and returns the events and the informed contacts.
-func give(t interface{ Fatalf(string, ...any) }, s *identity.State, c id.ID) (entity.Outcome, []id.ID) {
-	out, err := s.Decide(entity.Input{By: fromContact(c), Body: link(c)}, &entity.Env{Self: self, Now: now})
+func give(t interface{ Fatalf(string, ...any) }, s *stage.Stage, c id.ID) (entity.Outcome, []id.ID) {
+	out, err := s.Command(fromContact(c), link(c))
 	if err != nil {
 		t.Fatalf("link: %v", err)
-	}
-	for _, n := range out.Events {
-		s.Evolve(&event.Event{At: now, Body: n.Body})
 	}
 	var told []id.ID
 	for _, e := range out.Effects {
@@ -54,8 +57,17 @@ func give(t interface{ Fatalf(string, ...any) }, s *identity.State, c id.ID) (en
 	return out, told
 }
 
-func TestLinkTellsEachOfTheOthers(t *testing.T) {
-	s := identity.New()
+func TestLinkTellsNobody(t *testing.T) {
+	s := newStage()
+	give(t, s, name("a"))
+	if out, told := give(t, s, name("b")); len(told)+len(out.Reply.(*idn.Reply).Contacts) > 0 {
+		t.Errorf("%v, told %v", out.Reply, told)
+	}
+}
+
+func TestLinkTellsEachOfTheOthersInAnOlderCluster(t *testing.T) {
+	s := newStage()
+	s.Version = identity.EnteredSince - 1
 	if _, told := give(t, s, name("a")); len(told) != 0 {
 		t.Fatalf("told %v", told)
 	}
@@ -99,7 +111,7 @@ func lease(holder string, d time.Duration) *idn.Command {
 }
 
 func TestALeaseHasOneHolderAtATime(t *testing.T) {
-	s := identity.New()
+	s := newStage()
 	for _, step := range []struct {
 		name, holder string
 		at, length   time.Duration
@@ -115,13 +127,10 @@ func TestALeaseHasOneHolderAtATime(t *testing.T) {
 		{"free again", "a", 20 * time.Second, time.Second, true},
 		{"given while the clock was ahead", "b", -time.Hour, time.Second, true},
 	} {
-		env := &entity.Env{Self: self, Now: now.Add(step.at), ClusterVersion: identity.LeaseSince}
-		out, err := s.Decide(entity.Input{By: event.System, Body: lease(step.holder, step.length)}, env)
+		s.Now = now.Add(step.at)
+		out, err := s.Command(event.System, lease(step.holder, step.length))
 		if err != nil || out.Reply.(*idn.Reply).Leased != step.want {
 			t.Fatalf("%s: %v, %v", step.name, out.Reply, err)
-		}
-		for _, n := range out.Events {
-			s.Evolve(&event.Event{At: env.Now, Body: n.Body})
 		}
 	}
 }
@@ -129,12 +138,12 @@ func TestALeaseHasOneHolderAtATime(t *testing.T) {
 // The model is a list that stops at 20.
 func TestRandomLinksAgainstAList(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		s := identity.New()
-		var log []event.Event
+		s := newStage()
+		s.Version = identity.EnteredSince - 1 // later versions tell nobody
 		var model []id.ID
 		for range rapid.IntRange(0, 60).Draw(rt, "links") {
 			c := id.ID{1, byte(rapid.IntRange(0, 40).Draw(rt, "contact"))}
-			out, told := give(rt, s, c)
+			_, told := give(rt, s, c)
 			known := slices.Contains(model, c)
 			if want := len(model); known && len(told) != 0 || !known && want < 20 && len(told) != want {
 				rt.Fatalf("told %d of %d", len(told), want)
@@ -142,19 +151,13 @@ func TestRandomLinksAgainstAList(t *testing.T) {
 			if !known && len(model) < 20 {
 				model = append(model, c)
 			}
-			for _, n := range out.Events {
-				log = append(log, event.Event{At: now, Body: n.Body})
-			}
-			replayed, loaded := identity.New(), identity.New()
-			for i := range log {
-				replayed.Evolve(&log[i])
-			}
-			if err := loaded.LoadHead(s.Head()); err != nil {
+			loaded, err := s.Load()
+			if err != nil {
 				rt.Fatal(err)
 			}
-			for _, x := range []*identity.State{s, replayed, loaded} {
+			for _, x := range []entity.Machine{s.Machine, s.Replay(), loaded} {
 				var got []id.ID
-				for _, b := range x.View().Contacts {
+				for _, b := range x.(*identity.State).View().Contacts {
 					got = append(got, id.FromBytes(b))
 				}
 				if !slices.Equal(got, model) {
@@ -167,25 +170,24 @@ func TestRandomLinksAgainstAList(t *testing.T) {
 
 // The encoding of every kind of event, and the state that they lead to, are those of the release.
 func TestGolden(t *testing.T) {
-	s := identity.New()
-	var log []event.Event
-	for i, c := range []string{"a", "b"} {
-		out, _ := give(t, s, name(c))
-		log = append(log, event.Event{Seq: uint64(i + 1), At: now, Version: 1, By: fromContact(name(c)), Body: out.Events[0].Body})
+	s := newStage()
+	give(t, s, name("a"))
+	give(t, s, name("b"))
+	if _, err := s.Command(event.System, lease("a", time.Second)); err != nil {
+		t.Fatal(err)
 	}
-	leased, _ := s.Decide(entity.Input{By: event.System, Body: lease("a", time.Second)}, &entity.Env{Self: self, Now: now, ClusterVersion: identity.LeaseSince})
-	log = append(log, event.Event{Seq: 3, At: now, Version: 1, By: event.System, Body: leased.Events[0].Body})
 	enter := &idn.Command{Body: &idn.Command_Enter{Enter: &idn.Link{Contact: name("c").Bytes()}}}
-	entered, _ := s.Decide(entity.Input{By: fromContact(name("c")), Body: enter}, &entity.Env{ClusterVersion: identity.EnteredSince})
-	log = append(log, event.Event{Seq: 4, At: now, Version: 1, By: fromContact(name("c")), Body: entered.Events[0].Body})
-	stage.Golden(t, identity.Type(), log, "identity")
+	if _, err := s.Command(fromContact(name("c")), enter); err != nil {
+		t.Fatal(err)
+	}
+	s.Golden(t, "identity")
 }
 
 func TestUnknownFieldsSurviveARewrite(t *testing.T) {
-	s := identity.New()
+	s := newStage()
 	give(t, s, name("a"))
-	newer := protowire.AppendBytes(protowire.AppendTag(s.Head(), 4711, protowire.BytesType), []byte("from the future"))
-	if err := s.LoadHead(newer); err != nil || !bytes.Equal(s.Head(), newer) {
+	newer := protowire.AppendBytes(protowire.AppendTag(s.Head, 4711, protowire.BytesType), []byte("from the future"))
+	if err := s.Machine.LoadHead(newer); err != nil || !bytes.Equal(s.Machine.Head(), newer) {
 		t.Fatalf("a field of a newer version was lost: %v", err)
 	}
 }

@@ -10,10 +10,11 @@ import (
 	"parley/engine/event"
 	"parley/engine/msg/cfg"
 	"parley/engine/org"
+	"parley/engine/stage"
 )
 
 func TestRotationOfTheKeyForSecrets(t *testing.T) {
-	m, operator := org.New(), event.Author{Kind: event.Actor_OPERATOR}
+	s, operator := stage.New(org.Type(), org.Self, nil), event.Author{Kind: event.Actor_OPERATOR}
 	rotate := func(version uint32, key string, overlap time.Duration) *cfg.Command {
 		return &cfg.Command{Body: &cfg.Command_RotateSecretKey{RotateSecretKey: &cfg.RotateSecretKey{
 			Version: version, Key: strings.Repeat(key, 32), OverlapMs: overlap.Milliseconds()}}}
@@ -43,11 +44,9 @@ func TestRotationOfTheKeyForSecrets(t *testing.T) {
 		{"the end of another overlap", operator, 5, end(3), org.ErrChanged, "c", "b"},
 		{"its end", operator, 5, end(4), nil, "c", ""},
 	} {
-		out, err := m.Decide(entity.Input{By: step.by, Body: step.command}, &entity.Env{Self: org.Self, Now: time.UnixMilli(1000), ClusterVersion: step.clusterVersion})
-		for _, e := range out.Events {
-			m.Evolve(&event.Event{Seq: m.Config().Version + 1, Body: e.Body})
-		}
-		k := m.Config().SecretKeys
+		s.Version = step.clusterVersion
+		_, err := s.Command(step.by, step.command)
+		k := s.Machine.(*org.Machine).Config().SecretKeys
 		if !errors.Is(err, step.want) || k.GetKey() != strings.Repeat(step.key, 32) || k.GetPreviousKey() != strings.Repeat(step.previous, 32) {
 			t.Errorf("%s: %v, %v", step.name, err, k)
 		}

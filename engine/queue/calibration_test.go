@@ -4,8 +4,6 @@ import (
 	"testing"
 	"time"
 
-	"parley/engine/entity"
-	"parley/engine/event"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/que"
 	"parley/engine/stage"
@@ -93,17 +91,15 @@ func TestPaceIsThatOfCustomersWhoHadToWait(t *testing.T) {
 // Until all nodes can store a calibration, the pace is the mean gap between any assignments, without the longest.
 func TestPaceDuringAnUpgrade(t *testing.T) {
 	s := begin()
+	s.Version = 4
 	do := func(c *que.Command) {
-		env := s.Env()
-		env.ClusterVersion = 4
-		out, err := s.Machine.Decide(entity.Input{By: talk, Body: c}, env)
+		out, err := s.Command(talk, c)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if w := out.Events[0].Body.(*que.Event).GetWaiting(); w.GetPosition() != 0 || w.GetHighS() != 0 {
 			t.Errorf("a node of version 4 cannot read %v", w)
 		}
-		s.Machine.Evolve(&event.Event{At: s.Now, Body: out.Events[0].Body})
 	}
 	for i, step := range []struct {
 		after time.Duration

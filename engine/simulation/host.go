@@ -21,9 +21,10 @@ type host struct {
 	machine entity.Machine
 	observe func(event.Message) // receives the body of each event after it was applied
 
-	seq, pub, effects uint64 // numbers of the last event, public event and effect
-	wake              timer
-	agentDelay        time.Duration // of the effects for agents in the present decision
+	end        entity.Position
+	effects    uint64 // number of the last effect
+	wake       timer
+	agentDelay time.Duration // of the effects for agents in the present decision
 }
 
 // delivery is an input that an entity has not received yet.
@@ -97,25 +98,16 @@ func (s *simulation) answer(d delivery, reply entity.Replier, err error) error {
 // decide passes one input to a machine, applies the events, and adds the effects to the pending inputs. Effects for entities that
 // are not simulated, such as contacts, are dropped.
 func (s *simulation) decide(h *host, in entity.Input) (reply event.Message, err error) {
-	s.env.Self, s.env.Seq, s.env.NextEffect = h.ref, h.seq, h.effects+1
+	s.env.Self, s.env.Seq, s.env.NextEffect = h.ref, h.end.Seq, h.effects+1
 	out, err := h.machine.Decide(in, &s.env)
 	if err != nil {
 		return nil, err
 	}
-	for _, n := range out.Events {
-		h.seq++
-		e := &s.event
-		*e = event.Event{Seq: h.seq, At: s.env.Now, By: n.By, Cause: in.Cause, Body: n.Body}
-		if e.By == (event.Author{}) {
-			e.By = in.By
-		}
-		if n.Pub {
-			h.pub++
-			e.Pub = h.pub
-		}
-		h.machine.Evolve(e)
-		h.observe(n.Body)
-		if h.seq%flushEvery == 0 {
+	for i := range out.Events {
+		h.end.Next(&s.event, &out.Events[i], &in, s.env.Now)
+		h.machine.Evolve(&s.event)
+		h.observe(out.Events[i].Body)
+		if h.end.Seq%flushEvery == 0 {
 			h.machine.Dirty()
 		}
 	}

@@ -1,5 +1,6 @@
 // Package stage hosts one state machine in a test: events are encoded and decoded, rows are collected, and a machine that
-// was loaded from rows can be compared with one that replayed every event.
+// was loaded from rows can be compared with one that replayed every event. It makes and checks events with the
+// code of an entity's actor.
 package stage
 
 import (
@@ -23,10 +24,12 @@ type Stage struct {
 	Machine entity.Machine
 	Now     time.Time
 	Config  *centre.Config
+	Version uint32 // of the cluster
 	Log     []event.Event
 	Rows    map[string][]byte
 	Head    []byte
 
+	pub     uint64 // number of the last public event
 	effects uint64
 	ids     uint64
 }
@@ -40,7 +43,7 @@ type Whole interface {
 // New begins an entity at a fixed time.
 func New(t entity.Type, self id.Ref, c *centre.Config) *Stage {
 	return &Stage{Type: t, Self: self, Machine: t.New(), Config: c, Rows: map[string][]byte{},
-		Now: time.Date(2026, 1, 5, 9, 0, 0, 0, time.UTC)}
+		Version: entity.Version, Now: time.Date(2026, 1, 5, 9, 0, 0, 0, time.UTC)}
 }
 
 // ID makes an identifier from a small number.
@@ -53,7 +56,7 @@ func ID(n uint64) id.ID {
 // Env is what the next decision knows.
 func (s *Stage) Env() *entity.Env {
 	return &entity.Env{
-		Self: s.Self, Now: s.Now, Config: s.Config, ClusterVersion: entity.Version, Seq: uint64(len(s.Log)), NextEffect: s.effects + 1,
+		Self: s.Self, Now: s.Now, Config: s.Config, ClusterVersion: s.Version, Seq: uint64(len(s.Log)), NextEffect: s.effects + 1,
 		NewID:  func() id.ID { s.ids++; return ID(1<<32 + s.ids) },
 		Number: func() uint64 { s.ids++; return s.ids },
 	}
@@ -61,14 +64,18 @@ func (s *Stage) Env() *entity.Env {
 
 // Do decides an input and applies what comes of it.
 func (s *Stage) Do(in entity.Input) (entity.Outcome, error) {
-	out, err := s.Machine.Decide(in, s.Env())
+	env := s.Env()
+	out, err := s.Machine.Decide(in, env)
 	if err != nil {
 		return out, err
 	}
 	s.effects += uint64(len(out.Effects))
-	for _, n := range out.Events {
-		s.append(event.Event{Seq: uint64(len(s.Log)) + 1, At: s.Now, By: in.By, Key: in.Key, Cause: in.Cause, Version: 1, Body: n.Body})
+	end := entity.Position{Seq: env.Seq, Pub: s.pub}
+	for _, e := range Record(&s.Type, &end, in, env, out) {
+		s.Log = append(s.Log, e)
+		s.Machine.Evolve(&e)
 	}
+	s.pub = end.Pub
 	if len(out.Events) > 0 {
 		for _, r := range s.Machine.Dirty() {
 			if r.Value == nil {
@@ -82,17 +89,25 @@ func (s *Stage) Do(in entity.Input) (entity.Outcome, error) {
 	return out, nil
 }
 
-func (s *Stage) append(e event.Event) {
-	data, err := event.Encode(&e)
-	if err != nil {
-		panic(err)
+// Record returns the events of an outcome as they are read from the log, and moves end past them.
+// It panics for an event that an entity's actor would not write, such as one that is newer than
+// env.ClusterVersion. Tests that host a machine without a Stage use it too.
+func Record(
+	t *entity.Type, end *entity.Position, in entity.Input, env *entity.Env, out entity.Outcome,
+) []event.Event {
+	events := make([]event.Event, len(out.Events))
+	for i := range events {
+		e := &events[i]
+		end.Next(e, &out.Events[i], &in, env.Now)
+		data, err := t.Encode(e, env.ClusterVersion)
+		if err == nil {
+			*e, err = event.Decode(data, t.Event)
+		}
+		if err != nil {
+			panic(err)
+		}
 	}
-	e, err = event.Decode(data, s.Type.Event)
-	if err != nil {
-		panic(err)
-	}
-	s.Log = append(s.Log, e)
-	s.Machine.Evolve(&e)
+	return events
 }
 
 // Command decides a command.
