@@ -8,11 +8,13 @@ import (
 	"testing"
 
 	"github.com/goccy/go-yaml"
+
+	"parley/client"
 )
 
 // An export of a released program is imported whole: an export of the new centre has all its records and files.
 func TestReleasedExportIsImported(t *testing.T) {
-	eachReleaseSince(t, 4, func(t *testing.T, r releasedProgram) {
+	eachCentreSince(t, 4, func(t *testing.T, r releasedProgram) {
 		allowLoopback(t)
 		released := t.TempDir()
 		unpack(t, r.file(releasedExport), released)
@@ -20,6 +22,7 @@ func TestReleasedExportIsImported(t *testing.T) {
 		key := restCaller(t, n.at.URL)(redeemed(t, n.at.URL, n.at.AdminURL), "create_api_key", map[string]any{"name": "Import", "role": "administrator"})
 		token := key["token"].(string)
 		t.Setenv("PARLEY_TOKEN", token)
+		t.Setenv("MEMBERS_SECRET", client.NewSecret()) // an export lacks the identity key of an inbox
 		runProgram(t, "parley", "import", "parley", "--url", n.at.URL, released)
 		again := exportWith(t, "parley", n.at.URL, token)
 		n.stop(t)

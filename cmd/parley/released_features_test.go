@@ -14,7 +14,7 @@ import (
 
 // releasedRead is a command that changes nothing, with the answer of the released program.
 type releasedRead struct {
-	Auth string         `json:"auth,omitempty"` // of a customer; empty: the administrator sends the command
+	Auth string         `json:"auth,omitempty"` // of a customer or a key; empty: the administrator sends the command
 	Cmd  string         `json:"cmd"`
 	Body map[string]any `json:"body"`
 	OK   any            `json:"ok,omitempty"`

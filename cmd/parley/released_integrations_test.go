@@ -26,7 +26,7 @@ func allowLoopback(t *testing.T) { t.Setenv("PARLEY_OUTGOING_ALLOW", "127.0.0.1"
 
 // The rule and the role of a released program still apply, and its integrations keep their tokens and secrets.
 func TestReleasedIntegrationsGoOn(t *testing.T) {
-	eachReleaseSince(t, 4, func(t *testing.T, r releasedProgram) {
+	eachCentreSince(t, 4, func(t *testing.T, r releasedProgram) {
 		allowLoopback(t)
 		c, dir := readReleased(t, r), filepath.Join(t.TempDir(), "centre")
 		unpack(t, r.file(releasedFolder), dir)
@@ -72,7 +72,12 @@ func (c *releasedCentre) populateVersion4(t *testing.T, base string) {
 	for _, list := range []string{"api_keys", "rules", "policies", "webhooks", "bots", "channels"} {
 		c.Reads = append(c.Reads, &releasedRead{Cmd: list, Body: map[string]any{}})
 	}
-	events := history(t, base, admin, conv) // a timer closes the conversation later
+	c.readHistory(t, base, admin, conv)
+}
+
+// readHistory adds a conversation's events before its present last one to the reads. Timers may add more.
+func (c *releasedCentre) readHistory(t *testing.T, base, admin, conv string) {
+	events := history(t, base, admin, conv)
 	c.Reads = append(c.Reads, &releasedRead{Cmd: "history", Body: map[string]any{"conv": conv, "before": at(events[len(events)-1], "seq"), "limit": 200}})
 }
 

@@ -52,32 +52,61 @@ func awaitVersion(t *testing.T, n *program) int {
 	}
 }
 
-// recordCentre records a data folder, a backup, and the answers about them.
+// certificatesLast outlasts the tests, because a program may refuse a node with an expired certificate.
+const certificatesLast = "876000h"
+
+// recordCentre records a data folder, backups, an export, and the answers about them.
 func recordCentre(t *testing.T, r releasedProgram) {
-	dir := filepath.Join(t.TempDir(), "centre")
+	dir, destination := filepath.Join(t.TempDir(), "centre"), t.TempDir()
+	c := &releasedCentre{Password: "a long enough password", Files: map[string][]byte{}}
 	if r.clusterVersion >= 4 {
 		allowLoopback(t)
 	}
-	// The certificates outlast the tests, because a program may refuse a node with an expired one.
-	runProgram(t, *recordWith, "cluster", "init-keys", "--dir", filepath.Join(dir, "keys"), "--name", "a", "--lasts", "876000h")
+	if r.clusterVersion >= 5 {
+		c.Log = newReleasedLog(t)
+		t.Setenv("PARLEY_CONFIG", c.Log.config(t, destination))
+	}
+	keys := filepath.Join(dir, "keys")
+	runProgram(t, *recordWith, "cluster", "init-keys", "--dir", keys, "--name", "a", "--lasts", certificatesLast)
 	n := startProgram(t, *recordWith, dir, "--join", "", "--demo")
-	c := &releasedCentre{Password: "a long enough password", Files: map[string][]byte{}}
 	awaitVersion(t, n)
+	populate := func() {
+		c.setPasswords(t, n)
+		if r.clusterVersion >= 5 {
+			c.awaitLog(t, *recordWith, n, destination) // the full backup has nothing of what follows
+			rotateSecretKey(t, dir)
+		}
+		c.populate(t, n, r)
+	}
 	if r.clusterVersion >= 4 {
-		c.recordChunkedBackups(t, n, dir, r, func() { c.populate(t, n, r) })
+		c.recordChunkedBackups(t, n, dir, r, populate)
 		packFolder(t, exportWith(t, *recordWith, n.at.URL, c.Credentials["key"].Token), r.file(releasedExport))
 	} else {
-		c.populate(t, n, r)
+		populate()
 	}
 	backups := t.TempDir()
 	runProgram(t, *recordWith, "backup", "create", "--ops", n.ops(), "--data", dir, "--to", backups)
 	packFolder(t, onlyEntry(t, backups), r.file(releasedBackup))
+	if r.clusterVersion >= 5 {
+		c.Log.Moment = c.awaitLog(t, *recordWith, n, destination)
+		c.Log.Later = c.logArticle(t, *recordWith, n, destination)
+	}
 	if r.clusterVersion >= 3 { // an orderly stop puts the indexes on the disk
 		n.stop(t)
+		if r.clusterVersion >= 5 {
+			rotateClusterKeys(t, dir)
+		}
 		n = startProgram(t, *recordWith, dir)
+	}
+	if r.clusterVersion >= 5 {
+		c.Keys.Cluster = clusterKeys(t, *recordWith, n)
 	}
 	c.cutPower(t, n, dir)
 	packFolder(t, dir, r.file(releasedFolder))
+	if r.clusterVersion >= 5 {
+		packFolder(t, destination, r.file(releasedContinuous))
+		t.Setenv("PARLEY_CONFIG", "")
+	}
 
 	// The released program completes the effects that were in flight on a copy.
 	again := filepath.Join(t.TempDir(), "again")
@@ -106,14 +135,20 @@ func (c *releasedCentre) recordChunkedBackups(t *testing.T, n *program, dir stri
 	packFolder(t, backups, r.file(releasedChunks))
 }
 
+// setPasswords gives all people of the demo the same password.
+func (c *releasedCentre) setPasswords(t *testing.T, n *program) {
+	admin := redeemed(t, n.at.URL, n.at.Demo.AdminURL)
+	for _, p := range demo.People {
+		body := map[string]any{"agent": id.Format(id.Agent, p.ID), "password": c.Password}
+		restCaller(t, n.at.URL)(admin, "set_password", body)
+	}
+}
+
 // populate creates a centre with conversations in every status: anna's is closed and has files and notes, bea's is open,
 // carl's is resolved, and dora waits. Jonas is on a break.
 func (c *releasedCentre) populate(t *testing.T, n *program, r releasedProgram) {
 	ctx, base := t.Context(), n.at.URL
-	admin := redeemed(t, base, n.at.Demo.AdminURL)
-	for _, p := range demo.People {
-		do(t, client.REST(ctx, base, admin, "set_password", map[string]any{"agent": id.Format(id.Agent, p.ID), "password": c.Password}, nil))
-	}
+	admin := c.token(t, base, "lindiwe")
 	// The conversations of this inbox close when they are resolved.
 	advice := map[string]any{"id": id.Format(id.Inbox, demo.OpenInbox), "name": "Nordlicht advice", "style": "live", "queue": demoQueue(t, base, admin), "rating": true}
 	do(t, client.REST(ctx, base, admin, "put_inbox", advice, nil))
@@ -141,6 +176,9 @@ func (c *releasedCentre) populate(t *testing.T, n *program, r releasedProgram) {
 
 	if r.clusterVersion >= 4 {
 		c.populateVersion4(t, base)
+	}
+	if r.clusterVersion >= 5 {
+		c.populateVersion5(t, base)
 	}
 	if r.clusterVersion >= 3 {
 		c.populateVersion3(t, base, marta)

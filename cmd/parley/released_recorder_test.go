@@ -51,6 +51,9 @@ func recordRuns(t *testing.T, of releasedProgram) {
 		if of.clusterVersion >= 3 {
 			recordCallsOfVersion3(t, r.URL, admin)
 		}
+		if of.clusterVersion >= 5 {
+			recordCallsOfVersion5(t, r.URL, admin)
+		}
 		r.write(of.file("calls.ndjson.gz"))
 	})
 }

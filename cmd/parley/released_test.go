@@ -33,7 +33,7 @@ type releasedProgram struct {
 }
 
 // releases are all releases, the oldest first.
-var releases = []releasedProgram{{"0.1.0", 2}, {"0.2.0", 3}, {"0.3.0", 4}}
+var releases = []releasedProgram{{"0.1.0", 2}, {"0.2.0", 3}, {"0.3.0", 4}, {"0.4.0", 5}}
 
 // file returns the path of one of the release's fixtures.
 func (r releasedProgram) file(name string) string {
@@ -42,8 +42,19 @@ func (r releasedProgram) file(name string) string {
 
 // eachRelease runs a parallel subtest for each release, or for the newest under the race detector.
 func eachRelease(t *testing.T, test func(*testing.T, releasedProgram)) {
-	eachReleaseSince(t, testlevel.RaceSize(releases[len(releases)-1].clusterVersion, 0), func(t *testing.T, r releasedProgram) {
+	eachCentreSince(t, testlevel.RaceSize(releases[len(releases)-1].clusterVersion, 0), func(t *testing.T, r releasedProgram) {
 		t.Parallel()
+		test(t, r)
+	})
+}
+
+// eachCentreSince is eachReleaseSince for tests that start a node. `make test` takes only the oldest
+// and the newest of all releases, so that it does not become slower with each release.
+func eachCentreSince(t *testing.T, clusterVersion int, test func(*testing.T, releasedProgram)) {
+	eachReleaseSince(t, clusterVersion, func(t *testing.T, r releasedProgram) {
+		if r != releases[0] && r != releases[len(releases)-1] {
+			testlevel.CI(t)
+		}
 		test(t, r)
 	})
 }
@@ -66,6 +77,9 @@ const (
 	// Since cluster version 4:
 	releasedChunks = "chunked.tar.gz" // a destination with two encrypted incremental backups
 	releasedExport = "export.tar.gz"
+
+	// Since cluster version 5:
+	releasedContinuous = "continuous.tar.gz" // a destination with an encrypted backup and its log
 )
 
 // releasedCentre has the answers of the released program about the contact centre in the fixtures.
@@ -80,6 +94,11 @@ type releasedCentre struct {
 	Credentials map[string]protocol.Credentials `json:"credentials,omitempty"` // of webhook, bot, channel and key
 	Backup      string                          `json:"backup,omitempty"`      // name of the newer chunked backup
 	Identity    string                          `json:"identity,omitempty"`    // private key of the chunked backups
+
+	// Since cluster version 5:
+	Log     *releasedLog      `json:"log,omitempty"`
+	Keys    *releasedKeys     `json:"keys,omitempty"`
+	Tickets []*releasedTicket `json:"tickets,omitempty"`
 }
 
 // releasedCustomer is a customer with one conversation.
@@ -130,6 +149,9 @@ func folderGoesOn(t *testing.T, r releasedProgram) {
 	started := time.Now().Truncate(time.Second)
 	n := startProgram(t, "parley", dir)
 	c.compare(t, n.at.URL)
+	if c.Keys != nil {
+		holds(t, "the cluster's keys", c.Keys.Cluster, clusterKeys(t, "parley", n))
+	}
 	occupancy := c.occupancy(t, n.at.URL, started)
 	c.goOn(t, n.at.URL)
 	if r.clusterVersion >= 3 {
@@ -181,7 +203,7 @@ func backupIsRestored(t *testing.T, r releasedProgram) {
 // So can an encrypted backup that shares its chunks with an earlier one.
 func TestReleasedChunkedBackupIsRestored(t *testing.T) {
 	t.Parallel()
-	eachReleaseSince(t, 4, func(t *testing.T, r releasedProgram) {
+	eachCentreSince(t, 4, func(t *testing.T, r releasedProgram) {
 		c, dir, identity := readReleased(t, r), t.TempDir(), filepath.Join(t.TempDir(), "identity")
 		unpack(t, r.file(releasedChunks), dir)
 		do(t, os.WriteFile(identity, []byte(c.Identity), 0o600))
@@ -262,6 +284,10 @@ func (c *releasedCentre) compare(t *testing.T, base string) {
 	admin := c.token(t, base, "lindiwe")
 	for _, read := range c.Reads {
 		read.await(t, base, admin)
+	}
+	c.compareTickets(t, base, admin)
+	if c.Keys != nil {
+		c.compareSecretKey(t, base)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"parley/engine/entity"
 	"parley/internal/testlevel"
 )
 
@@ -52,7 +53,7 @@ func TestRepair(t *testing.T) {
 func TestUpgrade(t *testing.T) {
 	testlevel.Proof(t)
 	t.Parallel()
-	scripts(t, "upgrade")
+	scripts(t, "upgrade", fmt.Sprint("THIS=", entity.Version), fmt.Sprint("NEXT=", entity.Version+1))
 }
 
 // scripts runs the scripts of a folder, with further variables of the form NAME=VALUE.
