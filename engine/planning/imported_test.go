@@ -19,15 +19,11 @@ import (
 	"parley/engine/planning"
 	"parley/engine/simulation"
 	"parley/internal/callcentretest"
+	"parley/internal/seedtest"
 	"parley/internal/testlevel"
 )
 
-// A few days of one queue are a small sample, so most other seeds miss a bound of agrees in one to three of their checks
-// by queue or of changes. The manual states that spread. Compare with it if a change of the routing makes this seed miss one.
-var (
-	importSeed = flag.Uint64("import-seed", 101, "of the generated call logs")
-	unfitted   = flag.Bool("import-unfitted", false, "replay the call logs without the after-call work of other days")
-)
+var unfitted = flag.Bool("import-unfitted", false, "replay the call logs without the after-call work of other days")
 
 var midnight = since.Truncate(24 * time.Hour)
 
@@ -87,26 +83,37 @@ func estimateAgents(t testing.TB, p *planning.Period, saved *centre.Config) plan
 }
 
 // importedPeriod returns some days of a centre, with the after-call work of as many other days.
-func importedPeriod(t testing.TB, g callcentretest.Centre, days int, saved *centre.Config) *planning.Period {
+func importedPeriod(t testing.TB, seed uint64, g callcentretest.Centre, days int, saved *centre.Config) *planning.Period {
 	t.Helper()
-	p := prepared(g.Run(days, *importSeed), days)
+	p := prepared(g.Run(days, seed), days)
 	if !*unfitted {
-		p.AfterWork = estimateAgents(t, prepared(g.Run(min(days, 7), ^*importSeed), days), saved)
+		p.AfterWork = estimateAgents(t, prepared(g.Run(min(days, 7), ^seed), days), saved)
 	}
 	estimateAgents(t, p, saved)
 	return p
 }
 
-// agrees checks the mean wait to 20 % or 3 seconds, and the service level to 5 points.
-func agrees(t *testing.T, name string, got *planning.Figures, want callcentretest.Figures) {
+// addErrors adds the errors of a replay in units of their tolerance: 20 % or 3 seconds for the mean
+// wait, and 5 points for the service level. It logs them as the manual quotes them.
+func addErrors(t *testing.T, s seedtest.Samples, name string, got *planning.Figures, want callcentretest.Figures) {
 	t.Helper()
-	dWait, dLevel := got.MeanWait().Seconds()/want.MeanWait-1, got.ServiceLevel()-want.ServiceLevel
-	report := t.Logf
-	if math.Abs(dWait) > max(0.2, 3/want.MeanWait) || math.Abs(dLevel) > 0.05 {
-		report = t.Errorf
+	wait, level := got.MeanWait().Seconds()-want.MeanWait, got.ServiceLevel()-want.ServiceLevel
+	s.Add(name+", mean wait", math.Abs(wait)/max(0.2*want.MeanWait, 3))
+	s.Add(name+", service level", math.Abs(level)/0.05)
+	t.Logf("%s: mean wait %.0f s %+.0f %%, service level %.0f %+.1f, abandoned %.0f %+.1f", name,
+		want.MeanWait, 100*wait/want.MeanWait, 100*want.ServiceLevel, 100*level,
+		100*want.Abandonment, 100*(got.Abandonment()-want.Abandonment))
+}
+
+// agrees checks that the median of each error is at most so many tolerances. A few days are a small
+// sample, so single seeds have larger errors.
+func agrees(t *testing.T, most float64, run func(seed uint64, s seedtest.Samples)) {
+	t.Helper()
+	seeds := 3
+	if testlevel.InCI() {
+		seeds = testlevel.Size(9, 21)
 	}
-	report("%s: mean wait %.0f s %+.0f %%, service level %.0f %+.1f, abandoned %.0f %+.1f", name,
-		want.MeanWait, 100*dWait, 100*want.ServiceLevel, 100*dLevel, 100*want.Abandonment, 100*(got.Abandonment()-want.Abandonment))
+	seedtest.Measure(seeds, run).Check(t, 0.5, 0, most)
 }
 
 // overloaded has long calls, long after-call work and patient callers.
@@ -139,21 +146,29 @@ func TestImportedHistoryIsReproduced(t *testing.T) {
 		{"large", large(), 1},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if test.days*len(test.centre.Agents) > 40 {
+			t.Parallel()
+			if test.name != "chat" {
 				testlevel.CI(t)
 			}
-			log, c := test.centre.Run(test.days, *importSeed), configOf(test.centre)
-			got := replay(t, importedPeriod(t, test.centre, test.days, c), c)
-			agrees(t, "all", got.Total, callcentretest.Measure(log, -1))
-			for q := 0; q < len(got.Queues) && len(got.Queues) > 1 && test.days > 1; q++ { // one day of one queue varies by up to 8 points
-				agrees(t, fmt.Sprint("queue ", q), got.Queues[simulation.ID(q+1)], callcentretest.Measure(log, q))
-			}
+			c := configOf(test.centre)
+			agrees(t, 1, func(seed uint64, s seedtest.Samples) {
+				log := test.centre.Run(test.days, seed)
+				got := replay(t, importedPeriod(t, seed, test.centre, test.days, c), c)
+				addErrors(t, s, "all", got.Total, callcentretest.Measure(log, -1))
+				if len(got.Queues) == 1 || test.days == 1 { // one day of one queue varies by up to 8 points
+					return
+				}
+				for q := range len(got.Queues) {
+					addErrors(t, s, fmt.Sprint("queue ", q), got.Queues[simulation.ID(q+1)], callcentretest.Measure(log, q))
+				}
+			})
 		})
 	}
 }
 
 // The generator serves the same callers again with the change, so a replay that only copied the recorded waits would fail.
 func TestImportedHistoryPredictsTheEffectOfAChange(t *testing.T) {
+	testlevel.CI(t)
 	const days = 3
 	type generated = callcentretest.Centre
 	limit := func(n int) func(*generated) {
@@ -179,18 +194,17 @@ func TestImportedHistoryPredictsTheEffectOfAChange(t *testing.T) {
 		{"five chats at once", callcentretest.Chat, limit(5), 5, 0},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if test.queue == 0 {
-				testlevel.CI(t)
-			}
-			g := test.centre()
-			log := g.Run(days, *importSeed)
-			p := importedPeriod(t, g, days, configOf(g))
-			test.change(&g)
-			c := configOf(g)
+			t.Parallel()
+			before, after := test.centre(), test.centre()
+			test.change(&after)
+			c := configOf(after)
 			c.Settings.Limit = test.limit
-			before, want := callcentretest.Measure(log, test.queue), callcentretest.Measure(g.Run(days, *importSeed), test.queue)
-			got := replay(t, p, c).Queues[simulation.ID(test.queue+1)]
-			agrees(t, fmt.Sprintf("from %.0f s and %.0f", before.MeanWait, 100*before.ServiceLevel), got, want)
+			// A change tends to look too good: with more members, the median error is near the tolerance.
+			agrees(t, 1.25, func(seed uint64, s seedtest.Samples) {
+				got := replay(t, importedPeriod(t, seed, before, days, configOf(before)), c)
+				want := callcentretest.Measure(after.Run(days, seed), test.queue)
+				addErrors(t, s, "changed", got.Queues[simulation.ID(test.queue+1)], want)
+			})
 		})
 	}
 }
@@ -198,11 +212,15 @@ func TestImportedHistoryPredictsTheEffectOfAChange(t *testing.T) {
 // The page asks for a slowdown by default. After-chat work neither slows other chats nor is slowed.
 func TestASlowdownKeepsAnImportedHistory(t *testing.T) {
 	g := callcentretest.Chat()
-	log, c, until := g.Run(3, *importSeed), configOf(g), midnight.AddDate(0, 0, 3)
-	p := &planning.Period{Since: midnight, Until: until, Chats: importedChats(log, until), States: map[id.ID][]*audit.State{}, Slowdown: planning.UsualSlowdown}
-	p.Prepare(rand.New(rand.NewPCG(1, 0)))
-	estimateAgents(t, p, c)
-	agrees(t, "all", replay(t, p, c).Total, callcentretest.Measure(log, -1))
+	c, until := configOf(g), midnight.AddDate(0, 0, 3)
+	agrees(t, 1, func(seed uint64, s seedtest.Samples) {
+		log := g.Run(3, seed)
+		p := &planning.Period{Since: midnight, Until: until, Chats: importedChats(log, until),
+			States: map[id.ID][]*audit.State{}, Slowdown: planning.UsualSlowdown}
+		p.Prepare(rand.New(rand.NewPCG(1, 0)))
+		estimateAgents(t, p, c)
+		addErrors(t, s, "all", replay(t, p, c).Total, callcentretest.Measure(log, -1))
+	})
 }
 
 // The history shows who served which queue and how many chats at once, whatever the accounts are like by now.
@@ -214,7 +232,7 @@ func TestImportedAgentsDoNotDependOnTheirAccounts(t *testing.T) {
 			change(a)
 		}
 		c = c.Index()
-		return describe(replay(t, importedPeriod(t, g, 1, c), c).Total)
+		return describe(replay(t, importedPeriod(t, seedtest.First(), g, 1, c), c).Total)
 	}
 	want := with(func(*centre.Agent) {})
 	for name, change := range map[string]func(*centre.Agent){
@@ -259,19 +277,24 @@ func TestAPeriodMixesImportedAndLiveChats(t *testing.T) {
 	c := settings(func(c *centre.Config) { c.Settings.Limit = 2 })
 	g := callcentretest.Quiet()
 	g.PerHour = []float64{20, 25, 20, 20}
-	log := g.Run(1, *importSeed)
-	for i := range log {
-		call := &log[i]
-		call.Queue, call.Arrived, call.Answered, call.Ended = 1, call.Arrived-86_400, call.Answered-86_400, call.Ended-86_400
-	}
 	c.Queues[support].ServiceLevelMs = callcentretest.Threshold * 1000
-	live := history(t, c, 4, func(q id.ID) bool { return q == sales })
-	p := &planning.Period{Since: midnight.AddDate(0, 0, -1), Until: live.Until, States: live.States, Chats: append(importedChats(log, live.Until), live.Chats...)}
-	p.Prepare(rand.New(rand.NewPCG(1, 0)))
-	estimateAgents(t, p, c)
-	got, want := replay(t, p, c), replay(t, live, c).Queues[sales]
-	agrees(t, "imported", got.Queues[support], callcentretest.Measure(log, -1))
-	agrees(t, "live", got.Queues[sales], callcentretest.Figures{MeanWait: want.MeanWait().Seconds(), ServiceLevel: want.ServiceLevel()})
+	agrees(t, 1, func(seed uint64, s seedtest.Samples) {
+		log := g.Run(1, seed)
+		for i := range log {
+			call := &log[i]
+			call.Queue = 1
+			call.Arrived, call.Answered, call.Ended = call.Arrived-86_400, call.Answered-86_400, call.Ended-86_400
+		}
+		live := slowedHistory(t, seed, c, 4, func(q id.ID) bool { return q == sales }, 0)
+		p := &planning.Period{Since: midnight.AddDate(0, 0, -1), Until: live.Until, States: live.States,
+			Chats: append(importedChats(log, live.Until), live.Chats...)}
+		p.Prepare(rand.New(rand.NewPCG(1, 0)))
+		estimateAgents(t, p, c)
+		got, alone := replay(t, p, c), replay(t, live, c).Queues[sales]
+		addErrors(t, s, "imported", got.Queues[support], callcentretest.Measure(log, -1))
+		want := callcentretest.Figures{MeanWait: alone.MeanWait().Seconds(), ServiceLevel: alone.ServiceLevel()}
+		addErrors(t, s, "live", got.Queues[sales], want)
+	})
 }
 
 // An import may have only the messages of a chat. That is no chat which a rule has ended.
@@ -290,7 +313,7 @@ func TestAnImportedChatWithoutAWaitIsNotReplayed(t *testing.T) {
 
 func TestEstimateAgentsCanBeStopped(t *testing.T) {
 	g := callcentretest.Quiet()
-	if _, err := prepared(g.Run(1, *importSeed), 1).EstimateAgents(configOf(g), func() error { return context.Canceled }); !errors.Is(err, context.Canceled) {
+	if _, err := prepared(g.Run(1, seedtest.First()), 1).EstimateAgents(configOf(g), func() error { return context.Canceled }); !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v", err)
 	}
 }

@@ -30,6 +30,9 @@ var (
 
 const agents = 5
 
+// historySeed is the seed of history. Some bounds on the effects of a change hold only for most seeds.
+const historySeed = 7
+
 // settings returns a centre whose inbox leads to sales, and its topic "Repair" to support.
 func settings(change func(*centre.Config)) *centre.Config {
 	c := simulation.Uniform(2, agents, 1).Config
@@ -48,13 +51,15 @@ func settings(change func(*centre.Config)) *centre.Config {
 // period that is recorded from the events. The customers are the same for all settings.
 func history(t testing.TB, c *centre.Config, hours int, sees func(id.ID) bool) *planning.Period {
 	t.Helper()
-	return slowedHistory(t, c, hours, sees, 0)
+	return slowedHistory(t, historySeed, c, hours, sees, 0)
 }
 
 // slowedHistory is history with agents whom further chats slow down.
-func slowedHistory(t testing.TB, c *centre.Config, hours int, sees func(id.ID) bool, slowdown float64) *planning.Period {
+func slowedHistory(
+	t testing.TB, seed uint64, c *centre.Config, hours int, sees func(id.ID) bool, slowdown float64,
+) *planning.Period {
 	t.Helper()
-	random := rand.New(rand.NewPCG(7, 0))
+	random := rand.New(rand.NewPCG(seed, 0))
 	exp := func(mean time.Duration) time.Duration { return time.Duration(random.ExpFloat64() * float64(mean)) }
 	p := &planning.Period{Since: since, Until: since.Add(time.Duration(hours) * time.Hour), States: map[id.ID][]*audit.State{}, Slowdown: slowdown}
 	sc := simulation.Scenario{Config: c, Begin: since, Until: p.Until.Sub(since), Cut: true, Offline: true, Slowdown: slowdown}
@@ -128,7 +133,7 @@ func TestUnchangedSettingsReproduceThePeriod(t *testing.T) {
 	silent := withLimit(4)
 	silent.Queues[sales].InactiveMs, silent.Queues[sales].WrapUpMs = 120_000, 30_000
 	for slowdown, c := range map[float64]*centre.Config{0: settings(nil), planning.UsualSlowdown: withLimit(3), 0.5: silent} {
-		p := slowedHistory(t, c, 12, all, slowdown)
+		p := slowedHistory(t, historySeed, c, 12, all, slowdown)
 		actual, replayed := p.Actual(c), replay(t, p, c)
 		if actual.Total.Abandoned < 20 || actual.Total.Occupancy() < 0.3 {
 			t.Fatalf("the centre is not busy: %v", describe(actual.Total))

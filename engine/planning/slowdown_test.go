@@ -27,11 +27,11 @@ func withLimit(limit int32) *centre.Config {
 // The history had two chats at once. Its replays are compared with what the same customers really get at other limits.
 func TestReplayPredictsTheSlowdownAtAnotherLimit(t *testing.T) {
 	const hours, slowdown = 24, 0.3
-	p := slowedHistory(t, withLimit(2), hours, all, slowdown)
+	p := slowedHistory(t, historySeed, withLimit(2), hours, all, slowdown)
 	before := p.Actual(withLimit(2)).Total.MeanHandle().Seconds()
 	for limit, factor := range map[int32][2]float64{1: {0.75, 0.9}, 20: {1.5, 4}} {
 		c := withLimit(limit)
-		got, want := replay(t, p, c).Total.MeanHandle().Seconds(), slowedHistory(t, c, hours, all, slowdown).Actual(c).Total.MeanHandle().Seconds()
+		got, want := replay(t, p, c).Total.MeanHandle().Seconds(), slowedHistory(t, historySeed, c, hours, all, slowdown).Actual(c).Total.MeanHandle().Seconds()
 		t.Logf("limit %d: chats take %.0f s, really %.0f s, before %.0f s", limit, got, want, before)
 		if math.Abs(got/want-1) > 0.1 || got < before*factor[0] || got > before*factor[1] {
 			t.Errorf("limit %d: the prediction is wrong, or the change has no effect", limit)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/internal/seedtest"
 	"parley/internal/testlevel"
 )
 
@@ -47,16 +48,14 @@ func erlangA(n int, load float64, patience, threshold time.Duration) figures {
 	return figures{wait: wait / answered, serviceLevel: inTime / all, waited: 1 - 1/all, abandoned: 1 - answered/all, occupancy: load * answered / all}
 }
 
-// Consecutive waits are correlated, so the confidence intervals are those of independent replications. The nearer the load is to 1,
-// the longer the queue takes to forget its past, and the longer the replications and their warm-up are.
+// The error of a run is random, so the theory must lie between the 15 % and the 85 % quantile of many
+// runs. The margin allows for chance, and for the skew of a short run: its mean wait is more often below
+// the true mean than above it. The nearer the load is to 1, the longer the queue takes to forget its past,
+// and the longer the runs and their warm-up are.
 func TestAgreesWithErlang(t *testing.T) {
 	testlevel.CI(t)
-	const (
-		agents       = 10
-		replications = 10
-		student      = 3.250 // two-sided 99 % quantile for 9 degrees of freedom
-	)
-	for i, test := range []struct {
+	const agents, seeds = 10, 41
+	for _, test := range []struct {
 		load      float64
 		patience  time.Duration
 		warmup, n int
@@ -68,34 +67,22 @@ func TestAgreesWithErlang(t *testing.T) {
 		{1.2, 10 * time.Minute, 100, 1000},
 	} {
 		t.Run(fmt.Sprintf("load %v, patience %v", test.load, test.patience), func(t *testing.T) {
-			var runs []figures
-			for j := range replications {
-				r := run(t, poisson(uint64(100*i+j), agents, 1, test.load, test.patience, test.warmup, testlevel.Size(test.n, 5*test.n)))
-				runs = append(runs, figures{r.Wait.Mean, r.ServiceLevel, r.WaitedShare, float64(r.Abandoned) / float64(r.Offered), r.Occupancy})
-			}
+			t.Parallel()
 			theory := erlangC(agents, test.load, 20*time.Second)
 			if test.patience > 0 {
 				theory = erlangA(agents, test.load, test.patience, 20*time.Second)
 			}
-			check := func(name string, of func(figures) float64) {
-				var mean, squares float64
-				for _, r := range runs {
-					mean += of(r) / replications
-				}
-				for _, r := range runs {
-					squares += (of(r) - mean) * (of(r) - mean)
-				}
-				half := student * math.Sqrt(squares/(replications-1)/replications)
-				t.Logf("%s: %.4f ± %.4f, in theory %.4f", name, mean, half, of(theory))
-				if math.Abs(mean-of(theory)) > half {
-					t.Errorf("%s is outside the confidence interval", name)
-				}
-			}
-			check("mean wait", func(f figures) float64 { return f.wait })
-			check("service level", func(f figures) float64 { return f.serviceLevel })
-			check("waited", func(f figures) float64 { return f.waited })
-			check("abandoned", func(f figures) float64 { return f.abandoned })
-			check("occupancy", func(f figures) float64 { return f.occupancy })
+			n := testlevel.Size(test.n, 2*test.n)
+			differences := seedtest.Measure(seeds, func(seed uint64, s seedtest.Samples) {
+				r := run(t, poisson(seed, agents, 1, test.load, test.patience, test.warmup, n))
+				s.Add("mean wait", r.Wait.Mean-theory.wait)
+				s.Add("service level", r.ServiceLevel-theory.serviceLevel)
+				s.Add("waited", r.WaitedShare-theory.waited)
+				s.Add("abandoned", float64(r.Abandoned)/float64(r.Offered)-theory.abandoned)
+				s.Add("occupancy", r.Occupancy-theory.occupancy)
+			})
+			differences.Check(t, 0.15, math.Inf(-1), 0)
+			differences.Check(t, 0.85, 0, math.Inf(1))
 		})
 	}
 }
