@@ -63,9 +63,6 @@ func (h *hrCentre) supervisorKey() string {
 	return key
 }
 
-// pass lets virtual time pass.
-func (h *hrCentre) pass(d time.Duration) { time.Sleep(d) }
-
 // ask waits first, so that effects have arrived and no rate limit applies.
 func (h *hrCentre) ask(who, cmd string, body any) answer {
 	time.Sleep(100 * time.Millisecond)

@@ -75,7 +75,7 @@ func TestEnteredTicketsAreFoundExportedAndErasedWithTheCustomer(t *testing.T) {
 				card := convsOf(must[protocol.CardOK](t, h.ask(h.admin, "card", protocol.OfContact{Contact: her})).Conversations)
 				export := string(h.ask(h.admin, "export_contact", protocol.ExportContact{Contact: her, Notes: true}).body)
 				h.expect("", h.admin, "erase", protocol.Erase{Contact: her})
-				h.pass(10 * time.Second)
+				time.Sleep(10 * time.Second)
 				for i, ticket := range append(entered, mistyped) {
 					found, exported, erased := slices.Contains(card, ticket), strings.Contains(export, ticket), h.isErased(ticket)
 					if want := ticket != mistyped; found != want || exported != want || erased != want {
@@ -101,7 +101,7 @@ func TestAnErasureReachesMoreEnteredRecordsThanACardShows(t *testing.T) {
 		}
 		key := h.key()
 		for range 2 { // the repetition finds no entered records
-			h.pass(10 * time.Second)
+			time.Sleep(10 * time.Second)
 			must[protocol.Empty](h.t, h.callKey(h.admin, key, "erase", protocol.Erase{Contact: her}))
 		}
 		if left := slices.DeleteFunc(tickets, h.isErased); len(left) > 0 {
@@ -144,7 +144,7 @@ func TestACallerKeepsAnEnteredRecordUntilItIsLost(t *testing.T) {
 	withHRAt(t, 0, func(h *hrCentre) {
 		form := protocol.Ticket{Email: eva, Subject: "Call", Text: "Hello"}
 		create := func(key string) string {
-			h.pass(time.Second)
+			time.Sleep(time.Second)
 			return must[protocol.StartOK](h.t, h.callKey(h.apiKey, key, "ticket", form)).Conv
 		}
 		first, second := create("1"), create("2")
@@ -173,7 +173,7 @@ func TestAnErasureRemovesTheSuspendedEmailOfAnAddressThatItsRequesterSees(t *tes
 			user := protocol.PutContact{Inbox: inbox, SiteID: "7", Email: eva}
 			contact := must[protocol.PutContactOK](h.t, h.ask(who, "put_contact", user)).Contact
 			h.expect("", who, "erase", protocol.Erase{Contact: contact})
-			h.pass(10 * time.Second)
+			time.Sleep(10 * time.Second)
 			left := string(h.ask(h.admin, "set_aside_mails", protocol.Empty{}).body)
 			if strings.Contains(left, inbox) || strings.Count(left, eva) != 1-i {
 				h.t.Errorf("after erasure %d: %s", i, left)

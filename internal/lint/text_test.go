@@ -87,7 +87,11 @@ func TestLinksLeadSomewhere(t *testing.T) {
 // A test that sleeps in real time is slow and sometimes fails, but in a synctest bubble sleeping takes no time. The listed
 // functions run a test in such a bubble.
 func TestNoTestSleepsForReal(t *testing.T) {
-	bubbles := []string{`"testing/synctest"`, "centreBubble(t,", "aheadBubble(t,", "bubble(t,", "withLists(t,", "threenodes.Run(t,", "inCentre(t,", "inRig(t,", "withShippers(t,", "in(t, func(t *testing.T, r *rig)", "with(t, gatewaytest.Options{"}
+	bubbles := []string{
+		`"testing/synctest"`, "centreBubble(t,", "aheadBubble(t,", "bubble(t,", "withLists(t,", "withHRAt(t,",
+		"threenodes.Run(t,", "inCentre(t,", "inRig(t,", "withShippers(t,",
+		"in(t, func(t *testing.T, r *rig)", "with(t, gatewaytest.Options{",
+	}
 	for name, text := range texts(t) {
 		if strings.HasSuffix(name, "_test.go") && !strings.HasPrefix(name, "internal/lint/") &&
 			strings.Contains(text, "time.Sleep(") && !slices.ContainsFunc(bubbles, func(b string) bool { return strings.Contains(text, b) }) {
