@@ -56,6 +56,12 @@ func TestEnteredTicketsAreFoundExportedAndErasedWithTheCustomer(t *testing.T) {
 			h.expect("", h.admin, "edit_contact", protocol.EditContact{Contact: her, Email: "new@example.org"})
 			return her
 		},
+		"her site has signed her address": func(h *hrCentre) string {
+			her := id.Ref{Kind: id.Contact, ID: h.newKey()}
+			signIn := &ctc.SignIn{Browser: her.ID.Bytes(), Token: []byte("token"), ValidMs: 60_000, Email: eva, SiteId: "7"}
+			h.backend.Do(event.Customer(her.ID), her, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: signIn}})
+			return her.String()
+		},
 		"she was imported under another id": func(h *hrCentre) string {
 			her := id.Ref{Kind: id.Contact, ID: h.newKey()}
 			addresses := []*ctc.Address{{Channel: conv.Channel_EMAIL, Id: eva}}
@@ -69,6 +75,7 @@ func TestEnteredTicketsAreFoundExportedAndErasedWithTheCustomer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withHRAt(t, 0, func(h *hrCentre) {
 				t, her, entered := h.t, create(h), h.enterEverywhere(eva)
+				h.expect("", h.agent, "merge_contacts", protocol.MergeContacts{Contact: h.contactOf(entered[0]), With: h.contactOf(entered[1])})
 				mistyped := h.ticket(h.supervisorKey(), protocol.Ticket{Email: eva})
 				h.expect("", h.admin, "edit_contact", protocol.EditContact{Contact: h.contactOf(mistyped), Email: "eve@example.org"})
 

@@ -87,7 +87,7 @@ func (e *Env) AllEntered(ctx context.Context, customer *ctc.View) ([]*ctc.View, 
 	return e.enteredOf(ctx, customer, e.allEnteredFor)
 }
 
-// enteredOf leaves out the records that an agent has merged into another one.
+// enteredOf leaves out the records that an agent has merged into anything but each other.
 func (e *Env) enteredOf(
 	ctx context.Context, customer *ctc.View, find func(context.Context, string) ([]*ctc.View, *protocol.Error),
 ) ([]*ctc.View, *protocol.Error) {
@@ -103,12 +103,17 @@ func (e *Env) enteredOf(
 		}
 		all = append(all, found...)
 	}
+	found := map[id.ID]bool{}
+	for _, v := range all {
+		found[id.FromBytes(v.Id)] = !bytes.Equal(v.Id, customer.Id)
+	}
 	return slices.DeleteFunc(all, func(v *ctc.View) bool {
-		return v.Into != nil || bytes.Equal(v.Id, customer.Id)
+		return !found[id.FromBytes(v.Id)] || v.Into != nil && !found[id.FromBytes(v.Into.Into)]
 	}), nil
 }
 
-// mailAddresses returns the addresses whose e-mails reach one of a customer's records.
+// mailAddresses returns the addresses whose e-mails reach one of a customer's records, and those
+// that the site has signed. One that was only typed may be somebody else's.
 func (e *Env) mailAddresses(ctx context.Context, customer *ctc.View) ([]string, *protocol.Error) {
 	records := []*ctc.View{customer}
 	for _, m := range customer.Merged {
@@ -126,6 +131,9 @@ func (e *Env) mailAddresses(ctx context.Context, customer *ctc.View) ([]string, 
 		}
 		if address != "" {
 			addresses = append(addresses, address)
+		}
+		if v.EmailProven {
+			addresses = append(addresses, v.Email)
 		}
 		for _, a := range v.Addresses {
 			if a.Channel == conv.Channel_EMAIL {

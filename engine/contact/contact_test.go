@@ -202,6 +202,17 @@ func TestUpdateByAnAgent(t *testing.T) {
 	}
 }
 
+func TestAnEnteredRecordAsksAgainUntilItIsListed(t *testing.T) {
+	k := newCard(t)
+	start := startIn(shop, "k1")
+	start.GetStart().Entered = true
+	k.do(customer, start)
+	k.answered(k.last[1], entity.ErrClusterVersion.Code, nil)
+	if len(k.last) != 1 || k.last[0].Body.(*idn.Command).GetEnter() == nil {
+		t.Fatalf("the effects are %v", k.last)
+	}
+}
+
 func TestCardsThatMayBeTheSame(t *testing.T) {
 	k := newCard(t)
 	k.do(customer, startIn(shop, "k1"))

@@ -231,6 +231,10 @@ func (s *State) verdict(a *entity.Answered, env *entity.Env) (entity.Outcome, er
 			return s.handedOver(a, env), nil
 		}
 	case *idn.Command:
+		// The identity's node has not learnt of the raised version yet, and an erasure must find this record.
+		if body.GetEnter() != nil && a.Code == entity.ErrClusterVersion.Code {
+			return entity.Outcome{Effects: []entity.Send{a.Effect}}, nil
+		}
 		var r idn.Reply
 		if a.Code != "" || r.UnmarshalVT(a.Reply) != nil {
 			return entity.Outcome{}, nil

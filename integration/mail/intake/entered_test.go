@@ -6,15 +6,42 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"parley/engine/centre"
 	"parley/engine/contact"
 	"parley/engine/id"
+	"parley/engine/msg/cfg"
+	"parley/gateway/gatewaytest"
 	"parley/integration/mail/text"
 )
 
+const forwardOfAnn = "\n________________\nFrom: Ann [mailto:" + ann + "]\nSent: today\nSubject: Chair\n\nIt wobbles."
+
+func TestAForwardJoinsOnlyATicketThatTheAgentMayRead(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		r.hireMarta()
+		r.begin()
+		references := fmt.Sprintf("References: <%d@mail.example.org>", r.n)
+		forward := func(agent string) {
+			raw := r.mail(agent, "help@shop.example", forwardOfAnn, references)
+			r.take(bytes.Replace(raw, []byte("Boots"), []byte("FW: Chair"), 1), "")
+			synctest.Wait()
+		}
+		forward(marta)
+		r.count(ann, 1)
+
+		hr := &centre.Queue{Id: id.ID{1: 2, 15: 9}.Bytes(), Name: "HR", Pool: gatewaytest.Pool.Bytes()}
+		r.configure(&cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: hr}})
+		bo := gatewaytest.People()[1]
+		bo.Email, bo.Queues = "bo@shop.example", []*centre.Member{{Queue: hr.Id, Rank: 1}}
+		r.node.Put(bo)
+		forward(bo.Email)
+		r.count(ann, 2)
+	})
+}
+
 func TestRepliesReachATicketOnAnEnteredRecord(t *testing.T) {
-	const forward = "\n________________\nFrom: Ann [mailto:" + ann + "]\nSent: today\nSubject: Chair\n\nIt wobbles."
 	for _, tt := range []struct{ name, from, subject, body, checkedBy string }{
-		{"forwarded", marta, "FW: Chair", forward, ""},
+		{"forwarded", marta, "FW: Chair", forwardOfAnn, ""},
 		{"unconfirmed", ann, "Chair", "It wobbles.", "mx.shop.example"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {

@@ -185,11 +185,22 @@ func (t *taken) deliver(ctx context.Context) (string, error) {
 	if answered.GetErasedAt() != 0 || t.namedBy != nil { // there is no address to compare the sender with
 		answered = nil
 	}
+	envelope := t.envelope()
+	if by := envelope.EnteredBy; by != nil && answered != nil {
+		hidden := t.Service.MayRead(ctx, by, answered)
+		if service.Passing(hidden) != nil {
+			return "", failure(hidden)
+		}
+		if hidden != nil { // a forward must not show that the conversation exists
+			answered = nil
+		}
+	}
+	envelope.Answered = answered
 	if t.doubt == "" && answered != nil && !t.joins(answered) {
 		t.doubt = "other_sender"
 	}
 	var refusal *protocol.Error
-	if t.sender, refusal = t.Service.Sender(ctx, t.envelope(answered)); refusal != nil {
+	if t.sender, refusal = t.Service.Sender(ctx, envelope); refusal != nil {
 		return "", failure(refusal)
 	}
 	switch joins, muted := t.doubt == "" && answered != nil, t.sender.Muted; {
@@ -204,11 +215,11 @@ func (t *taken) deliver(ctx context.Context) (string, error) {
 	return "ticket", t.once(ctx, nil)
 }
 
-// envelope describes the sender. answered may be nil.
-func (t *taken) envelope(answered *conv.View) integrations.Envelope {
+// envelope describes the sender.
+func (t *taken) envelope() integrations.Envelope {
 	e := integrations.Envelope{
-		Inbox: t.inbox, Address: t.from.Address, Answered: answered,
-		Unconfirmed: t.doubt == conv.DoubtForged, EnteredBy: t.namedBy, Key: t.startKey(),
+		Inbox: t.inbox, Address: t.from.Address, Unconfirmed: t.doubt == conv.DoubtForged,
+		EnteredBy: t.namedBy, Key: t.startKey(),
 	}
 	if t.forward != nil && e.EnteredBy == nil {
 		e.EnteredBy = new(service.PersonOf(t.forward.agent, t.Service.Backend.Config()))
