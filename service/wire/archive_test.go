@@ -15,7 +15,7 @@ import (
 // archived has the stored fields and events that exports keep, as events or as the present state. The tests of package moving import them.
 const archived = `
 	State.name State.email State.labels State.attributes State.email_proven State.verified State.site_id State.external State.receiving
-	State.addresses State.ban_imported State.joined State.since
+	State.addresses State.ban_imported State.entered State.joined State.since
 	Posted.text Posted.attachments Posted.note Posted.by Posted.via Posted.quoted Posted.doubt Posted.original_text Posted.to Posted.failed Posted.from
 	Posted.additions
 	Event.started Event.posted Event.queued Event.assigned Event.unassigned Event.transferred Event.bot_assigned Event.handed_over Event.kind_set
