@@ -87,8 +87,8 @@ func seedCommands(history bool) []*cfg.Command {
 		{Body: &cfg.Command_PutPool{PutPool: &centre.Pool{Id: pool.Bytes(), Name: "Everybody"}}},
 		{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: support.Bytes(), Name: "Support", Pool: pool.Bytes()}}},
 		{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: sales.Bytes(), Name: "Sales", Pool: pool.Bytes(), Priority: 40}}},
-		{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{Id: ShopInbox.Bytes(), Name: "Nordlicht Outdoor", Style: centre.Style_LIVE_RETURN, Queue: support.Bytes(), Rating: true, Peek: true, Brand: "#0b6c80"}}},
-		{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{Id: OpenInbox.Bytes(), Name: "Nordlicht advice", Style: centre.Style_LIVE_RETURN, Queue: sales.Bytes(), Anonymous: true, Rating: true, Brand: "#0b6c80"}}},
+		{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{Id: ShopInbox.Bytes(), Name: "Nordlicht Outdoor", Style: centre.Style_LIVE_RETURN, Queue: support.Bytes(), Rating: true, Peek: true, Brand: "#0b6c80", RememberOnSite: true}}},
+		{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{Id: OpenInbox.Bytes(), Name: "Nordlicht advice", Style: centre.Style_LIVE_RETURN, Queue: sales.Bytes(), Anonymous: true, Rating: true, Brand: "#0b6c80", RememberOnSite: true}}},
 	}
 	queues := []id.ID{support, sales}
 	if history {

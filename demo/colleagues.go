@@ -25,7 +25,7 @@ var Colleagues = []Person{
 func historyCommands() []*cfg.Command {
 	commands := []*cfg.Command{
 		{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: returns.Bytes(), Name: "Returns", Pool: pool.Bytes(), Priority: 60}}},
-		{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{Id: ReturnsInbox.Bytes(), Name: "Nordlicht returns", Style: centre.Style_LIVE_RETURN, Queue: returns.Bytes(), Rating: true, Brand: "#0b6c80"}}},
+		{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{Id: ReturnsInbox.Bytes(), Name: "Nordlicht returns", Style: centre.Style_LIVE_RETURN, Queue: returns.Bytes(), Rating: true, Brand: "#0b6c80", RememberOnSite: true}}},
 	}
 	for _, p := range Colleagues {
 		commands = append(commands, p.put(2, []id.ID{support, sales, returns}))

@@ -31,6 +31,19 @@ func WithoutSecrets(address string) string {
 	})
 }
 
+// route matches a fragment that is a path, such as #/orders/7 or #!/orders/7, up to its parameters.
+var route = regexp.MustCompile(`^(!?/[^?&;#=]*)(?:[?&;#]|$)`)
+
+// WithoutAnchor removes the part of an address from # on. It keeps a route, by which a single-page
+// application names its pages, but not the route's parameters.
+func WithoutAnchor(address string) string {
+	page, fragment, _ := strings.Cut(address, "#")
+	if found := route.FindStringSubmatch(fragment); found != nil {
+		return page + "#" + found[1]
+	}
+	return page
+}
+
 func isRandom(value string) bool {
 	run := secretValue.FindString(value)
 	return strings.ContainsAny(run, "0123456789") && strings.Trim(run, "0123456789") != ""

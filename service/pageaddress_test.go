@@ -20,3 +20,22 @@ func TestSecretsAreRemovedFromAddresses(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyARouteIsKeptOfAFragment(t *testing.T) {
+	const page = "https://shop.example/?lang=en"
+	for fragment, want := range map[string]string{
+		"":                         "",
+		"#reviews":                 "",
+		"#/orders/7":               "#/orders/7",
+		"#!/orders/7":              "#!/orders/7",
+		"#/orders/7?tab=2&mail=a":  "#/orders/7",
+		"#/orders/7;tab=2":         "#/orders/7",
+		"#/orders/7#top":           "#/orders/7",
+		"#access_token=a/b":        "",
+		"#/access_token=a&state=b": "",
+	} {
+		if got := WithoutAnchor(page + fragment); got != page+want {
+			t.Errorf("%s: %s, want %s", fragment, got, page+want)
+		}
+	}
+}

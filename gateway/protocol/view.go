@@ -156,6 +156,8 @@ type Inbox struct {
 	Logo   string `json:"logo,omitempty" class:"plain" public:"true" doc:"image as a data: address"`
 	Notice string `json:"notice,omitempty" class:"plain" public:"true" doc:"line at the top of the chat"`
 	Links  []Link `json:"links,omitempty" public:"true"`
+
+	RememberOnSite bool `json:"remember_on_site,omitempty" public:"true" doc:"the page around the chat may store the secret of an anonymous visitor"`
 }
 
 // Link is a link in the chat.

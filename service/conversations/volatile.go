@@ -109,7 +109,7 @@ func peek(_ context.Context, x *service.Exec, b *protocol.Peek) *protocol.Error 
 
 func visit(_ context.Context, x *service.Exec, b *protocol.Visit) *protocol.Error {
 	var r service.Reader
-	page, _, _ := strings.Cut(r.Page(b.Page), "#")
+	page := service.WithoutAnchor(r.Page(b.Page))
 	seen := protocol.VisitedPage{Page: page, Title: r.LimitText("title", b.Title, 200), At: x.Now().UnixMilli()}
 	if !strings.HasPrefix(page, "http") {
 		r.Fail("page")

@@ -1,5 +1,5 @@
 import type { Locale } from '../kit/locale';
-import type { Facts, ToFrame } from './messages';
+import { type Facts, REMOVED, type ToFrame } from './messages';
 import { applyStyles } from './styles';
 import { STATES } from './words';
 
@@ -23,6 +23,7 @@ export default function keep(attach: () => Element, show: (open: boolean, quiet?
   const chat = attach() as HTMLElement;
   /** The element that opened the chat gets the focus back. */
   let opener: HTMLElement | null = null;
+  const listening = new AbortController();
   style(chat.shadowRoot!);
   tell();
   const observer = new MutationObserver(() => {
@@ -43,10 +44,11 @@ export default function keep(attach: () => Element, show: (open: boolean, quiet?
 
   /** The listeners are lost with the document; adding them twice has no effect. */
   function remember(): void {
-    addEventListener('parley:visibility_changed', changed);
-    addEventListener('parley:visibility_changed', back);
-    addEventListener('parley:availability_changed', available);
-    document.addEventListener('click', clicked);
+    const { signal } = listening;
+    addEventListener('parley:visibility_changed', changed, { signal });
+    addEventListener('parley:visibility_changed', back, { signal });
+    addEventListener('parley:availability_changed', available, { signal });
+    document.addEventListener('click', clicked, { signal });
   }
 
   function clicked(event: MouseEvent): void {
@@ -80,7 +82,7 @@ export default function keep(attach: () => Element, show: (open: boolean, quiet?
    */
   function look(): void {
     const talk = parley().get('chat');
-    const page = location.href.replace(/#.*/s, '').slice(0, 2000);
+    const page = withoutAnchor(location.href).slice(0, 2000);
     const now = `${talk?.conversation} ${page}`;
     if (
       page === before &&
@@ -108,12 +110,25 @@ export default function keep(attach: () => Element, show: (open: boolean, quiet?
 
   watch();
   remember();
-  setInterval(look, LOOK_MS);
+  const looking = setInterval(look, LOOK_MS);
+  chat.addEventListener(REMOVED, () => {
+    observer.disconnect();
+    listening.abort();
+    clearInterval(looking);
+    delete document.documentElement.dataset.parleyState;
+  });
   try {
     if (sessionStorage.getItem(PLACE)) show(true, true);
   } catch {
     // Without storage the chat starts closed.
   }
+}
+
+/** Removes the part from # on, except for a route without its parameters, as service/pageaddress.go does. */
+function withoutAnchor(address: string): string {
+  const [page, fragment = ''] = address.split('#');
+  const route = /^!?\/[^?&;=]*(?=[?&;]|$)/.exec(fragment);
+  return route ? `${page}#${route[0]}` : page!;
 }
 
 interface Parley {

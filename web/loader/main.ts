@@ -7,21 +7,28 @@
  */
 import { pick } from '../kit/locale';
 import { api } from './api';
-import { type Description, type Facts, type FromFrame, PHONE, type ToFrame } from './messages';
+import { type Description, type Facts, type FromFrame, type Loaded, PHONE, SIGNED_OUT, type ToFrame } from './messages';
+import { siteStorage } from './siteStorage';
 import { type Settings, draw } from './view';
 import { WORDS } from './words';
 
 const script = document.currentScript as HTMLScriptElement | null;
-const page = window as unknown as { parleySettings?: Settings; $parley?: { isOpen?: unknown } };
+const page = window as unknown as { parleySettings?: Settings; $parley?: { isOpen?: unknown }; parleyLoaded?: Loaded };
 const set: Settings = { ...page.parleySettings, ...script?.dataset };
 const key = set.key ?? '';
 
 function load(): void {
   if (!script || !key) return console.warn('parley: no key');
-  if (page.$parley?.isOpen) return; // the page contains the script twice
+  if (page.$parley?.isOpen) {
+    if ((page.parleyLoaded?.key ?? key) === key) return; // the page contains the script twice
+    page.parleyLoaded!.remove();
+  }
+  const loaded = { key, remove };
+  page.parleyLoaded = loaded;
   const base = new URL('.', script.src);
   const phone = matchMedia(PHONE);
   const kept = recall();
+  const site = siteStorage(key, set.cookieDomain);
   let { locale = '', theme = 'auto' } = set;
   let open = false;
   let hidden = !!set.launcher;
@@ -60,6 +67,8 @@ function load(): void {
       logout() {
         popped?.close();
         user = null;
+        // Not left to the frame, because the page may be gone before it answers.
+        site.write({ known: false, visitor: site.read().visitor && SIGNED_OUT });
         leaving = !ready; // a frame that is not ready gets the message later
         boot();
         post({ parley: 'logout' });
@@ -84,9 +93,18 @@ function load(): void {
   // Answered without a keeper where the inbox does not allow this site: nothing is drawn. A page or a server that does
   // not know it goes without.
   import(/* @vite-ignore */ `${base.href}widget-page.js?key=${key}`).then(
-    (keeper) => keeper.default?.(attach, show),
-    () => attach(),
+    (keeper) => page.parleyLoaded === loaded && keeper.default?.(attach, show),
+    () => page.parleyLoaded === loaded && attach(),
   );
+
+  /** Makes room for the script of another inbox. */
+  function remove(): void {
+    show(false, true);
+    if (unread) emit('unread', { count: 0 });
+    phone.onchange = null;
+    removeEventListener('message', hear);
+    view.remove();
+  }
 
   /**
    * Adds the chat to the page, also after a framework has replaced the document. The app is then loaded again. brand is
@@ -124,7 +142,7 @@ function load(): void {
   /** Loads the app: when the visitor comes near the launcher, or at once if there is a conversation. */
   function boot(): void {
     if (frame) return;
-    frame = view.frame(address());
+    frame = view.frame(address() + (site.read().visitor ? '&resume' : ''));
     // The frame shows the browser's error page instead of the app, so it is loaded again: at once if the chat is open.
     frame.onload = () =>
       setTimeout(() => {
@@ -168,6 +186,12 @@ function load(): void {
   }
 
   const heard: { [K in FromFrame['parley']]: (message: Extract<FromFrame, { parley: K }>) => void } = {
+    resume() {
+      ready = false; // also after the frame has loaded itself again
+      const answer: ToFrame = { parley: 'resume', visitor: site.read().visitor };
+      frame!.contentWindow!.postMessage(answer, base.origin);
+    },
+    remember: ({ change }) => site.write(change),
     ready() {
       ready = true;
       paint();
@@ -201,7 +225,7 @@ function load(): void {
     paint();
     tell();
   };
-  if (kept.known) boot();
+  if (kept.known || site.read().known) boot();
 }
 
 /** Stored for the next page: whether this visitor has a conversation, and the colour of the launcher. */

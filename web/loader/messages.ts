@@ -7,7 +7,8 @@ export const PHONE = '(max-width:480px),(max-height:420px)';
 export const frameName = (key = ''): string => `parley:${key}`;
 
 /**
- * The messages between loader and frame. They contain nothing that the page does not know, because it can read them.
+ * The messages between loader and frame. The page can read them, so they contain nothing that it does not know, except
+ * for `remember`.
  */
 export type ToFrame =
   | {
@@ -28,6 +29,8 @@ export type ToFrame =
   | { parley: 'proactive'; text: string; from: string }
   /** What the page tells agents: attributes (null removes one), labels, and the page itself. */
   | { parley: 'describe'; about: Description }
+  /** The answer to the frame's `resume`; see Remembered. */
+  | { parley: 'resume'; visitor?: string }
   /** Another person may use this browser next: everything of this visitor is removed. */
   | { parley: 'logout' };
 
@@ -48,7 +51,32 @@ export interface User {
   token?: string;
 }
 
+/** What the page's origin stores for the frame if the inbox has remember_on_site (widget/remember.ts). */
+export interface Remembered {
+  /** The secret of an anonymous visitor, followed by the id of setUser; or SIGNED_OUT. */
+  visitor?: string;
+  /** Whether the visitor has a conversation, for which the frame is loaded at once. */
+  known?: boolean;
+}
+
+/** Replaces a secret, so that frames on other subdomains forget it too and do not store it again. */
+export const SIGNED_OUT = '-';
+
+/** The loader that runs on the page, as `window.parleyLoaded`. It is no part of the page API. */
+export interface Loaded {
+  key: string;
+  /** Removes its chat from the page. */
+  remove(): void;
+}
+
+/** The event by which the element of a chat tells the keeper that another inbox has taken its place. */
+export const REMOVED = 'removed';
+
 export type FromFrame =
+  /** Sent before `ready` by a frame whose address has the parameter `resume`. */
+  | { parley: 'resume' }
+  /** Fields that are left out stay as they are. */
+  | { parley: 'remember'; change: Remembered }
   | { parley: 'ready' }
   | { parley: 'close' }
   /** words: the count as text in the frame's language, for the launcher's label. */

@@ -5,7 +5,7 @@
 import { bright } from '../kit/contrast';
 import { type Locale, pick } from '../kit/locale';
 import { applyStyles } from './styles';
-import type { ToFrame } from './messages';
+import type { Loaded, ToFrame } from './messages';
 import type { Settings } from './view';
 import { ANSWERS } from './words';
 
@@ -137,7 +137,8 @@ async function messagesFor(inbox: Inbox, language: string): Promise<Message[]> {
 const entryOf = (key: string, { rule, text }: Message): [name: string, value: string] =>
   rule ? [`parley:${key}:said:${rule}`, '1'] : [`parley:${key}:said`, text];
 
-let begun = false;
+/** The inboxes whose script has run. */
+const begun = new Set<string>();
 
 /**
  * Checks twice a second until no card is needed any more, because pages can change their address without being loaded.
@@ -145,9 +146,9 @@ let begun = false;
  */
 export default function greet(inbox: Inbox): void {
   const ours = new URL(import.meta.url).origin;
-  if (begun || (inbox.origins?.length && ![...inbox.origins, ours].includes(location.origin))) return;
-  begun = true;
+  if (begun.has(inbox.key) || (inbox.origins?.length && ![...inbox.origins, ours].includes(location.origin))) return;
   const { key } = inbox;
+  begun.add(key);
   const closed = new Set<string>(); // if nothing can be stored
   const isNew = (message: Message) => {
     const [name, value] = entryOf(key, message);
@@ -157,8 +158,14 @@ export default function greet(inbox: Inbox): void {
   let card: { message: Message; remove(): void } | undefined;
   const timer = setInterval(() => {
     // The loader has stored that there is a conversation.
-    if (/"known":true/.test(kept(`parley:${key}`) ?? '') || (!inbox.rules && !isNew(inbox)))
-      return clearInterval(timer);
+    const known = /"known":true/.test(kept(`parley:${key}`) ?? '');
+    const replaced = ((window as { parleyLoaded?: Loaded }).parleyLoaded?.key ?? key) !== key;
+    if (known || replaced) {
+      card?.remove();
+      card = undefined;
+    }
+    if (known || (!inbox.rules && !isNew(inbox))) return clearInterval(timer);
+    if (replaced) return;
     const chat = (window as { $parley?: Chat }).$parley;
     if (!chat?.isOpen) return;
     const now = { href: location.href, language: visitorLanguage(key, chat) };

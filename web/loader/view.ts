@@ -1,4 +1,4 @@
-import { frameName } from './messages';
+import { frameName, REMOVED } from './messages';
 import { applyStyles } from './styles';
 
 /** From the script's data- attributes, or from window.parleySettings; a string each. */
@@ -17,6 +17,8 @@ export interface Settings {
   launcher?: string;
   /** Stacking order of launcher and frame; above nearly everything when undefined. */
   zIndex?: string;
+  /** The domain whose subdomains remember the same visitor. */
+  cookieDomain?: string;
 }
 
 interface Shown {
@@ -72,14 +74,13 @@ export function draw({ key, position, zIndex, launcher }: Settings, toggle: () =
   const { style } = host;
   if (zIndex) style.setProperty('--z', zIndex);
   // The page may draw its own launcher later, or several: whoever is clicked opens, and gets the focus back.
-  if (launcher) {
-    document.addEventListener('click', ({ target }) => {
-      const clicked = (target as Element).closest<HTMLElement>(launcher);
-      if (!clicked) return;
-      opener = clicked;
-      toggle();
-    });
+  function click({ target }: MouseEvent): void {
+    const clicked = (target as Element).closest<HTMLElement>(launcher!);
+    if (!clicked) return;
+    opener = clicked;
+    toggle();
   }
+  if (launcher) document.addEventListener('click', click);
 
   return {
     /** Without a colour the product's own holds. */
@@ -120,6 +121,11 @@ export function draw({ key, position, zIndex, launcher }: Settings, toggle: () =
     attach(): Element {
       document.documentElement.append(host);
       return host;
+    },
+    remove(): void {
+      document.removeEventListener('click', click);
+      host.dispatchEvent(new Event(REMOVED));
+      host.remove();
     },
     /** Full screen: the page behind is out of reach. */
     cover(on: boolean): void {

@@ -5,7 +5,7 @@ import type { Emitter } from '@parley/client';
  * Renders again after each change of a session. It subscribes before the first paint, because a fast server may have
  * answered by then.
  */
-export function useChanges(source: Emitter<{ change: null; say: string }>): void {
+export function useChanges<Events extends { change: null }>(source: Emitter<Events>): void {
   const [, again] = useReducer((n: number) => n + 1, 0);
   useLayoutEffect(() => source.on('change', () => again(0)), [source]);
 }

@@ -58,6 +58,11 @@ export class Host extends Emitter<{
     return this.mode.open && this.#window.document.hasFocus();
   }
 
+  /** The origin of the page; empty if it has none, or its loader has not sent a message. */
+  get origin(): string {
+    return this.#origin === '*' ? '' : this.#origin;
+  }
+
   get framed(): boolean {
     return this.#window.parent !== this.#window;
   }

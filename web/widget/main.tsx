@@ -30,6 +30,10 @@ async function start(): Promise<void> {
   const kept =
     stage ??
     (query.has('popout') && parent === window ? await (await import('./takeover')).takeOver(window, key) : local());
+  // Only visitors whom a page remembers wait for this script.
+  const remembered = query.has('resume') || kept.store.get(`parley:${key}:shared`);
+  const remember =
+    remembered && !query.has('popout') ? await (await import('./remember')).resume(window, key, kept.store) : undefined;
   const session = new Session({
     key,
     origin: location.origin + location.pathname.replace(/\/widget\/.*$/, ''),
@@ -39,9 +43,10 @@ async function start(): Promise<void> {
     reload: () => location.reload(),
     view: stage ? undefined : keptView(window, key),
   });
+  remember?.(session);
   host.on('mode', () => void language(session));
   void import('./background').then(
-    (m) => m.work(session, host, key, kept.store),
+    (m) => m.work(session, host, key, kept.store, !remember),
     () => {},
   );
   session.follow(window);

@@ -89,7 +89,7 @@ export interface View {
  * Session holds everything the widget shows, from the connection of one visitor. Screens read its fields and call its
  * methods. Changes made in the same turn of the event loop cause a single change event.
  */
-export class Session extends Emitter<{ change: null; say: string }> {
+export class Session extends Emitter<{ change: null; say: string; forget: null }> {
   readonly connection: Connection;
   readonly outbox: Outbox;
   readonly lane: Lane;
@@ -343,6 +343,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
   ): void {
     this.formFault = null;
     this.removed = false;
+    // Only the page on which the visitor writes first may get the secret (remember.ts).
+    if (!this.convs[0]) this.#store.set(`${this.#prefix}site`, this.host.origin);
     this.identity = who;
     this.current = NEW;
     this.outbox.post(NEW, {
@@ -503,6 +505,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
    * create their own.
    */
   #forget(): void {
+    this.emit('forget', null);
     this.connection.stop();
     this.outbox.clear();
     for (const name of this.#store.names(this.#prefix)) this.#store.remove(name);

@@ -9082,6 +9082,8 @@ export interface components {
             notice?: string;
             peek: boolean;
             rating: boolean;
+            /** @description the page around the chat may store the secret of an anonymous visitor */
+            remember_on_site?: boolean;
             /** @description the fields of the form for a ticket, in their order */
             ticket_form?: components["schemas"]["FormField"][];
             /** @description subjects of which the customer chooses one */

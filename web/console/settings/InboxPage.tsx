@@ -199,6 +199,7 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
               placeholder={'https://shop.example\nhttps://www.shop.example'}
             />
           </Group>
+          <Group id="remember" title={t('rememberTitle')} of={key} names={['remember_on_site']} />
           <Group
             id="identity"
             title={t('identityTitle')}
@@ -225,7 +226,15 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
     case 'channel':
       return fresh ? <p className="hint">{t('saveInboxFirst')}</p> : <ChannelPart key={inbox.id} inbox={inbox.id} />;
     case 'install':
-      return <Install id={inbox.id} fresh={fresh} origins={inbox.origins ?? []} proactive={proactive} />;
+      return (
+        <Install
+          id={inbox.id}
+          fresh={fresh}
+          origins={inbox.origins ?? []}
+          proactive={proactive}
+          remembers={inbox.remember_on_site === true}
+        />
+      );
     default:
       return (
         <>

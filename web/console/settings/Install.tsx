@@ -21,11 +21,14 @@ export function Install({
   fresh,
   origins,
   proactive,
+  remembers,
 }: {
   id: string;
   fresh: boolean;
   origins: readonly string[];
   proactive: boolean;
+  /** The inbox has remember_on_site. */
+  remembers: boolean;
 }) {
   const text = snippet(address(), id, proactive);
   const lines = t(proactive ? 'linesWord' : 'lineWord');
@@ -95,6 +98,7 @@ export function Install({
         <p className="wide">
           {origins.length === 0 ? t('onAnySite') : t('onTheseSites', { sites: origins.join(', ') })}
         </p>
+        {remembers && <p className="wide">{t('rememberMeans')}</p>}
       </Section>
     </>
   );

@@ -49,3 +49,9 @@ export async function administrator(demo) {
     changeAgent: change('agents', 'put_agent'),
   };
 }
+
+/** Replies as a program, which needs no assignment. */
+export async function replyAsProgram(demo, admin, conv, text) {
+  const { token } = await admin.call('create_api_key', { name: `Reply to ${conv}`, role: 'supervisor' });
+  await ok(demo.base, 'send', { conv, text }, `Bearer ${token}`);
+}

@@ -94,26 +94,30 @@ export async function firefox() {
   });
 }
 
-/** WebKit, the engine of Safari, by classic WebDriver on a screen that nobody sees. */
-export async function webkit() {
-  const screen = await program(
+/** Starts a screen that nobody sees. env is the environment for a WebKit on it. */
+export async function webkitScreen() {
+  const { found, end } = await program(
     'Xvfb',
     ['-displayfd', '3', '-screen', '0', '1440x1000x24', '-nolisten', 'tcp'],
     { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] },
     3,
     /^\d+$/,
   );
+  // Without a graphics card, WebKit would draw through an emulated one.
+  const env = {
+    ...process.env,
+    DISPLAY: `:${found}`,
+    WEBKIT_DISABLE_COMPOSITING_MODE: '1',
+    WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
+  };
+  return { env, end };
+}
+
+/** WebKit, the engine of Safari, by classic WebDriver. */
+export async function webkit() {
+  const screen = await webkitScreen();
   const port = await free();
-  const driver = spawn('WebKitWebDriver', [`--port=${port}`], {
-    // Without a graphics card, WebKit would draw through an emulated one.
-    env: {
-      ...process.env,
-      DISPLAY: `:${screen.found}`,
-      WEBKIT_DISABLE_COMPOSITING_MODE: '1',
-      WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
-    },
-    stdio: 'ignore',
-  });
+  const driver = spawn('WebKitWebDriver', [`--port=${port}`], { env: screen.env, stdio: 'ignore' });
   const call = async (path, body, method = 'POST') => {
     const answer = await fetch(`http://127.0.0.1:${port}/session${path}`, {
       method,

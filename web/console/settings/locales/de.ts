@@ -212,6 +212,11 @@ export const words = {
       'Nur Kunden, die die Website mit einem Token angemeldet hat, können den Chat benutzen. Alle anderen werden abgewiesen.',
     'inbox.issuer': 'Aussteller der Tokens',
     'inbox.issuer.doc': 'Tokens der Website werden nur angenommen, wenn ihre Angabe iss diesen Wert hat.',
+    'inbox.remember_on_site': 'Besucher auf Ihrer Website wiedererkennen',
+    'inbox.remember_on_site.hint':
+      'Safari vergisst anonyme Besucher sonst. Die Skripte Ihrer Website können das Gespeicherte lesen.',
+    'inbox.remember_on_site.doc':
+      'Ihre Website speichert den Schlüssel zu den Gesprächen eines anonymen Besuchers, damit Safari sie nach dem Beenden behält. Jedes Skript Ihrer Website kann diesen Schlüssel lesen.',
     'inbox.peek': 'Tippvorschau',
     'inbox.peek.hint': 'Agenten sehen Nachrichten schon beim Tippen. Nicht in jedem Land erlaubt.',
     'inbox.peek.doc':
@@ -889,6 +894,9 @@ export const words = {
   topicUnnamed: 'Ein Thema hat keinen Namen',
   pickQueue: 'Warteschlange wählen',
   style: 'Gesprächstyp',
+  rememberTitle: 'Wiederkehrende Besucher',
+  rememberMeans:
+    'Ihre Website speichert den Schlüssel zu den Gesprächen eines Besuchers. Ihre Skripte können ihn lesen.',
   typingTitle: 'Tippvorschau',
   sites: 'Zugelassene Websites',
   tabChannel: 'Messenger',

@@ -271,6 +271,8 @@ export const words = {
   topicUnnamed: 'A topic has no name',
   pickQueue: 'Choose a queue',
   style: 'Conversation type',
+  rememberTitle: 'Returning visitors',
+  rememberMeans: 'Your site stores the key to a visitor’s conversations. Its scripts can read it.',
   typingTitle: 'Typing preview',
   sites: 'Allowed sites',
   tabChannel: 'Channel',

@@ -210,6 +210,11 @@ export const words = {
       'Solo pueden usar el chat los clientes cuya sesión ha iniciado el sitio con un token. Los demás son rechazados.',
     'inbox.issuer': 'Emisor de los tokens',
     'inbox.issuer.doc': 'Los tokens del sitio solo se aceptan si su campo iss tiene este valor.',
+    'inbox.remember_on_site': 'Recordar a los visitantes en su sitio',
+    'inbox.remember_on_site.hint':
+      'Si no, Safari olvida a los visitantes anónimos. Los scripts de su sitio pueden leer lo guardado.',
+    'inbox.remember_on_site.doc':
+      'Su sitio guarda la clave de las conversaciones de un visitante anónimo, para que Safari las conserve al cerrarse. Cualquier script de su sitio puede leer esa clave.',
     'inbox.peek': 'Vista previa de escritura',
     'inbox.peek.hint': 'Los agentes ven los mensajes mientras se escriben. No está permitido en todos los países.',
     'inbox.peek.doc':
@@ -887,6 +892,8 @@ export const words = {
   topicUnnamed: 'Un tema no tiene nombre',
   pickQueue: 'Elige una cola',
   style: 'Tipo de conversación',
+  rememberTitle: 'Visitantes que vuelven',
+  rememberMeans: 'Su sitio guarda la clave de las conversaciones de un visitante. Los scripts del sitio pueden leerla.',
   typingTitle: 'Vista previa de escritura',
   sites: 'Sitios permitidos',
   tabChannel: 'Mensajería',

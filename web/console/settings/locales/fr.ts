@@ -215,6 +215,11 @@ export const words = {
       'Seuls les clients que le site a connectés avec un jeton peuvent utiliser le chat. Tous les autres sont refusés.',
     'inbox.issuer': 'Émetteur des jetons',
     'inbox.issuer.doc': 'Les jetons du site ne sont acceptés que si leur valeur iss est celle-ci.',
+    'inbox.remember_on_site': 'Mémoriser les visiteurs sur votre site',
+    'inbox.remember_on_site.hint':
+      'Sinon, Safari oublie les visiteurs anonymes. Les scripts de votre site peuvent lire ce qui est stocké.',
+    'inbox.remember_on_site.doc':
+      'Votre site stocke la clé des conversations d’un visiteur anonyme, pour que Safari les conserve après sa fermeture. Tout script de votre site peut lire cette clé.',
     'inbox.peek': 'Aperçu de la saisie',
     'inbox.peek.hint': 'Les conseillers voient les messages pendant la saisie. Interdit dans certains pays.',
     'inbox.peek.doc':
@@ -905,6 +910,8 @@ export const words = {
   topicUnnamed: 'Un sujet n’a pas de nom',
   pickQueue: 'Choisir une file',
   style: 'Type de conversation',
+  rememberTitle: 'Visiteurs qui reviennent',
+  rememberMeans: 'Votre site stocke la clé des conversations d’un visiteur. Ses scripts peuvent la lire.',
   typingTitle: 'Aperçu de la saisie',
   sites: 'Sites autorisés',
   tabChannel: 'Messagerie',

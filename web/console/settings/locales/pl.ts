@@ -206,6 +206,11 @@ export const words = {
       'Czatu mogą używać tylko klienci, których strona zalogowała tokenem. Wszyscy inni są odrzucani.',
     'inbox.issuer': 'Wystawca tokenów',
     'inbox.issuer.doc': 'Tokeny strony są przyjmowane tylko wtedy, gdy ich pole iss ma tę wartość.',
+    'inbox.remember_on_site': 'Zapamiętuj odwiedzających w witrynie',
+    'inbox.remember_on_site.hint':
+      'Inaczej Safari zapomina anonimowych odwiedzających. Skrypty witryny mogą odczytać zapisane dane.',
+    'inbox.remember_on_site.doc':
+      'Twoja witryna przechowuje klucz do rozmów anonimowego odwiedzającego, aby Safari zachowało je po zamknięciu. Każdy skrypt witryny może odczytać ten klucz.',
     'inbox.peek': 'Podgląd pisania',
     'inbox.peek.hint': 'Konsultanci widzą wiadomości już podczas pisania. Nie w każdym kraju dozwolone.',
     'inbox.peek.doc':
@@ -866,6 +871,8 @@ export const words = {
   topicUnnamed: 'Jeden z tematów nie ma nazwy',
   pickQueue: 'Wybierz kolejkę',
   style: 'Typ rozmowy',
+  rememberTitle: 'Powracający odwiedzający',
+  rememberMeans: 'Twoja witryna przechowuje klucz do rozmów odwiedzającego. Jej skrypty mogą go odczytać.',
   typingTitle: 'Podgląd pisania',
   sites: 'Dozwolone witryny',
   tabChannel: 'Komunikator',

@@ -32,7 +32,7 @@ const STEPS = 25;
 /** The settings that came with the newest cluster version. Every cluster whose upgrade is not complete refuses them. */
 const NEWEST: Partial<Record<Kind, string[]>> = {
   queue: ['service_level_ms', 'service_level_goal'],
-  inbox: ['public_name'],
+  inbox: ['remember_on_site', 'public_name'],
   agent: ['alias'],
 };
 

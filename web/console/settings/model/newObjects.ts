@@ -18,6 +18,7 @@ export function beginInbox(editor: SettingsEditor, queue: string, name = ''): Ke
     style: 'live_return',
     queue,
     rating: true,
+    remember_on_site: true,
     redact: ['card'],
     mail_originals: 'unless_masked',
   });
