@@ -43,3 +43,10 @@ test('an erasure removes the drafts of all tabs', () => {
   two.erase('c');
   expect([two.get('c'), store.names('')]).toEqual(['', []]);
 });
+
+test('a page that has not shown a draft removes it, as when the start of the previous page is answered', () => {
+  const { one, open, store } = tabs();
+  one.set('form', '{"name":"Anna"}');
+  open().set('form', '');
+  expect(store.names('')).toEqual([]);
+});

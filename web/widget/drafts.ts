@@ -22,7 +22,8 @@ export class Drafts {
   }
 
   set(name: string, text: string): void {
-    const others = this.#stored(name).filter((one) => one !== this.#own.get(name) && one !== text);
+    const own = this.get(name);
+    const others = this.#stored(name).filter((one) => one !== own && one !== text);
     this.#own.set(name, text);
     this.#write(name, text ? [text, ...others] : others);
   }
