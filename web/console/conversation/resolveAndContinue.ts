@@ -9,7 +9,7 @@ import { typeAhead } from './composer/typeAhead';
 /**
  * Resolves the open conversation, and then opens the one whose customer has waited the longest for
  * a reply. A refusal is shown in the open conversation, so the page stays there until the server
- * has answered. What is typed meanwhile is meant for the next customer.
+ * has answered. What is typed meanwhile goes to the draft of the conversation that is open then.
  */
 export async function resolveAndContinue(live: Live, row: Row, filter: Filter): Promise<void> {
   const { store } = live;
@@ -20,7 +20,7 @@ export async function resolveAndContinue(live: Live, row: Row, filter: Filter): 
 
   const bucket = filter.bucket === 'reply' ? 'reply' : undefined;
   const open = ({ number, conv }: Row) => live.go(convPath(number, bucket, filter.queue, conv));
-  const ahead = typeAhead(live, next.conv);
+  const ahead = typeAhead(live, next.conv, row.conv);
   const resolved = await resolveRow(live, row, () => open(row));
   if (!resolved || store.state.current !== row.conv) return ahead?.fails();
   ahead?.opens();

@@ -21,7 +21,7 @@ function enter() {
 
 const post = vi.fn();
 const toast = vi.fn();
-const begin = () =>
+const begin = (from?: string) =>
   typeAhead(
     {
       drafts,
@@ -32,6 +32,7 @@ const begin = () =>
       store: { state: { current: 'cnv_1', limits: { text: 40 } } },
     } as never,
     'cnv_2',
+    from,
   )!;
 
 beforeEach(() => {
@@ -62,6 +63,18 @@ test('what is typed before a conversation opens reaches its field', () => {
     null,
     true,
   ]);
+});
+
+test.each([
+  ['opens', 'cnv_2'],
+  ['fails', 'cnv_1'],
+] as const)('nothing is sent if the agent has not chosen the conversation, and it %s', (outcome, conv) => {
+  const ahead = begin('cnv_1');
+  type('Your refund is 49 €.');
+  enter();
+  ahead[outcome]();
+  vi.runAllTimers();
+  expect([post.mock.calls, drafts.get(conv, 'reply').trim()]).toEqual([[], 'Your refund is 49 €.']);
 });
 
 test('after a refusal, the rest of the sentence does not go to the previous customer', () => {

@@ -36,8 +36,11 @@ export interface Ahead {
  * A message that is finished with Enter is sent as soon as the conversation is the agent's. It stays in the draft if
  * the agent has to see the composer first: with an earlier draft or files, with the short name of a canned response, or
  * if it is too long. Returns undefined on touch screens, where the field would open the keyboard.
+ *
+ * from is the open conversation if the agent has not chosen the next one. The text may then be meant for either, so it
+ * is never sent, and it stays with that conversation if the next one does not open.
  */
-export function typeAhead(live: TypeAheadContext, conv: string): Ahead | undefined {
+export function typeAhead(live: TypeAheadContext, conv: string, from?: string): Ahead | undefined {
   const { drafts } = live;
   if (!globalThis.matchMedia || matchMedia('(pointer: coarse)').matches) return undefined;
   const before = document.activeElement as HTMLElement | null;
@@ -58,6 +61,8 @@ export function typeAhead(live: TypeAheadContext, conv: string): Ahead | undefin
   const finished: string[] = [];
   /** Enter has become a line break, so the rest belongs to the same draft. */
   let kept = false;
+  /** The conversation whose draft gets what is not sent. */
+  let draftOf = conv;
   const send = () => {
     if (own) for (const text of finished.splice(0)) live.outbox.post(conv, { text });
   };
@@ -66,6 +71,7 @@ export function typeAhead(live: TypeAheadContext, conv: string): Ahead | undefin
     if (blank(text)) return e.preventDefault();
     const begun = drafts.get(conv, 'reply') !== '' || drafts.get(conv, 'note') !== '' || live.trays.of(conv).length > 0;
     const short = /(^|\s)\/\S+$/.test(text);
+    kept ||= from !== undefined;
     kept ||= begun || short || missingVariables(text, false).length > 0 || length(text) > live.store.state.limits.text;
     // Behind a line break, the reply field would not offer the canned response, and would send its short name.
     if (short) e.preventDefault();
@@ -86,10 +92,10 @@ export function typeAhead(live: TypeAheadContext, conv: string): Ahead | undefin
     document.removeEventListener('focusin', redirect);
     clearTimeout(timer);
     const text = [...finished, field.value].join('\n');
-    if ((kept || finished.length > 0) && drafts.mode(conv) === 'reply')
+    if ((kept || finished.length > 0) && drafts.mode(draftOf) === 'reply')
       live.toast(t('answerNotSent', { text: oneLine(text) }));
     finished.length = 0;
-    if (text !== '') drafts.append(conv, text);
+    if (text !== '') drafts.append(draftOf, text);
     // Removing it while the focus is on its way elsewhere would stop the focus.
     setTimeout(() => field.remove());
   };
@@ -128,5 +134,9 @@ export function typeAhead(live: TypeAheadContext, conv: string): Ahead | undefin
     send();
     whenIdle(end, 4 * IDLE_MS);
   };
-  return { opens, fails: () => whenIdle(leave, IDLE_MS) };
+  const fails = () => {
+    draftOf = from ?? conv;
+    whenIdle(leave, IDLE_MS);
+  };
+  return { opens, fails };
 }
