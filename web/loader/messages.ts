@@ -53,7 +53,7 @@ export interface User {
 
 /** What the page's origin stores for the frame if the inbox has remember_on_site (widget/remember.ts). */
 export interface Remembered {
-  /** The secret of an anonymous visitor, followed by the id of setUser; or SIGNED_OUT. */
+  /** The secret of an anonymous visitor, followed by the id of setUser; or a mark that begins with SIGNED_OUT. */
   visitor?: string;
   /** Whether the visitor has a conversation, for which the frame is loaded at once. */
   known?: boolean;
@@ -61,6 +61,9 @@ export interface Remembered {
 
 /** Replaces a secret, so that frames on other subdomains forget it too and do not store it again. */
 export const SIGNED_OUT = '-';
+
+/** What the page stores in place of a secret. It says which one has ended, and is too short to be used. */
+export const signedOutMark = (secret: string): string => SIGNED_OUT + secret.slice(0, 8);
 
 /** The loader that runs on the page, as `window.parleyLoaded`. It is no part of the page API. */
 export interface Loaded {

@@ -1,4 +1,4 @@
-import type { Remembered } from './messages';
+import { type Remembered, SIGNED_OUT, signedOutMark } from './messages';
 
 const YEAR_S = 31_536_000;
 
@@ -28,7 +28,13 @@ export function siteStorage(key: string, domain?: string) {
   }
 
   function write(change: Remembered): void {
-    const next = { ...read(), ...change };
+    const before = read();
+    const stored = String(before.visitor ?? '');
+    const next = { ...before, ...change };
+    // A tab on another subdomain has not heard of the logout.
+    if (change.visitor && signedOutMark(change.visitor) === stored) return;
+    if (change.visitor === SIGNED_OUT)
+      next.visitor = signedOutMark(stored.slice(1)) === stored ? stored : signedOutMark(stored);
     const text = next.visitor || next.known ? JSON.stringify(next) : '';
     try {
       if (domain && setCookie(text)) return localStorage.removeItem(name);

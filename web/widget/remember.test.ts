@@ -2,7 +2,7 @@
 import { memory, type Store } from '@parley/client';
 import { expect, test } from 'vitest';
 import { settle, World } from '../client/fake';
-import { type FromFrame, type Remembered, SIGNED_OUT } from '../loader/messages';
+import { type FromFrame, type Remembered, SIGNED_OUT, signedOutMark } from '../loader/messages';
 import { Host } from './host';
 import { resume } from './remember';
 import { Session } from './session';
@@ -153,4 +153,9 @@ test('a logout on a subdomain that shares only the cookie reaches the first one'
   expect(next.secret).not.toBe(secret);
   await next.write();
   expect((await load(WWW, site, store)).secret).toBe(next.secret);
+});
+
+test('a logout that only the cookie has recorded holds on every subdomain', async () => {
+  const { store, secret } = await customer();
+  expect((await load(APP, { visitor: signedOutMark(secret) }, store)).secret).not.toBe(secret);
 });

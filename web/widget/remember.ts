@@ -10,7 +10,7 @@
  * The store has the origin under `site`, and under `shared` whether a page was GIVEN the secret or has RESTORED it.
  */
 import type { Store } from '@parley/client';
-import { type FromFrame, type Remembered, SIGNED_OUT, type ToFrame } from '../loader/messages';
+import { type FromFrame, type Remembered, SIGNED_OUT, signedOutMark, type ToFrame } from '../loader/messages';
 import type { Session } from './session';
 
 const GIVEN = 'given';
@@ -91,7 +91,8 @@ export async function resume(self: Window, key: string, store: Store): Promise<(
   const shared = visitor.get('shared');
   // The page that had the secret has signed out or has another visitor; or it is another page that has brought it.
   const invalid = visitor.isAt(origin) ? shared !== '' && stored !== '' : shared === RESTORED;
-  if (invalid) {
+  const signedOut = visitor.secret !== '' && stored === signedOutMark(visitor.secret);
+  if (invalid || signedOut) {
     visitor.markForgotten();
     visitor.clear();
   }
