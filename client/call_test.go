@@ -43,6 +43,7 @@ func TestReconnectDelayStaysShortWhileNoGatewayIsReached(t *testing.T) {
 		{4, ErrClosed, 8 * time.Second},
 		{4, unreachedError{ErrClosed}, time.Second},
 		{30, unreachedError{ErrClosed}, 2 * time.Second},
+		{130, unreachedError{ErrClosed}, longestWait},
 	} {
 		if got := reconnectDelay(tt.tries, tt.failure); got != tt.want {
 			t.Errorf("after %d attempts and %T: %v, want %v", tt.tries, tt.failure, got, tt.want)

@@ -261,14 +261,17 @@ const (
 	longestWait = 30 * time.Second
 )
 
-// nearTries is how often a gateway that cannot be reached is tried about once a second. After that it is tried at least every 2 s,
-// because such attempts cost no server anything.
-const nearTries = 15
+// A gateway that cannot be reached is tried nearTries times about once a second, and until quickTries
+// at least every 2 s. Then the delay grows, because a full node refuses the upgrade too.
+const (
+	nearTries  = 15
+	quickTries = 120
+)
 
 // reconnectDelay returns the longest delay after so many attempts, of which the last one ended with failure.
 func reconnectDelay(tries int, failure error) time.Duration {
 	if _, unreached := errors.AsType[unreachedError](failure); unreached {
-		tries = min(2, max(1, tries-nearTries))
+		tries = max(min(2, max(1, tries-nearTries)), tries-quickTries)
 	}
 	return backoff.Delay(firstWait, longestWait, tries)
 }

@@ -84,6 +84,18 @@ describe('reconnecting', () => {
     expect(waits.at(-1)).toBeGreaterThanOrEqual(longest / 2);
   });
 
+  test('after minutes without an answer the pause grows, because the server may be full', async () => {
+    const { world, states } = client();
+    let wait = 0;
+    for (let i = 0; i < 130; i++) {
+      world.peer.drop();
+      const state = states.at(-1)!;
+      wait = state.kind === 'waiting' ? state.retryAt - world.time : 0;
+      await world.pass(wait);
+    }
+    expect(wait).toBeGreaterThanOrEqual(15_000);
+  });
+
   test('a node that is gone is left for the next one, and the one that answers is kept', async () => {
     const { world } = client();
     const gateways = ['ws://y/ws', 'ws://z/ws'];
