@@ -47,7 +47,7 @@ func cardSubscription(contact string) protocol.Subscribe {
 func endedSubscription(self string) protocol.Subscribe {
 	query := protocol.List{
 		Owner: self, Ended: new(true), EndedSince: midnight(),
-		Since: midnight() - 90*day.Milliseconds(), Limit: new(1),
+		Since: midnight() - 14*day.Milliseconds(), Limit: new(1),
 	}
 	s := subscription("list", query, "total")
 	s.OnlyRemovals = true

@@ -10,7 +10,7 @@ export const DONE_PAGE = 50;
  * The server looks only at conversations that began within this time, so that it does not read the
  * agent's whole history. Older ones are known from `me.done`.
  */
-const BEGAN_WITHIN_MS = 90 * 86_400_000;
+const BEGAN_WITHIN_MS = 14 * 86_400_000;
 
 interface Options {
   self: string;
