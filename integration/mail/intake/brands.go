@@ -36,10 +36,16 @@ func (t *taken) leaves(c *conv.View) bool {
 		return false
 	}
 	boxes, derive := t.Service.Backend.Config().Mailboxes, text.Derive(t.Service.Backend.Derive)
-	toConversation := func(address string) bool {
+	box := boxes[id.FromBytes(c.Inbox)]
+	isReplyAddress := func(address string) bool {
 		of, _ := derive.FromAddress(address)
-		return of == id.FromBytes(c.Id) || boxes[id.FromBytes(c.Inbox)].Owns(address)
+		return of == id.FromBytes(c.Id)
 	}
+	receives := box.GetImap() != nil || box.GetPush() != nil
+	if !receives && slices.ContainsFunc(normal(t.mail.Addressees), isReplyAddress) {
+		return false // no other delivery reaches the conversation
+	}
+	toConversation := func(address string) bool { return isReplyAddress(address) || box.Owns(address) }
 	toThisInbox := func(address string) bool {
 		return boxes[t.inbox].Owns(address) && !toConversation(address)
 	}

@@ -103,3 +103,15 @@ func TestWhichBrandGetsAnAnswerThatArrivesInTheOtherMailbox(t *testing.T) {
 		})
 	}
 }
+
+func TestAnAnswerStaysWithABrandThatReceivesNothingItself(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		c := r.twoBrands()
+		box := event.Clone(r.node.Config().Mailboxes[sofas])
+		box.Push = &centre.MailPush{} // removes it
+		r.configure(&cfg.Command{Body: &cfg.Command_PutMailbox{PutMailbox: box}})
+		token := text.Derive(r.node.Derive).ReplyAddress("help@sofas.example", id.FromBytes(c.Id))
+		r.takeIn(r.mail(kim, token, "Hello again.", "Cc: help@lamps.example"), lamps)
+		r.expectMessages(2, 0)
+	})
+}

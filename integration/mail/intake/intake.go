@@ -200,7 +200,8 @@ func (t *taken) deliver(ctx context.Context) (string, error) {
 		t.doubt = "other_sender"
 	}
 	var refusal *protocol.Error
-	if t.sender, refusal = t.Service.Sender(ctx, envelope); refusal != nil {
+	t.sender, refusal = t.Service.Sender(ctx, envelope)
+	if refusal != nil {
 		return "", failure(refusal)
 	}
 	switch joins, muted := t.doubt == "" && answered != nil, t.sender.Muted; {
