@@ -4,12 +4,14 @@ package demo
 import (
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"parley/actors"
 	"parley/engine/centre"
+	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
@@ -74,7 +76,13 @@ func SeedForHistory(ctx context.Context, to Asker) error {
 
 func seed(ctx context.Context, to Asker, history bool) error {
 	for _, c := range seedCommands(history) {
-		if err := ask(ctx, to, Org, c); err != nil {
+		err := ask(ctx, to, Org, c)
+		if c.GetPutInbox() != nil && errors.Is(err, entity.ErrClusterVersion) { // the folder is of an older release
+			c = event.Clone(c)
+			c.GetPutInbox().RememberOnSite = false
+			err = ask(ctx, to, Org, c)
+		}
+		if err != nil {
 			return fmt.Errorf("seed the centre: %w", err)
 		}
 	}
