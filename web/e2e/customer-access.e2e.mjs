@@ -40,11 +40,16 @@ test('ci: an agent answers an entered ticket and sees nothing else of its custom
   await page.getByRole('button', { name: 'Pick', exact: true }).click();
   await jonas.say('It is on its way.');
   await jonas.line('It is on its way.').waitFor();
-  const { row } = await call('view', { conv });
-  await page.goto(new URL(`/contacts/${row.contact}`, page.url()).href);
-  await page.getByRole('heading', { level: 1, name: new RegExp(`${email}|Eva`) }).waitFor();
+  const own = (await call('list', { text: 'Lost parcel' })).rows[0];
+  await page.goto(new URL(`/contacts/${own.contact}`, page.url()).href);
+  await page.getByRole('heading', { level: 1, name: email }).waitFor();
 
   assert.ok(received.includes('"maybe_same"'), 'the card has arrived');
   assert.ok(!received.includes('Secret'), 'the page has received data of HR');
   assert.ok(!received.includes('"error":'), 'a command was refused');
+
+  const { row } = await call('view', { conv });
+  const card = await call('card', { contact: row.contact });
+  assert.notEqual(own.contact, row.contact, 'the ticket has a record of its own');
+  assert.deepEqual(card.conversations.map((c) => c.conv).sort(), [conv, own.conv].sort());
 });
