@@ -91,40 +91,43 @@ async function g(e, t) {
 	};
 	return [...e.rules && ++h <= m && await d("proactive-visit.js", r) || [], ...n];
 }
-var _ = (e, { rule: t, text: n }) => t ? [`parley:${e}:said:${t}`, "1"] : [`parley:${e}:said`, n], v = !1;
+var _ = (e, { rule: t, text: n }) => t ? [`parley:${e}:said:${t}`, "1"] : [`parley:${e}:said`, n], v = /* @__PURE__ */ new Set();
 function y(e) {
 	let t = new URL(import.meta.url).origin;
-	if (v || e.origins?.length && ![...e.origins, t].includes(location.origin)) return;
-	v = !0;
-	let { key: n } = e, r = /* @__PURE__ */ new Set(), i = (e) => {
+	if (v.has(e.key) || e.origins?.length && ![...e.origins, t].includes(location.origin)) return;
+	let { key: n } = e;
+	v.add(n);
+	let r = /* @__PURE__ */ new Set(), i = (e) => {
 		let [t, i] = _(n, e);
 		return !r.has(t) && C(t) !== i;
 	}, a, o, c = setInterval(() => {
-		if (/"known":true/.test(C(`parley:${n}`) ?? "") || !e.rules && !i(e)) return clearInterval(c);
-		let u = window.$parley;
-		if (!u?.isOpen) return;
-		let f = {
+		let u = /"known":true/.test(C(`parley:${n}`) ?? ""), f = (window.parleyLoaded?.key ?? n) !== n;
+		if ((u || f) && (o?.remove(), o = void 0), u || !e.rules && !i(e)) return clearInterval(c);
+		if (f) return;
+		let p = window.$parley;
+		if (!p?.isOpen) return;
+		let m = {
 			href: location.href,
-			language: l(n, u)
+			language: l(n, p)
 		};
-		if (a?.href !== f.href || a.language !== f.language) {
+		if (a?.href !== m.href || a.language !== m.language) {
 			let t = a = {
-				...a?.href === f.href ? a : { since: Date.now() },
-				...f
+				...a?.href === m.href ? a : { since: Date.now() },
+				...m
 			};
-			g(e, f.language).then((e) => Object.assign(t, { messages: e }));
+			g(e, m.language).then((e) => Object.assign(t, { messages: e }));
 		}
 		if (!a.messages) return;
-		let p = a.messages.find(i), m = o?.message.rule === p?.rule && (!p || o?.message.text === p.text);
-		o && !m && (o.remove(), o = void 0), o || !p || a.done || Date.now() - a.since < (p.after_ms ?? 0) || u.isOpen() || s() || (o = {
-			message: p,
-			remove: b(e, p, u, () => {
-				let [e, t] = _(n, p);
+		let h = a.messages.find(i), v = o?.message.rule === h?.rule && (!h || o?.message.text === h.text);
+		o && !v && (o.remove(), o = void 0), o || !h || a.done || Date.now() - a.since < (h.after_ms ?? 0) || p.isOpen() || s() || (o = {
+			message: h,
+			remove: b(e, h, p, () => {
+				let [e, t] = _(n, h);
 				w(e, t), r.add(e), a.done = !0, o = void 0;
 			}, t)
-		}, p.rule && d("proactive-shown.js", {
+		}, h.rule && d("proactive-shown.js", {
 			key: n,
-			rule: p.rule
+			rule: h.rule
 		}));
 	}, 500);
 }

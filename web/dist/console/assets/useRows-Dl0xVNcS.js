@@ -1,1 +1,0 @@
-import{w as e}from"./first-kzpQpxgb.js";function t(t,n){return e(`list`,t&&{...t,count_limit:1},{...n,fields:[`rows`]})}export{t};

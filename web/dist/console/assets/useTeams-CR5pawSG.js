@@ -1,1 +1,0 @@
-import{ai as e}from"./first-kzpQpxgb.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};

@@ -1,0 +1,1 @@
+import{ci as e}from"./first-BnXZsoY4.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};

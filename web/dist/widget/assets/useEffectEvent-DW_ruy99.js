@@ -1,1 +1,0 @@
-import{Z as e}from"./index-D9SxWrUN.js";function t(t){let n=e(t);return n.current=t,()=>n.current()}export{t};
