@@ -10,7 +10,7 @@ import (
 
 // Object lists the settings of one kind of object in the configuration. The lists (Centre, Pools, Queues and so on) are the only
 // definition of the meaning of the fields in centre.proto. The org entity validates values with them, and the gateway uses them
-// to convert JSON. The types of the protocol, the tables in docs/guides/administration.md and the settings pages are generated from
+// to convert JSON. The types of the protocol, the tables in docs/reference/settings.md and the settings pages are generated from
 // them.
 type Object struct {
 	Kind     string  // as in the name of the command put_queue
