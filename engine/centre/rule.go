@@ -9,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"parley/engine/decimal"
 	"parley/engine/id"
 	"parley/engine/msg/act"
 	"parley/engine/rules"
@@ -95,6 +96,20 @@ func (c *Config) ParseValue(text string) *Value {
 		return nil
 	}
 	return v
+}
+
+// LosesDigits reports whether an action gives a number attribute a value that would be rounded.
+// Earlier releases have stored such actions. Their rules stay valid, but the action is not done.
+func (c *Config) LosesDigits(a *act.Action) bool {
+	key, value, _ := strings.Cut(a.Text, "=")
+	isNumber := c.Attribute(key).GetType() == AttributeType_NUMBER
+	return a.Do == act.Do_SET_ATTRIBUTE && isNumber && decimal.LosesDigits(value)
+}
+
+// hasAction reports whether the stored version of a rule has an action with the same text.
+func (c *Config) hasAction(r *rules.Rule, a *act.Action) bool {
+	stored := c.Rules[id.FromBytes(r.Id)].GetActions()
+	return slices.ContainsFunc(stored, func(b *act.Action) bool { return b.Do == a.Do && b.Text == a.Text })
 }
 
 // RuleError is why a rule or a policy cannot be saved.
@@ -223,6 +238,8 @@ func (c *Config) checkAction(r *rules.Rule, a *act.Action) error {
 	case act.Do_SET_ATTRIBUTE:
 		if c.ParseValue(a.Text) == nil {
 			problem = "the value is KEY=VALUE, with an attribute of conversations and a value that it can have"
+		} else if c.LosesDigits(a) && !c.hasAction(r, a) {
+			problem = "the number has too many digits, which only an attribute of the type text can keep"
 		}
 	case act.Do_REPLY, act.Do_NOTE:
 		if spelling.Blank(a.Text) || utf8.RuneCountInString(a.Text) > maxGreeting {

@@ -34,7 +34,7 @@ func (d *draft) decideRuleAction(a *act.Action) error {
 		}
 		return nil
 	case act.Do_SET_ATTRIBUTE:
-		if v := d.env.Config.ParseValue(a.Text); v != nil {
+		if v := d.env.Config.ParseValue(a.Text); v != nil && !d.env.Config.LosesDigits(a) {
 			return d.setAttributes(&centre.ValueChange{Values: []*centre.Value{v}})
 		}
 	case act.Do_REPLY:

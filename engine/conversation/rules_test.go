@@ -229,6 +229,30 @@ func TestARuleWithAnArchivedLabelDoesNotStopTheOthers(t *testing.T) {
 	}
 }
 
+func TestARuleDoesNotRoundANumber(t *testing.T) {
+	setting := func(text string) *rules.Rule {
+		r := on(rules.Trigger_CUSTOMER_MESSAGE, nil, doing(act.Do_SET_ATTRIBUTE, text), addLabel(vip))
+		r.Id, r.Name = name("1").Bytes(), "Rule"
+		return r
+	}
+	k := opened(t, centre.Style_LIVE_RETURN).rules(setting("order=9007199254740991"))
+	long := setting("order=00340434161094042557")
+	if wrong := k.cfg.CheckRule(long); wrong == nil || !strings.Contains(wrong.Err.Error(), "too many digits") {
+		t.Errorf("a new action: %+v", wrong)
+	}
+
+	// An earlier release has stored the rule. It can still be saved, and its other actions are done.
+	k.rules(long)
+	k.do(customer, say("Hello"))
+	v := k.s.View()
+	if !slices.Equal(k.refusedActions(), []string{"SET_ATTRIBUTE invalid"}) || len(v.Attributes) > 0 {
+		t.Errorf("refused %v, attributes %v", k.refusedActions(), v.Attributes)
+	}
+	if len(v.Labels) != 1 {
+		t.Errorf("labels %v", v.Labels)
+	}
+}
+
 var someRule = rapid.Custom(func(t *rapid.T) *rules.Rule {
 	conditions := []string{"status is resolved", "status is_not open", "status is pending", hasLabel(vip), "label present false", "text contains help", "last_from is customer", "agent present"}
 	actions := []*act.Action{

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/decimal"
 	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/service"
@@ -24,7 +25,7 @@ func convertWebsiteValues(c *centre.Config, of id.Kind, values []*centre.Value) 
 			continue
 		}
 		// JavaScript has rounded such a number before the chat gets it.
-		rounded := math.Abs(v.GetNumber()) >= protocol.MaxExact
+		rounded := math.Abs(v.GetNumber()) >= decimal.MaxExact
 		convertValue(v, a.Type)
 		if rounded || !a.Allows(v) {
 			return service.Invalid(v.Key).With("type", strings.ToLower(a.Type.String()))
@@ -44,7 +45,7 @@ func convertValue(v *centre.Value, to centre.AttributeType) {
 	}
 	switch to {
 	case centre.AttributeType_NUMBER:
-		if n, ok := protocol.ParseNumber(strings.TrimSpace(text)); ok {
+		if n, ok := decimal.Parse(strings.TrimSpace(text)); ok {
 			v.Value = &centre.Value_Number{Number: n}
 		}
 	case centre.AttributeType_CHECKBOX:
