@@ -101,10 +101,10 @@ func (a *account) json(ctx context.Context, path string, into any) error {
 	var whole any
 	data, err := a.api.get(ctx, a.api.base+path)
 	if err == nil {
-		err = json.Unmarshal(data, into)
+		err = json.Unmarshal(data, &whole)
 	}
 	if err == nil {
-		err = json.Unmarshal(data, &whole)
+		err = decodeExact(data, into)
 	}
 	if err != nil {
 		return fmt.Errorf("read %s%s: %w", a.api.base, path, err)

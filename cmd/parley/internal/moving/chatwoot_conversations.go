@@ -149,9 +149,9 @@ func (s *chatwoot) setCustom(v attributeValues, custom map[string]any) {
 func (c *chatwootConversation) revision() string {
 	var last []any
 	for _, m := range c.Messages {
-		last = append(last, struct{ id, attributes any }{m.ID, m.Attributes})
+		last = append(last, struct{ id, attributes any }{m.ID, withFloats(m.Attributes)})
 	}
-	return hashOf(fmt.Append(nil, c.ActiveAt, last, c.Status, c.Labels, c.Custom, c.Meta.Assignee.ID))
+	return hashOf(fmt.Append(nil, c.ActiveAt, last, c.Status, c.Labels, withFloats(c.Custom), c.Meta.Assignee.ID))
 }
 
 // whatsAppID prefers what WhatsApp has sent to the phone number of the contact, which agents can edit.

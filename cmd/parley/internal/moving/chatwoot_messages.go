@@ -3,7 +3,6 @@ package moving
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"html"
@@ -62,7 +61,7 @@ type chatwootContent struct {
 // UnmarshalJSON takes any value, because programs can set one. checkFields reports the parts that do not fit.
 func (c *chatwootContent) UnmarshalJSON(data []byte) error {
 	type plain chatwootContent
-	_ = json.Unmarshal(data, (*plain)(c))
+	_ = decodeExact(data, (*plain)(c))
 	return nil
 }
 

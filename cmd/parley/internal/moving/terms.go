@@ -161,7 +161,7 @@ func textOf(value any) string {
 	case string:
 		return v
 	}
-	data, _ := json.Marshal(value) // it was decoded from JSON
+	data, _ := json.Marshal(withFloats(value)) // it was decoded from JSON
 	return string(data)
 }
 

@@ -3,7 +3,6 @@ package moving
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -62,7 +61,8 @@ func (h *zendeskHistory) readChat(ctx context.Context) error {
 		return h.eachPage(ctx, fmt.Sprintf("tickets/%d/audits", t.ID), "", func(p *zendeskPage) {
 			for _, a := range p.Audits {
 				for _, e := range a.Events {
-					if chat := (zendeskChat{}); e.Type == "ChatStartedEvent" && json.Unmarshal([]byte(textOf(e.Value)), &chat) == nil {
+					var chat zendeskChat
+					if e.Type == "ChatStartedEvent" && decodeExact([]byte(textOf(e.Value)), &chat) == nil {
 						h.addChat(&chat)
 					}
 				}
