@@ -34,6 +34,12 @@ test('a supervisor finds what was set aside, by when it started and by an attrib
   await until(async () => (await names(page)).length === 1, 'the snoozed one');
   await page.getByRole('button', { name: 'More filters' }).click();
   await choose(page, 'Any attribute', 'Shoe size');
+  await page.getByLabel('Shoe size is').fill('00340434161094042557');
+  await page.getByRole('alert').getByText('This number has too many digits').waitFor();
+  await page.getByText('No conversations found').waitFor();
+  await accessible(ines, 'a number with too many digits');
+  await page.getByLabel('Shoe size is').fill('');
+  await until(async () => (await names(page)).length === 1, 'the snoozed one again');
   await page.getByLabel('Shoe size is').fill('41');
   await page.getByText('No conversations found').waitFor();
   await page.getByLabel('Shoe size is').fill('42.5');

@@ -1,5 +1,6 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useId, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
+import { losesDigits } from '../../kit/number';
 import { PRIORITIES, useProperties } from '../conversation/properties/Labels';
 import { number } from '../i18n';
 import { periodOf } from '../reports/report';
@@ -203,18 +204,29 @@ function Typed({
   type: 'search' | 'text' | 'url' | 'date' | 'number';
 }) {
   const [text, setText] = useTyped(field);
+  const problemId = useId();
+  const tooLong = type === 'number' && losesDigits(text);
   return (
-    <input
-      type={type}
-      step="any"
-      className={`in ${type === 'search' ? 'ltext' : ''}`}
-      dir="auto"
-      maxLength={200}
-      aria-label={label}
-      placeholder={label}
-      value={text}
-      onChange={(e) => setText(e.target.value)}
-    />
+    <>
+      <input
+        type={type}
+        step="any"
+        className={`in ${type === 'search' ? 'ltext' : ''}`}
+        dir="auto"
+        maxLength={200}
+        aria-label={label}
+        aria-invalid={tooLong || undefined}
+        aria-describedby={tooLong ? problemId : undefined}
+        placeholder={label}
+        value={text}
+        onChange={(e) => setText(e.target.value)}
+      />
+      {tooLong && (
+        <span id={problemId} className="t-bad" role="alert">
+          {t('numberLong')}
+        </span>
+      )}
+    </>
   );
 }
 

@@ -18,6 +18,8 @@ test.each([
   ['inbox=inb_1&channel=email&priority=normal', { inbox: 'inb_1', channel: 'email', priority: 'normal' }],
   ['sla=breached&by=inbox', { sla: 'breached', column: 'inbox', descending: false }],
   ['attribute=size&value=42.5', { attributes: { size: 42.5 } }],
+  ['attribute=size&value=00340434161094042557', { attributes: { size: '00340434161094042557' } }],
+  ['attribute=size&value=large', { attributes: { size: 'large' } }],
   ['attribute=paid&value=false', { attributes: { paid: false } }],
   ['attribute=city&value=Berlin', { attributes: { city: 'Berlin' } }],
   ['attribute=city', {}],

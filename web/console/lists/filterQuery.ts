@@ -1,4 +1,5 @@
 import type { Status } from '@parley/client';
+import { losesDigits } from '../../kit/number';
 import { momentsOf, periodOf, todayOf } from '../reports/report';
 import type { Attribute } from '../settings/model/config';
 import type { ListQuery } from './listTypes';
@@ -45,15 +46,21 @@ export function queryOf(search: URLSearchParams, attributes: readonly Attribute[
   if (search.has('period')) Object.assign(query, momentsOf(periodOf(search, now, zone), zone));
   const attribute = attributes.find((a) => a.key === search.get('attribute'));
   const value = search.get('value');
-  if (attribute && value)
-    query.attributes = {
-      [attribute.key]:
-        attribute.type === 'number' ? Number(value) || 0 : attribute.type === 'checkbox' ? value === 'true' : value,
-    };
+  if (attribute && value) query.attributes = { [attribute.key]: attributeValue(attribute, value) };
   const of = search.get('of');
   if (of === 'mine' || of === 'unassigned') query[of] = true;
   const by = search.get('by');
   if (by === 'due') query.sort = by;
   else if (by) Object.assign(query, { column: by.replace('-', ''), descending: by.startsWith('-') });
   return query;
+}
+
+/**
+ * Converts a typed value to the type of its attribute. A value that a number attribute cannot have stays a text, so
+ * that it finds nothing. A rounded number would find other conversations.
+ */
+function attributeValue({ type }: Attribute, text: string): string | number | boolean {
+  if (type === 'checkbox') return text === 'true';
+  const isNumber = type === 'number' && !Number.isNaN(Number(text)) && !losesDigits(text);
+  return isNumber ? Number(text) : text;
 }
