@@ -145,6 +145,18 @@ func TestEventsCountUnreadMessages(t *testing.T) {
 	})
 }
 
+// A customer who has left before her first mark learns of the answer when she returns.
+func TestAnAnswerBeforeTheFirstMarkIsUnread(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		marta, _, anna, conv := answered(h)
+		done[protocol.SendOK](marta.wsClient, "send", protocol.Send{Conv: conv, Text: "Hello"})
+		got := anna.connect(h).Conversations[0]
+		if got.Seq == 0 || got.Unread != got.Seq {
+			t.Errorf("%d of %d events are unread, want all", got.Unread, got.Seq)
+		}
+	})
+}
+
 // Pages derive the changes from an event without set, because it comes from the log. So an event that changes nothing, such as
 // a note, has an empty set.
 func TestALiveEventThatChangesNothingHasAnEmptySet(t *testing.T) {

@@ -144,9 +144,18 @@ func fillConv(out *protocol.Conv, line *protocol.Line, v *conv.View, c *centre.C
 		Number: v.Number, Status: Status(conversation.PublicStatus(v)), Seq: v.Pub, StartedAt: v.StartedAt,
 		EndedAt: v.EndedAt, Survey: v.Survey, Score: scores.at(v.Score), Last: last(line, v, c), Kind: kinds.at(v.Kind), Subject: v.Subject,
 	}
-	if own != nil {
-		out.Unread = v.Pub - min(v.Pub, own.Seen)
+	out.Unread = unread(v, own)
+}
+
+// unread returns the number of public events that the customer has not seen. Before the first mark
+// these are all events, except those that were read elsewhere: in another channel, or before an import.
+func unread(v *conv.View, own *conv.Mark) uint64 {
+	inChat := v.Channel == conv.Channel_WEB || v.Channel == conv.Channel_CHANNEL_UNSET
+	if own == nil && !inChat {
+		return 0
 	}
+	seen := cmp.Or(own.GetSeen(), v.Imported.GetPub())
+	return v.Pub - min(v.Pub, seen)
 }
 
 // Status returns the name of a status.

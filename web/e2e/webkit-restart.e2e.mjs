@@ -115,7 +115,6 @@ for (const [title, attributes, next] of [
     const { conv } = await until(find, 'the conversation');
     const stored = JSON.stringify({ known: true, visitor: secret });
     await until(() => browser.holds(attributes ? encodeURIComponent(stored) : stored), 'the secret on the disk');
-    await until(async () => (await admin.call('view', { conv })).row.seen > 0, 'her mark, from which unread counts');
     await browser.quit();
     await until(async () => !(await admin.call('view', { conv })).row.customer_online, 'the end of the page');
     await replyAsProgram(demo, admin, conv, 'Down to minus five');

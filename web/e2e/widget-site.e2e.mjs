@@ -47,7 +47,6 @@ test('ci: an answer is announced on another subdomain, and a logout there holds 
   const anna = await visit('Shop', 'data-cookie-domain="shop.localhost"');
   assert.deepEqual(await anna.context.cookies(), []);
   const { conv } = await begin(anna, 'Is the tent warm?');
-  await until(async () => (await admin.call('view', { conv })).row.seen > 0, 'her mark, from which unread counts');
   await anna.page.goto(site('app'));
   await replyAsProgram(place.demo, admin, conv, 'Down to minus five');
   await anna.page.getByRole('button', { name: 'Open chat, 1 new message' }).waitFor();
