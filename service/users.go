@@ -18,19 +18,28 @@ func (x *Exec) keyHasInbox(inbox id.ID) bool {
 }
 
 // keyHasUser reports whether a card is that of a user of the site of an inbox that the caller's key has. Such a key keeps the card
-// current before the customer has a conversation. A card does not store its inbox, but its id is derived from it.
+// current before the customer has a conversation.
 func (x *Exec) keyHasUser(card *ctc.View) bool {
-	if x.Caller.Key == nil || card.SiteId == "" {
-		return false
+	return x.Caller.Key != nil && slices.ContainsFunc(x.SitesOf(card, card.SiteId), x.keyHasInbox)
+}
+
+// SitesOf returns the inboxes whose sites have a customer as a user. A card does not store its inbox,
+// but its id is derived from it, or an import has given it an address there. Such an address counts
+// only if it has the user id importedAs; the empty text stands for any.
+func (x *Exec) SitesOf(card *ctc.View, importedAs string) (inboxes []id.ID) {
+	if card.SiteId == "" {
+		return nil
 	}
 	for inbox := range x.Backend.Config().Inboxes {
-		imported := &ctc.Address{Channel: conv.Channel_WEB, Inbox: inbox.Bytes(), Id: card.SiteId}
-		if x.keyHasInbox(inbox) && (contact.BySiteID(x.Backend.Derive, inbox, card.SiteId) == id.FromBytes(card.Id) ||
-			slices.ContainsFunc(card.Addresses, func(a *ctc.Address) bool { return contact.SameAddress(a, imported) })) {
-			return true
+		address := &ctc.Address{Channel: conv.Channel_WEB, Inbox: inbox.Bytes(), Id: importedAs}
+		imported := slices.ContainsFunc(card.Addresses, func(a *ctc.Address) bool {
+			return contact.SameAddress(a, address)
+		})
+		if imported || contact.BySiteID(x.Backend.Derive, inbox, card.SiteId) == id.FromBytes(card.Id) {
+			inboxes = append(inboxes, inbox)
 		}
 	}
-	return false
+	return inboxes
 }
 
 // MayPutUser decides whether the caller may create or change the card of a user of an inbox's site. card is nil for a new one. It may block.

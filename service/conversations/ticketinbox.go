@@ -9,7 +9,6 @@ import (
 	"parley/engine/centre"
 	"parley/engine/contact"
 	"parley/engine/id"
-	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/idn"
 	"parley/gateway/protocol"
@@ -41,7 +40,7 @@ func inboxFor(ctx context.Context, x *service.Exec, b *protocol.Ticket) (id.ID, 
 			err = x.MayReadOf(ctx, card)
 		}
 		if err == nil {
-			choice.sites = append(choice.sites, sitesOf(x, card)...)
+			choice.sites = append(choice.sites, x.SitesOf(card, "")...)
 		}
 		if err == nil && i == 0 {
 			choice.last, err = lastInbox(ctx, x, card)
@@ -73,22 +72,6 @@ func recordsOfTicket(ctx context.Context, x *service.Exec, b *protocol.Ticket) (
 func usesAddress(card *ctc.View, email string) bool {
 	address, _ := contact.NormaliseEmail(email)
 	return card.SiteId != "" && card.Email == address
-}
-
-// sitesOf returns the inboxes whose sites have a customer as a user.
-func sitesOf(x *service.Exec, card *ctc.View) (inboxes []id.ID) {
-	if card.SiteId == "" {
-		return nil
-	}
-	for inbox := range x.Backend.Config().Inboxes {
-		imported := slices.ContainsFunc(card.Addresses, func(a *ctc.Address) bool {
-			return a.Channel == conv.Channel_WEB && id.FromBytes(a.Inbox) == inbox
-		})
-		if imported || contact.BySiteID(x.Backend.Derive, inbox, card.SiteId) == id.FromBytes(card.Id) {
-			inboxes = append(inboxes, inbox)
-		}
-	}
-	return inboxes
 }
 
 // lastInbox returns the inbox of a customer's newest conversation that the caller may read, or zero.
