@@ -58,16 +58,20 @@ func TestEnteredTicketsAreFoundExportedAndErasedWithTheCustomer(t *testing.T) {
 		},
 		"her site has signed her address": func(h *hrCentre) string {
 			her := id.Ref{Kind: id.Contact, ID: h.newKey()}
-			signIn := &ctc.SignIn{Browser: her.ID.Bytes(), Token: []byte("token"), ValidMs: 60_000, Email: eva, SiteId: "7"}
+			signIn := &ctc.SignIn{
+				Browser: her.ID.Bytes(), Token: []byte("token"), ValidMs: 60_000, Email: eva, SiteId: "7",
+			}
 			h.backend.Do(event.Customer(her.ID), her, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: signIn}})
 			return her.String()
 		},
 		"she was imported under another id": func(h *hrCentre) string {
 			her := id.Ref{Kind: id.Contact, ID: h.newKey()}
 			addresses := []*ctc.Address{{Channel: conv.Channel_EMAIL, Id: eva}}
-			imported := &ctc.Import{Name: "Eva", Email: "new@example.org", Identified: &ctc.Identified{Addresses: addresses}}
+			identified := &ctc.Identified{Addresses: addresses}
+			imported := &ctc.Import{Name: "Eva", Email: "new@example.org", Identified: identified}
 			h.backend.Do(event.System, her, &ctc.Command{Body: &ctc.Command_Import{Import: imported}})
-			h.backend.Do(event.System, h.record(eva), &ctc.Command{Body: &ctc.Command_Import{Import: &ctc.Import{Into: her.ID.Bytes()}}})
+			joined := &ctc.Import{Into: her.ID.Bytes()}
+			h.backend.Do(event.System, h.record(eva), &ctc.Command{Body: &ctc.Command_Import{Import: joined}})
 			return her.String()
 		},
 	}
@@ -75,18 +79,23 @@ func TestEnteredTicketsAreFoundExportedAndErasedWithTheCustomer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withHRAt(t, 0, func(h *hrCentre) {
 				t, her, entered := h.t, create(h), h.enterEverywhere(eva)
-				h.expect("", h.agent, "merge_contacts", protocol.MergeContacts{Contact: h.contactOf(entered[0]), With: h.contactOf(entered[1])})
+				merge := protocol.MergeContacts{Contact: h.contactOf(entered[0]), With: h.contactOf(entered[1])}
+				h.expect("", h.agent, "merge_contacts", merge)
 				mistyped := h.ticket(h.supervisorKey(), protocol.Ticket{Email: eva})
-				h.expect("", h.admin, "edit_contact", protocol.EditContact{Contact: h.contactOf(mistyped), Email: "eve@example.org"})
+				edit := protocol.EditContact{Contact: h.contactOf(mistyped), Email: "eve@example.org"}
+				h.expect("", h.admin, "edit_contact", edit)
 
-				card := convsOf(must[protocol.CardOK](t, h.ask(h.admin, "card", protocol.OfContact{Contact: her})).Conversations)
-				export := string(h.ask(h.admin, "export_contact", protocol.ExportContact{Contact: her, Notes: true}).body)
+				card := must[protocol.CardOK](t, h.ask(h.admin, "card", protocol.OfContact{Contact: her}))
+				export := h.ask(h.admin, "export_contact", protocol.ExportContact{Contact: her, Notes: true})
 				h.expect("", h.admin, "erase", protocol.Erase{Contact: her})
 				time.Sleep(10 * time.Second)
 				for i, ticket := range append(entered, mistyped) {
-					found, exported, erased := slices.Contains(card, ticket), strings.Contains(export, ticket), h.isErased(ticket)
+					found := slices.Contains(convsOf(card.Conversations), ticket)
+					exported := strings.Contains(string(export.body), ticket)
+					erased := h.isErased(ticket)
 					if want := ticket != mistyped; found != want || exported != want || erased != want {
-						t.Errorf("ticket %d: found %v, exported %v, erased %v, want %v", i, found, exported, erased, want)
+						t.Errorf("ticket %d: found %v, exported %v, erased %v, want %v",
+							i, found, exported, erased, want)
 					}
 					record, _ := id.Parse(id.Contact, h.contactOf(ticket))
 					if ticket != mistyped && h.backend.Keeps(id.Ref{Kind: id.Contact, ID: record}, eva) {
@@ -103,7 +112,9 @@ func TestAnErasureReachesMoreEnteredRecordsThanACardShows(t *testing.T) {
 		her := h.contactOf(h.mail(hrInbox, eva, "Eva", nil))
 		var tickets []string
 		for i := range 25 {
-			_, key := h.program(h.t, protocol.CreateAPIKey{Name: fmt.Sprint("Form ", i), Role: "agent", Permissions: []string{"conversation.create"}})
+			_, key := h.program(h.t, protocol.CreateAPIKey{
+				Name: fmt.Sprint("Form ", i), Role: "agent", Permissions: []string{"conversation.create"},
+			})
 			tickets = append(tickets, h.ticket(key, protocol.Ticket{Email: eva}))
 		}
 		key := h.key()
@@ -121,9 +132,12 @@ func TestASupervisorOfTheCustomerDoesNotReachHiddenEnteredTickets(t *testing.T) 
 	withHRAt(t, 0, func(h *hrCentre) {
 		her := h.contactOf(h.mail(hrInbox, eva, "Eva", nil))
 		h.ticket(h.apiKey, protocol.Ticket{Email: eva, Name: "Of Support"})
-		_, hr := h.program(h.t, protocol.CreateAPIKey{Name: "HR", Role: "supervisor", Queues: []string{id.Format(id.Queue, hrQueue)}})
+		_, hr := h.program(h.t, protocol.CreateAPIKey{
+			Name: "HR", Role: "supervisor", Queues: []string{id.Format(id.Queue, hrQueue)},
+		})
 		a := h.ask(hr, "export_contact", protocol.ExportContact{Contact: her, Notes: true})
-		if data := must[protocol.CustomerData](h.t, a); data.LeftOut != 1 || strings.Contains(string(a.body), "Of Support") {
+		data := must[protocol.CustomerData](h.t, a)
+		if data.LeftOut != 1 || strings.Contains(string(a.body), "Of Support") {
 			h.t.Errorf("the export is %s", a.body)
 		}
 		h.expect(protocol.Forbidden, hr, "erase", protocol.Erase{Contact: her})
@@ -159,7 +173,8 @@ func TestACallerKeepsAnEnteredRecordUntilItIsLost(t *testing.T) {
 			h.t.Error("two tickets have two records")
 		}
 		for _, ticket := range []string{first, second} {
-			h.expect("", h.admin, "transfer", protocol.Transfer{Conv: ticket, Queue: id.Format(id.Queue, hrQueue), Anyway: true})
+			transfer := protocol.Transfer{Conv: ticket, Queue: id.Format(id.Queue, hrQueue), Anyway: true}
+			h.expect("", h.admin, "transfer", transfer)
 		}
 		third := create("3")
 		if h.contactOf(third) == h.contactOf(first) {

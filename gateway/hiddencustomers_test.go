@@ -110,7 +110,8 @@ func (h *history) stepOfHR() {
 	inbox, record := id.Format(id.Inbox, hrInbox), h.record(address)
 	switch step {
 	case 0:
-		if s, err := h.admit(integrations.Envelope{Inbox: hrInbox, Address: address}); err == nil { // unless she is banned
+		s, err := h.admit(integrations.Envelope{Inbox: hrInbox, Address: address})
+		if err == nil { // unless she is banned
 			h.hidden = append(h.hidden, h.contactOf(h.write(s, &conv.Post{})))
 		}
 	case 1:
@@ -135,11 +136,13 @@ func (h *history) stepOfHR() {
 	case 8: // refused if she has no conversation
 		h.ask(h.admin, "ban", protocol.PutBan{Contact: anyOf(h.hr, h.hidden), Reason: "Secret"})
 	case 9: // refused for some pairs
-		h.ask(h.admin, "merge_contacts", protocol.MergeContacts{Contact: anyOf(h.hr, h.hidden), With: anyOf(h.hr, h.hidden)})
+		merge := protocol.MergeContacts{Contact: anyOf(h.hr, h.hidden), With: anyOf(h.hr, h.hidden)}
+		h.ask(h.admin, "merge_contacts", merge)
 	}
 }
 
-// stateOfHR returns HR's customers and suspended e-mail as an administrator sees them, and whether their e-mail is taken.
+// stateOfHR returns HR's customers and suspended e-mail as an administrator sees them,
+// and whether their e-mail is taken.
 func (h *history) stateOfHR() (state string) {
 	time.Sleep(time.Second)
 	for _, contact := range h.hidden {
@@ -159,7 +162,9 @@ func (h *history) stateOfHR() (state string) {
 
 func (h *history) stepOfSupport() {
 	address, who := anyOf(h.support, hiddenAddresses), anyOf(h.support, []string{h.agent, h.apiKey, h.supervisor})
-	form := protocol.Ticket{Subject: "Call", Text: "Hello", Email: address, Queue: id.Format(id.Queue, gatewaytest.Queue)}
+	form := protocol.Ticket{
+		Subject: "Call", Text: "Hello", Email: address, Queue: id.Format(id.Queue, gatewaytest.Queue),
+	}
 	step := h.support.IntN(16)
 	if len(h.tickets) == 0 {
 		h.create(who, form)

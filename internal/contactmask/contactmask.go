@@ -22,7 +22,8 @@ var (
 
 // Text masks the e-mail addresses and phone numbers in a text, such as the name that a connector gives a customer.
 func Text(s string) string {
-	if s = Addresses(s); !strings.ContainsFunc(s, unicode.IsDigit) {
+	s = Addresses(s)
+	if !strings.ContainsFunc(s, unicode.IsDigit) {
 		return s
 	}
 	return phone.ReplaceAllLiteralString(s, Placeholder)

@@ -25,9 +25,11 @@ func addressesOf(ctx context.Context, b backend.Backend, self id.ID, card *ctc.V
 	var all []*ctc.Address
 	if card.SiteId != "" {
 		for inbox := range b.Config().Inboxes {
-			if leads, err := service.LeadsTo(ctx, b, contact.BySiteID(b.Derive, inbox, card.SiteId), self, card); err != nil {
+			leads, err := service.LeadsTo(ctx, b, contact.BySiteID(b.Derive, inbox, card.SiteId), self, card)
+			if err != nil {
 				return nil, err
-			} else if leads {
+			}
+			if leads {
 				all = append(all, &ctc.Address{Channel: conv.Channel_WEB, Inbox: inbox.Bytes(), Id: card.SiteId})
 			}
 		}

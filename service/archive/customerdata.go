@@ -90,8 +90,11 @@ func loadCustomer(ctx context.Context, x *service.Exec, record id.ID) (*ctc.View
 	return v, err
 }
 
-// addEntered adds the entered records that the caller may read to a request, and returns how many conversations the others have.
-func addEntered(ctx context.Context, x *service.Exec, r *ExportRequest, customer *ctc.View) (leftOut int, _ *protocol.Error) {
+// addEntered adds the entered records that the caller may read to a request, and returns how many
+// conversations the others have.
+func addEntered(
+	ctx context.Context, x *service.Exec, r *ExportRequest, customer *ctc.View,
+) (leftOut int, _ *protocol.Error) {
 	entered, err := x.AllEntered(ctx, customer)
 	for _, v := range entered {
 		switch refusal := x.MayReadOf(ctx, v); {
@@ -108,7 +111,9 @@ func addEntered(ctx context.Context, x *service.Exec, r *ExportRequest, customer
 
 // readsForExport returns MayRead for an ExportRequest. If the answer is not known, the export fails, and does not leave a conversation out.
 // readsOne is set once the caller may read a conversation that is not on an entered record.
-func readsForExport(ctx context.Context, x *service.Exec, entered []id.ID, readsOne *bool) func(*conv.View) (bool, error) {
+func readsForExport(
+	ctx context.Context, x *service.Exec, entered []id.ID, readsOne *bool,
+) func(*conv.View) (bool, error) {
 	return func(v *conv.View) (bool, error) {
 		switch err := x.MayRead(ctx, x.Caller, v); {
 		case err == nil:

@@ -55,8 +55,8 @@ func erase(ctx context.Context, x *service.Exec, b *protocol.Erase) (service.Pla
 	return service.Plan{Target: target, Body: &ctc.Command{Body: &ctc.Command_Erase{Erase: c}}}, err
 }
 
-// mayErase checks that the caller could erase each conversation of a customer, and has access to the card. Errors: forbidden, not_found if
-// the caller sees none of them, and those of countLed.
+// mayErase checks that the caller could erase each conversation of a customer, and has access to the card.
+// Errors: forbidden, not_found if the caller sees none of them, and those of countLed.
 func mayErase(ctx context.Context, x *service.Exec, customer *ctc.View) *protocol.Error {
 	records := [][]byte{customer.Id}
 	for _, m := range customer.Merged {
@@ -76,8 +76,8 @@ func mayErase(ctx context.Context, x *service.Exec, customer *ctc.View) *protoco
 	return alsoElsewhere()
 }
 
-// countLed counts the conversations of records that the caller could erase, and the others. Errors: busy while part of the cluster does
-// not answer.
+// countLed counts the conversations of records that the caller could erase, and the others.
+// Errors: busy while part of the cluster does not answer.
 func countLed(ctx context.Context, x *service.Exec, records [][]byte) (seen, hidden int, _ *protocol.Error) {
 	ask := func(q *listing.Query) (*listing.Page, bool) { return index.List.Ask(ctx, x.Backend, q) }
 	for _, record := range records {

@@ -90,8 +90,8 @@ func find(ctx context.Context, x *service.Exec, b *protocol.Find) (*protocol.Row
 // maxCardConversations is how many conversations a card shows.
 const maxCardConversations = 20
 
-// maxSameLooks is how many conversations of each other record a card checks. It does not depend on the number of these records, which
-// would show how many of them are hidden.
+// maxSameLooks is how many conversations of each other record a card checks. It does not depend on the
+// number of these records, which would show how many of them are hidden.
 const maxSameLooks = 10
 
 // card returns a customer if the caller may read one of the newest conversations, with all of these that the caller may read.
@@ -136,7 +136,9 @@ func card(ctx context.Context, x *service.Exec, b *protocol.OfContact) (*protoco
 }
 
 // maybeSame returns the other customers who have given the address of a card, without its own entered records.
-func maybeSame(ctx context.Context, x *service.Exec, card *ctc.View, entered []*ctc.View) ([]*ctc.View, *protocol.Error) {
+func maybeSame(
+	ctx context.Context, x *service.Exec, card *ctc.View, entered []*ctc.View,
+) ([]*ctc.View, *protocol.Error) {
 	others, err := x.MaybeSame(ctx, card)
 	listed := append([]*ctc.View{card}, entered...)
 	for _, other := range others {
@@ -148,7 +150,8 @@ func maybeSame(ctx context.Context, x *service.Exec, card *ctc.View, entered []*
 	return listed[1+len(entered):], err
 }
 
-// newestRows adds the conversations of records that the caller may read to rows, and keeps as many as a card shows, newest first.
+// newestRows adds the conversations of records that the caller may read to rows, and keeps as many as
+// a card shows, newest first.
 func newestRows(ctx context.Context, x *service.Exec, rows []protocol.Row, records []*ctc.View) []protocol.Row {
 	for _, v := range records {
 		newest, _ := x.ContactRows(ctx, v, maxSameLooks, maxSameLooks)
