@@ -311,7 +311,7 @@ test('ci: the look: the preview follows what is typed, a colour that can not be 
   await page.getByText(`data-key="${saved.id}"`).waitFor();
   await page.getByText(`frame-src ${place.demo.base} blob:`).waitFor(); // without blob:, Firefox saves no file
   await page.getByRole('link', { name: /^Privacy/ }).click();
-  await one.field('Allowed sites').fill('https://shop.example/\nhttps://www.shop.example');
+  await one.field('Allowed sites').fill('https://shop.example/help\nhttps://www.shop.example');
   await page.keyboard.press('Tab');
   await page.getByText('only scheme and host, such as https://shop.example').waitFor();
   await one.context.close();

@@ -120,6 +120,15 @@ test('a site is what a browser sends as origin', () => {
   expect(originFault('shop.example')).toContain('not the address of a site');
 });
 
+test('a site loses the slash of the address bar, but not a path', () => {
+  const f = field('inbox', 'origins');
+  expect(f.read('https://shop.example/ \nhttp://localhost:8080')).toEqual([
+    'https://shop.example',
+    'http://localhost:8080',
+  ]);
+  expect(f.fault(f.read('https://shop.example/help/'))).toContain('only scheme and host');
+});
+
 test('each field has a name, words and a time when it acts', () => {
   for (const kind of KINDS) {
     for (const f of fieldsOf(kind)) {

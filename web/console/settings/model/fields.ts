@@ -200,6 +200,12 @@ function lines(s: Setting, check?: (text: string) => string): Behaviour {
   };
 }
 
+/** A browser's address bar adds a slash to the address of a site when it is copied. */
+function sites(s: Setting): Behaviour {
+  const usual = lines(s, originFault);
+  return { ...usual, read: (typed) => (usual.read(typed) as string[]).map((site) => site.replace(/([^/])\/$/, '$1')) };
+}
+
 function members(): Behaviour {
   const ranked = (v: unknown) =>
     ((v as { rank?: number }[] | undefined) ?? []).every(
@@ -369,7 +375,7 @@ function behaviour(s: Setting, check?: (text: string) => string): Behaviour {
     case 'choice':
       return choice(s);
     case 'list':
-      return lines(s, check);
+      return check === originFault ? sites(s) : lines(s, check);
     case 'reference':
       return reference(s);
     case 'references': // `useValueText` provides the names
