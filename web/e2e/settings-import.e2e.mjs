@@ -113,6 +113,31 @@ test('a custom role named Admin survives its export, and the preview marks a pro
   await one.leave();
 });
 
+test('the preview shows old values and kept roles, and the import leaves the own role', async () => {
+  const one = await open('/settings/agents', async ({ centre }) => {
+    const { Lindiwe } = centre.agents;
+    const { id } = await Lindiwe.call('put_role', { name: 'Trainee', base: 'agent', scope: 'own' });
+    await Lindiwe.call('put_agent', { name: 'Tom Weber', login: 'tom', role: 'agent', custom_role: id });
+    await Lindiwe.call('put_agent', { name: 'Ida Berg', login: 'ida', role: 'agent', custom_role: id });
+    await Lindiwe.call('put_agent', { name: 'Jo Meier', login: 'jo', role: 'supervisor' });
+  });
+  const named = async (name) => (await one.centre.config).agents.find((a) => a.name.startsWith(name));
+  const { login } = await named('Lindiwe');
+  const file = `username,role,alias\n${login},agent,Lin\ntom,agent,\nida,Agent (built-in),\njo,agent,`;
+  const sheet = await choose(one, file);
+  await sheet.getByText('Row 2 is your own account and keeps its role.').waitFor();
+  await sheet.getByText(/keep their custom role.*Tom Weber \(row 3\).*"agent \(built-in\)"/).waitFor();
+  const row = (name) => sheet.getByRole('row').filter({ hasText: name }).textContent();
+  assert.match(await row('Ida Berg'), /All permissions of the role: Agent.*Before: Trainee.*After: Agent/);
+  assert.match(await row('Jo Meier'), /Changed: Role.*Before: Supervisor.*After: Agent/);
+  await look(one, 'changes');
+  await sheet.getByRole('button', { name: 'Save agents' }).click();
+  await sheet.getByText('Saved: 3 of 3.').waitFor();
+  const [own, tom, ida] = await Promise.all(['Lindiwe', 'Tom Weber', 'Ida Berg'].map(named));
+  assert.deepEqual([own.role, own.alias, !!tom.custom_role, !!ida.custom_role], ['administrator', 'Lin', true, false]);
+  await one.leave();
+});
+
 test('without the setting the page offers links; with it, one agent is invited or the failure is explained', async () => {
   const one = await open('/settings/agents', (s) => giveAccount(s, 'wrong'));
   const { page, centre } = one;

@@ -14,10 +14,10 @@ import { useEditor, useEditorState } from './editorContext';
 import { InviteImported, Progress } from './InviteImported';
 import { t as s } from './locales';
 import { writeAgents } from './model/agentExport';
-import { type AgentRow, type Column, columnLabel, COLUMNS } from './model/agentFile';
+import { type AgentRow, columnLabel, COLUMNS } from './model/agentFile';
 import { type AgentTable, readAgents } from './model/agentImport';
-import { byId, type Config } from './model/config';
-import { optionsOf } from './model/fields';
+import { changedColumns, type PreviewCells, previewIn, type Value } from './model/agentPreview';
+import type { Config } from './model/config';
 import { type Gain, GAINS, gainsIn } from './model/gains';
 import { BUILT_IN, CUSTOM } from './model/roleNames';
 import { saveAgents, type SavedAgents } from './model/saveAgents';
@@ -101,13 +101,11 @@ function AgentSheet({ file, present, close }: { file: OpenFile; present: Config;
   const editor = useEditor();
   const source = useSource(file);
   const [config] = useState(present);
-  const found = useMemo(() => readAgents(source.text, config), [source.text, config]);
+  const self = live.session.agent.id;
+  const found = useMemo(() => readAgents(source.text, config, self), [source.text, config, self]);
   const changes = useMemo(() => changesOf(found?.rows ?? [], config), [found, config]);
   const gaining = changes.filter((r) => r.gains.length > 0).length;
-  const columns = useMemo(
-    () => COLUMNS.filter((column) => changes.some((r) => cell(r, column, config) !== '')),
-    [changes, config],
-  );
+  const columns = useMemo(() => COLUMNS.filter((c) => changes.some((r) => r.cells[c].length > 0)), [changes]);
   const [done, setDone] = useState<number | null>(null);
   const [saved, setSaved] = useState<SavedAgents | null>(null);
   const stop = useRef(new AbortController()).current;
@@ -121,7 +119,7 @@ function AgentSheet({ file, present, close }: { file: OpenFile; present: Config;
         call: (cmd, body) => live.connection.call(cmd, body),
         file: source.text,
         config,
-        self: live.session.agent.id,
+        self,
         stop: stop.signal,
         progress: setDone,
       }),
@@ -141,12 +139,17 @@ function AgentSheet({ file, present, close }: { file: OpenFile; present: Config;
             <>
               {found && summary(found)}
               {gaining > 0 && <GainMark>{t('agentsGaining', { n: number(gaining) })}</GainMark>}
+              {found && <KeptRoles rows={found.rows} />}
             </>
           }
           faults={found?.faults.map(faultText) ?? []}
           columns={[t('rowNumber'), t('agentsChange'), ...columns.map(columnLabel)]}
           rows={changes}
-          cells={(r) => [r.row, <Change key="change" row={r} />, ...columns.map((c) => cell(r, c, config))]}
+          cells={(r) => [
+            r.row,
+            <Change key="change" row={r} />,
+            ...columns.map((c) => <Values key={c} values={r.cells[c]} />),
+          ]}
         />
       )}
       {saving && <Progress done={done} of={changes.length} />}
@@ -166,22 +169,24 @@ function AgentSheet({ file, present, close }: { file: OpenFile; present: Config;
   );
 }
 
-type ChangedRow = AgentRow & { gains: Gain[] };
+type ChangedRow = AgentRow & { gains: Gain[]; cells: PreviewCells };
 
 /** Returns the rows that change something. Those with the most serious gains come first, so the first page has them. */
 function changesOf(rows: readonly AgentRow[], config: Config): ChangedRow[] {
   const gainsOf = gainsIn(config);
+  const cellsOf = previewIn(config);
   const place = ({ gains }: ChangedRow) => Math.min(GAINS.length, ...gains.map(({ what }) => GAINS.indexOf(what)));
   return rows
     .filter((r) => r.change !== 'same')
-    .map((r) => ({ ...r, gains: gainsOf(r) }))
+    .map((r) => ({ ...r, gains: gainsOf(r), cells: cellsOf(r) }))
     .sort((a, b) => place(a) - place(b));
 }
 
-function Change({ row: { change, gains } }: { row: ChangedRow }) {
+function Change({ row: { change, gains, cells } }: { row: ChangedRow }) {
+  const columns = changedColumns(cells).map(columnLabel).join(', ');
   return (
     <>
-      {t(change === 'new' ? 'agentsNew' : 'agentsChanged')}
+      <span className="change">{change === 'new' ? t('agentsNew') : t('agentsChanged', { columns })}</span>
       {gains.map(({ what, names }) => (
         <GainMark key={what}>
           {list('gains')[what]} <bdi>{listed(names)}</bdi>
@@ -191,24 +196,33 @@ function Change({ row: { change, gains } }: { row: ChangedRow }) {
   );
 }
 
-function cell({ agent, teams }: AgentRow, column: Column, { queues, roles }: Config): string {
-  switch (column) {
-    case 'role': {
-      const custom = roles?.find(({ id }) => id === agent.custom_role);
-      return custom ? t('agentsCustomRole', { name: custom.name }) : optionsOf('agent', 'role')[agent.role]!.name;
-    }
-    case 'queues':
-      return (agent.queues ?? []).map((m) => `${byId(queues).get(m.queue)?.name}: ${m.rank || 1}`).join('\n');
-    case 'skills':
-      return (agent.skills ?? []).map((skill) => `${skill.name}: ${skill.level}`).join('\n');
-    case 'limit':
-      return (agent.limit ?? -1) < 0 ? '' : String(agent.limit);
-    case 'members':
-    case 'supervisors':
-      return teams?.[column]?.join('\n') ?? '';
-    default:
-      return agent[column] ?? '';
-  }
+function Values({ values }: { values: readonly Value[] }) {
+  return values.map(({ text, change }, i) => {
+    const Mark = change === 'removed' ? 'del' : change === 'added' ? 'ins' : 'span';
+    return (
+      <Mark key={i} className="value">
+        {change && <span className="vh">{t(change === 'removed' ? 'agentsOldValue' : 'agentsNewValue')} </span>}
+        <bdi>{text}</bdi>
+      </Mark>
+    );
+  });
+}
+
+/** Names the rows whose role is not taken over. They may change nothing else, and are then not in the table. */
+function KeptRoles({ rows }: { rows: readonly AgentRow[] }) {
+  const own = rows.find((r) => r.kept === 'ownRole');
+  const custom = rows.filter((r) => r.kept === 'customRole');
+  const names = listed(custom.map((r) => t('agentsInRow', { name: r.agent.name, row: r.row })));
+  return (
+    <>
+      {own && <span className="kept">{t('agentsOwnRole', { row: own.row })}</span>}
+      {custom[0] && (
+        <span className="kept">
+          {t('agentsKeepCustomRole', { n: number(custom.length), names, cell: `${custom[0].agent.role} ${BUILT_IN}` })}
+        </span>
+      )}
+    </>
+  );
 }
 
 const MAX_LISTED = 30;

@@ -65,7 +65,14 @@ export const words = {
   agentsTeamRefused: 'Das Team „{name}“ wurde nicht gespeichert: {why}',
   agentsChange: 'Änderung',
   agentsNew: 'Neu',
-  agentsChanged: 'Geändert',
+  agentsChanged: 'Geändert: {columns}',
+  agentsOldValue: 'Vorher:',
+  agentsNewValue: 'Nachher:',
+  agentsInRow: '{name} (Zeile {row})',
+  agentsOwnRole:
+    'Zeile {row} ist das eigene Konto und behält seine Rolle. Sie lässt sich im Profil unter Agenten ändern.',
+  agentsKeepCustomRole:
+    'Agenten, die ihre eigene Rolle behalten, weil die Datei nur deren Basis nennt ({n}): {names}. Um die eigene Rolle zu entfernen, die Rolle wie in „{cell}“ schreiben.',
   agentsNoLogin: 'Zeile {row}: Benutzername und E-Mail-Adresse fehlen',
   agentsNoName: 'Zeile {row}: Der neue Agent „{name}“ hat keinen Namen',
   agentsTwice: 'Zeile {row}: Der Benutzername „{name}“ steht auch in Zeile {other}',

@@ -63,7 +63,14 @@ export const words = {
   agentsTeamRefused: 'The team "{name}" was not saved: {why}',
   agentsChange: 'Change',
   agentsNew: 'New',
-  agentsChanged: 'Changed',
+  agentsChanged: 'Changed: {columns}',
+  agentsOldValue: 'Before:',
+  agentsNewValue: 'After:',
+  agentsInRow: '{name} (row {row})',
+  agentsOwnRole:
+    'Row {row} is your own account and keeps its role. You can change the role on your profile under Agents.',
+  agentsKeepCustomRole:
+    'Agents who keep their custom role, because the file names only its base ({n}): {names}. To remove the custom role, write the role as in "{cell}".',
   agentsNoLogin: 'Row {row}: there is neither a username nor an e-mail address',
   agentsNoName: 'Row {row}: the new agent "{name}" has no name',
   agentsTwice: 'Row {row}: the username "{name}" is also in row {other}',

@@ -65,7 +65,14 @@ export const words = {
   agentsTeamRefused: 'L’équipe « {name} » n’a pas été enregistrée : {why}',
   agentsChange: 'Modification',
   agentsNew: 'Nouveau',
-  agentsChanged: 'Modifié',
+  agentsChanged: 'Modifié : {columns}',
+  agentsOldValue: 'Avant :',
+  agentsNewValue: 'Après :',
+  agentsInRow: '{name} (ligne {row})',
+  agentsOwnRole:
+    'La ligne {row} est votre propre compte, qui garde son rôle. Vous pouvez le modifier dans votre profil, sous Conseillers.',
+  agentsKeepCustomRole:
+    'Conseillers qui gardent leur rôle personnalisé, car le fichier n’en indique que la base ({n}) : {names}. Pour le retirer, écrivez le rôle comme dans « {cell} ».',
   agentsNoLogin: 'Ligne {row} : il n’y a ni identifiant ni adresse e-mail',
   agentsNoName: 'Ligne {row} : le nouveau conseiller « {name} » n’a pas de nom',
   agentsTwice: 'Ligne {row} : l’identifiant « {name} » figure aussi à la ligne {other}',

@@ -61,7 +61,14 @@ export const words = {
   agentsTeamRefused: 'Zespół „{name}” nie został zapisany: {why}',
   agentsChange: 'Zmiana',
   agentsNew: 'Nowy',
-  agentsChanged: 'Zmieniony',
+  agentsChanged: 'Zmieniono: {columns}',
+  agentsOldValue: 'Przed:',
+  agentsNewValue: 'Po:',
+  agentsInRow: '{name} (wiersz {row})',
+  agentsOwnRole:
+    'Wiersz {row} to Twoje konto, które zachowuje swoją rolę. Możesz ją zmienić w swoim profilu na stronie Konsultanci.',
+  agentsKeepCustomRole:
+    'Konsultanci, którzy zachowują własną rolę, bo plik podaje tylko jej rolę bazową ({n}): {names}. Aby ją usunąć, wpisz rolę tak jak w „{cell}”.',
   agentsNoLogin: 'Wiersz {row}: brak loginu i adresu e-mail',
   agentsNoName: 'Wiersz {row}: nowy konsultant „{name}” nie ma imienia i nazwiska',
   agentsTwice: 'Wiersz {row}: login „{name}” jest też w wierszu {other}',

@@ -11,6 +11,8 @@ export interface AgentRow {
   change: 'new' | 'changed' | 'same';
   /** The names of the teams that list the agent, for the columns that the file has. */
   teams?: Partial<Record<TeamList, string[]>>;
+  /** Why the agent does not get the role in the cell: it is the own account, or the cell names a custom role's base. */
+  kept?: 'ownRole' | 'customRole';
 }
 
 /** The English titles of the columns. Those of the page's own language are known too. */

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { guessed } from '../../files/examples.setup';
 import { writeAgents } from './agentExport';
 import { readAgents } from './agentImport';
+import { changedColumns, previewIn } from './agentPreview';
 import type { Agent, Config, Team } from './config';
 import { gainsIn } from './gains';
 import { saveAgents } from './saveAgents';
@@ -167,12 +168,12 @@ test('saving keeps the change of somebody else, goes on after a refused row, and
   const saved = await saveAgents({
     call,
     config,
-    file: 'login,name,role\nana,Ana,agent\ncy,Cy,agent\nbo,Bo,admin',
+    file: 'login,name,role\nana,Anna,agent\ncy,Cy,agent\nbo,Bo,admin',
     self: ana.id,
     stop: new AbortController().signal,
     progress: (done) => steps.push(done),
   });
-  expect(written).toMatchObject([{ login: 'bo' }, { login: 'ana', role: 'agent', ticket_limit: 9 }]);
+  expect(written).toMatchObject([{ login: 'bo' }, { name: 'Anna', role: 'administrator', ticket_limit: 9 }]);
   expect(saved).toMatchObject({ rows: [{ agent: { id: 'agt_bo' } }, { row: 2 }], refused: [{ row: 3 }] });
   expect(steps).toEqual([1, 2, 3]);
 });
@@ -189,7 +190,9 @@ test('a row without a sign-in name makes no second account for the address of an
 test.each([
   ['auditor', 'changed administrator rol_1'],
   ['Former', 'same administrator rol_2'],
-  ['administrator', 'same administrator rol_2'],
+  ['administrator', 'same administrator rol_2 customRole'],
+  ['Administrator (built-in)', 'changed administrator '],
+  ['former (custom)', 'same administrator rol_2'],
   ['agent', 'changed agent '],
   ['Trainee', undefined],
 ])('the role %s for an agent who has a custom role', (cell, want) => {
@@ -200,7 +203,20 @@ test.each([
   ];
   const agents = [{ ...ana, custom_role: 'rol_2' }];
   const [row] = readAgents(`login,role\nana,${cell}`, { ...config, roles, agents })!.rows;
-  expect(row && `${row.change} ${row.agent.role} ${row.agent.custom_role}`).toBe(want);
+  expect(row && [row.change, row.agent.role, row.agent.custom_role, row.kept ?? []].flat().join(' ')).toBe(want);
+});
+
+test.each([
+  ['agent', '', 'ownRole'],
+  ['Auditor', '', 'ownRole'],
+  ['Admin', '', undefined],
+  ['administrator', 'rol_1', 'ownRole'],
+  ['administrator (built-in)', 'rol_1', 'ownRole'],
+])('the role %s does not change the own account with the custom role %j', (cell, custom, kept) => {
+  const roles: Config['roles'] = [{ id: 'rol_1', name: 'Auditor', base: 'administrator', scope: 'all' }];
+  const own: Agent = { ...ana, custom_role: custom, access: 'own_queues' };
+  const { rows } = readAgents(`login,role,limit\nana,${cell},5`, { ...config, roles, agents: [own] }, own.id)!;
+  expect(rows).toEqual([{ row: 2, change: 'changed', agent: { ...own, limit: 5 }, kept }]);
 });
 
 const bo: Agent = { id: 'agt_2', name: 'Bo', login: 'bo', role: 'agent', limit: -1 };
@@ -234,6 +250,22 @@ test('teams and aliases are read, and missing teams are named', () => {
 test('the values that empty cells remove are counted', () => {
   const file = 'username,name,email,role,alias,queues,teams\nana,,,,,,\nbo,,,,,,\ncy,Cy,,,,,';
   expect(readAgents(file, { ...config, agents: [ana, bo], teams })!.emptied).toEqual({ queues: 1, members: 2 });
+});
+
+test.each([
+  ['role\nana,agent', 'role: -Administrator +Agent'],
+  ['email,limit,alias\nana,a@shop.example,,Max', 'alias: +Max; email: -Ana@shop.example +a@shop.example; limit: -2'],
+  ['queues,skills\nana,"Sales, Level 2",German 5', 'queues: Sales: 2 +Level 2: 1; skills: -German: 4 +German: 5'],
+  ['teams\nana,South', 'members: -North, East +South'],
+  ['name,teams\ncy,Cy,South', ''],
+])('the preview of %j has the old and the new values', (file, want) => {
+  const centre = { ...config, teams };
+  const cells = previewIn(centre)(readAgents(`login,${file}`, centre)!.rows[0]!);
+  const signs = { added: '+', removed: '-' };
+  const shown = changedColumns(cells).map(
+    (column) => `${column}: ${cells[column].map(({ text, change }) => (change ? signs[change] : '') + text).join(' ')}`,
+  );
+  expect(shown.join('; ')).toBe(want);
 });
 
 test('an export changes nothing when it is imported, and the template has every column', () => {
@@ -308,6 +340,7 @@ test.each([
   ['role\nbo,Admin', ''],
   ['role\ncy,administrator', 'role Administrator; builtIn Administrator; unmasked; scope All'],
   ['role,teams\ncy,Supervisor,South', 'unmasked; permissions contact.edit; scope Team; teams South'],
+  ['role\ncy,Agent (built-in)', 'builtIn Agent; unmasked; scope Queues'],
   ['role\ndi,agent (built-in)', 'builtIn Agent'],
   ['role\nana,agent (built-in)', ''],
   ['email,queues,teams\nbo,bo@shop.example,Sales,South', 'email bo@shop.example; queues Sales'],

@@ -75,9 +75,10 @@ class Refused extends Error {
 
 /**
  * The agents in a file with one row for each. A field whose column the file lacks stays as it is, and so does an agent
- * who is not in the file. Undefined: the file has no column for sign-in names or e-mail addresses.
+ * who is not in the file. self is the id of the person who imports, whose role stays too. Undefined: the file has no
+ * column for sign-in names or e-mail addresses.
  */
-export function readAgents(file: string, config: Centre): AgentTable | undefined {
+export function readAgents(file: string, config: Centre, self?: string): AgentTable | undefined {
   const labels = COLUMNS.map((c) => letters(columnLabel(c)));
   const columnOf = (title: string) =>
     COLUMNS.find((c, i) => TITLES[c].test(letters(title)) || labels[i] === letters(title));
@@ -90,7 +91,7 @@ export function readAgents(file: string, config: Centre): AgentTable | undefined
   const rest = last! >= 0 ? last! : titles.indexOf('name');
   if (first! >= 0 && rest >= 0) [columns[first!], columns[rest]] = ['firstName', 'lastName'];
   const ignored = table.header.cells.filter((title, i) => title && (!columns[i] || columns.indexOf(columns[i]) < i));
-  const reader = new Reader(config, columns, table.rows);
+  const reader = new Reader(config, columns, table.rows, self);
   const found: AgentTable = {
     rows: [],
     faults: table.faults,
@@ -125,11 +126,18 @@ class Reader {
   /** The words behind which a number is a part of the skill's name, as in "Tier 1". */
   #stems = new Set<string | undefined>(['tier', 'level']);
   #roles: readonly CustomRole[];
+  #self: string | undefined;
   /** The rows that were read, by sign-in name. */
   #seen = new Map<string, number>();
   #seenEmails = new Set<string>();
 
-  constructor(centre: Centre, columns: readonly (Source | undefined)[], rows: readonly Row[]) {
+  constructor(
+    centre: Centre,
+    columns: readonly (Source | undefined)[],
+    rows: readonly Row[],
+    self: string | undefined,
+  ) {
+    this.#self = self;
     this.#columns = columns;
     this.#cells = new AgentCells(centre);
     this.#byLogin = byName(centre.agents, (a) => a.login);
@@ -178,7 +186,7 @@ class Reader {
     if (alias || (alias === '' && agent.alias)) agent.alias = checked('alias', alias);
     if (email && !EMAIL.test(email)) throw new Refused('value', email, { column: 'email' });
     if (email) agent.email = checked('email', email);
-    if (role) this.#giveRole(agent, role);
+    const kept = role ? this.#giveRole(agent, role) : undefined;
     if (queues !== undefined) agent.queues = this.#members(queues, old?.queues ?? []);
     if (skills !== undefined) agent.skills = this.#skillsOf(skills, old?.skills ?? []);
     if (limit !== undefined) agent.limit = limitOf(limit);
@@ -196,7 +204,8 @@ class Reader {
     for (const column of COLUMNS)
       if (old && cell(column) === '' && this.#loses(old, agent, column))
         this.emptied[column] = (this.emptied[column] ?? 0) + 1;
-    return { row, agent, change: !old ? 'new' : unchanged ? 'same' : 'changed', ...(teams && { teams }) };
+    const change = !old ? 'new' : unchanged ? 'same' : 'changed';
+    return { row, agent, change, ...(teams && { teams }), ...(kept && { kept }) };
   }
 
   /** Reports whether the empty cell of a column removes a value of an agent. */
@@ -224,13 +233,19 @@ class Reader {
     return [...new Set(names)];
   }
 
-  /** The base of an agent's custom role changes nothing, so that a file without custom roles lifts no restriction. */
-  #giveRole(agent: Agent, name: string): void {
+  /**
+   * Gives the role in a cell, or returns why not. The base of an agent's custom role needs "(built-in)" behind it, so
+   * that a file without custom roles lifts no restriction.
+   */
+  #giveRole(agent: Agent, name: string): AgentRow['kept'] {
     const { base, custom } = this.#role(name);
     if (custom?.archived && custom.id !== agent.custom_role) throw new Refused('value', name, { column: 'role' });
-    if (custom) agent.custom_role = custom.id;
-    else if (agent.custom_role && base !== agent.role) agent.custom_role = '';
+    if (base === agent.role && same(custom?.id, agent.custom_role)) return undefined;
+    if (agent.id === this.#self) return 'ownRole';
+    if (base === agent.role && !custom && !hasKind(name)) return 'customRole';
+    if (custom || agent.custom_role) agent.custom_role = custom?.id ?? '';
     agent.role = base;
+    return undefined;
   }
 
   /** Of several roles, a cell means the one that is spelled exactly so, unless that one allows more than another. */

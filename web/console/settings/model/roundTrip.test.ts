@@ -102,9 +102,9 @@ test('an export of the agents changes nothing, also one of release 0.4', () =>
       const { rows, ...rest } = readAgents(file, centre)!;
       expect(rest, seed).toEqual({ faults: [], ignored: [], newSkills: [], newTeams: [], emptied: {} });
       expect(
-        rows.map((r) => [r.change, r.agent]),
+        rows.map((r) => [r.change, r.agent, r.kept]),
         seed,
-      ).toEqual(centre.agents.map((a) => ['same', a]));
+      ).toEqual(centre.agents.map((a) => ['same', a, undefined]));
     }
   }));
 

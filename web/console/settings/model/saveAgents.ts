@@ -36,10 +36,10 @@ export async function saveAgents(o: {
   progress: (done: number) => void;
 }): Promise<SavedAgents> {
   const result: SavedAgents = { rows: [], refused: [], refusedTeams: [] };
-  // Other administrators exist before one gives up the role, and the own account may lose the permission to go on.
+  // Other administrators exist before one loses the role. The own account is last, so that it cannot hold up the rest.
   const turn = ({ agent }: AgentRow) =>
     agent.id === o.self ? 2 : agent.role === 'administrator' && !agent.custom_role ? 0 : 1;
-  const rowsIn = (config: Config) => (readAgents(o.file, config)?.rows ?? []).sort((a, b) => turn(a) - turn(b));
+  const rowsIn = (config: Config) => (readAgents(o.file, config, o.self)?.rows ?? []).sort((a, b) => turn(a) - turn(b));
   let rows = rowsIn(o.config);
   const open = new Set(rows.map((r) => r.row));
   const previewed = new Map(rows.map((r) => [r.row, r]));
