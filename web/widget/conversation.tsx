@@ -87,7 +87,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
   async function end(): Promise<void> {
     setEnding('going');
     try {
-      await session.end();
+      if (session.conv) await session.connection.call('end', { conv: session.conv.conv });
       setEnding('');
     } catch {
       setEnding('failed');

@@ -240,7 +240,7 @@ export function Form({ session }: { session: Session }) {
   const below = (
     <>
       {inbox?.peek && !ticket && <p class="meta">{t('peek')}</p>}
-      {!session.lasting && <p class="meta">{t('notKept')}</p>}
+      {!session.remembered && <p class="meta">{t('notKept')}</p>}
       {refusal && (
         <p class="err" role="alert">
           {refusal}

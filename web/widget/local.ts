@@ -9,8 +9,8 @@ export interface Kept {
 
 /**
  * Returns the localStorage of the frame, or another storage. If the browser blocks storage for frames of other sites,
- * or the storage is full, it returns a store in memory: the chat works, but the visitor is not recognized after a
- * reload, and the form says so.
+ * or the storage is full, it returns a store in memory: the chat works, but drafts are lost with a reload, and only
+ * the page can remember the visitor.
  */
 export function local(storage = () => localStorage): Kept {
   try {

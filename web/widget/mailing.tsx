@@ -21,7 +21,8 @@ export function Mailing({ session, close }: { session: Session; close: () => voi
   async function send(): Promise<void> {
     setAsked({ after: session.conv?.seq ?? 0, asks: false, fault: '' });
     try {
-      await session.mailTranscript();
+      // The result is the conversation's event `mail`.
+      if (session.conv) await session.connection.call('transcript', { conv: session.conv.conv });
     } catch (error) {
       const { code, words } = refusalOf(error);
       setAsked((now) => ({ ...now, asks: code === 'address_missing', fault: words }));

@@ -18,7 +18,7 @@ const customers = new Set<string>();
 let loads = 0;
 
 /** Loads the frame with its store in a page. site is what the page stores; on is the inbox's setting. */
-async function load(origin: string, site: Remembered, store: Store, on = true) {
+async function load(origin: string, site: Remembered, store: Store, on = true, lasting = true) {
   const told: FromFrame[] = [];
   const parent = {
     postMessage(message: FromFrame) {
@@ -35,7 +35,7 @@ async function load(origin: string, site: Remembered, store: Store, on = true) {
   world.random(new Uint8Array(100 * ++loads)); // so that each frame makes other secrets
   const host = new Host(frame);
   const remember = await resume(frame, 'inb_1', store);
-  const session = new Session({ key: 'inb_1', origin: 'http://x', host, store, env: world });
+  const session = new Session({ key: 'inb_1', origin: 'http://x', host, store, lasting, env: world });
   remember(session);
   post({ parley: 'mode', open: true });
   session.start();
@@ -82,6 +82,16 @@ test('a visitor is the same after the browser has lost the storage of the frame'
   expect((await load(WWW, site, store)).secret).toBe(secret);
   expect((await load(WWW, site, store)).secret).toBe(secret);
   expect((await load(APP, site, store)).secret, 'with a cookie').toBe(secret);
+});
+
+test('without storage in the frame, a visitor is remembered only by the page or by a sign-in', async () => {
+  const blocked = (origin: string, on: boolean) => load(origin, {}, memory(), on, false);
+  expect((await blocked(WWW, true)).session.remembered).toBe(true);
+  expect((await blocked('null', true)).session.remembered, 'a page without an origin').toBe(false);
+  const page = await blocked(WWW, false);
+  expect(page.session.remembered).toBe(false);
+  await page.signIn();
+  expect(page.session.remembered).toBe(true);
 });
 
 test('a site that has emptied its storage gets the secret again', async () => {

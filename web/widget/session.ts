@@ -379,15 +379,6 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     this.identity = { ...this.identity, email };
   }
 
-  /** Requests the conversation on screen by e-mail; its event mail has the result. Errors: Refusal. */
-  async mailTranscript(): Promise<void> {
-    if (this.conv) await this.connection.call('transcript', { conv: this.conv.conv });
-  }
-
-  async end(): Promise<void> {
-    if (this.conv) await this.connection.call('end', { conv: this.conv.conv });
-  }
-
   async rate(score: Score, comment: string): Promise<void> {
     if (!this.conv) return;
     this.rated = this.conv.conv;
@@ -427,6 +418,11 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     else if (token && this.#who.take(token) && (!this.signedIn || this.state.kind === 'stopped')) this.#reconnect();
     this.#tellHost();
     this.#change();
+  }
+
+  /** Whether the visitor is recognized after a reload: by the frame's storage, a sign-in, or the page (remember.ts). */
+  get remembered(): boolean {
+    return this.lasting || this.signedIn || !!(this.inbox?.remember_on_site && this.host.origin);
   }
 
   /** Whether the site has signed in the customer, who then needs no form. */
