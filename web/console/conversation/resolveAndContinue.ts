@@ -7,8 +7,8 @@ import { resolveRow } from './actions';
 import { typeAhead } from './composer/typeAhead';
 
 /**
- * Resolves the open conversation, and then opens the one whose customer has waited the longest for
- * a reply. A refusal is shown in the open conversation, so the page stays there until the server
+ * Resolves the open conversation, and then opens the first of those that need a reply.
+ * A refusal is shown in the open conversation, so the page stays there until the server
  * has answered. What is typed meanwhile goes to the draft of the conversation that is open then.
  */
 export async function resolveAndContinue(live: Live, row: Row, filter: Filter): Promise<void> {

@@ -16,9 +16,10 @@ import { replyDue } from '../session/me';
 import { Avatar } from '../ui/Avatar';
 import { Icon } from '../ui/Icon';
 import { touch } from '../ui/mediaQuery';
+import { rich } from '../ui/rich';
 import { When } from '../ui/When';
 import type { Filter } from './FilterButton';
-import { heldByOther, mine, resolved, since } from './groups';
+import { heldByOther, mine, needsAgent, resolved, since } from './groups';
 import { writeOn } from './listHooks';
 
 interface Props {
@@ -291,11 +292,10 @@ function useSwipe(run: (() => void) | undefined) {
 function Clock({ row, group }: { row: Row; group: string }) {
   // A conversation that was answered while the order is held shows a time instead of a wait.
   if (group === 'reply' && row.unanswered_since !== undefined && row.kind !== 'ticket') return <Wait row={row} />;
-  return (
-    <span className="tm">
-      <When at={group === 'done' ? (row.ended_at ?? since(row)) : since(row)} />
-    </span>
-  );
+  const when = <When at={group === 'done' ? (row.ended_at ?? since(row)) : since(row)} />;
+  // Among the waits of chats, a bare time of day would be read as a wait.
+  const amongWaits = group === 'reply' && needsAgent(row);
+  return <span className="tm">{amongWaits ? <span>{rich(t('sinceTime'), { time: when })}</span> : when}</span>;
 }
 
 function Wait({ row }: { row: Row }) {

@@ -33,6 +33,13 @@ test('a conversation whose snooze has ended needs the agent', () => {
   expect(names).toEqual(['customer', 'reply']);
 });
 
+test('chats need a reply before tickets, and of each the longest wait', () => {
+  const rows = (['ticket', 'live', 'ticket', 'live'] as const).map(
+    (kind, i) => ({ conv: `c${i}`, kind, status: 'open', owner: { id: 'me' }, unanswered_since: i * MIN }) as Row,
+  );
+  expect(groups(rows.toReversed(), 'me', me)[0]?.rows.map((r) => r.conv)).toEqual(['c1', 'c3', 'c0', 'c2']);
+});
+
 test('only its agent and supervisors reopen a conversation', () => {
   const row = { status: 'resolved', owner: { id: 'marta', name: 'Marta' } } as Row;
   expect(heldByOther(row, { id: 'jonas', role: 'agent' })).toBe(true);

@@ -108,11 +108,11 @@ function doneAt(row: Row, self: string, left: number | undefined): number {
 }
 
 /**
- * The agent's work in groups: customers who wait for an answer and snoozes that have ended, the longest wait first; customers who have got an
- * answer, the newest first; parked conversations, the next to come back first; those of colleagues in which the agent
- * takes part (an open invitation is an offer); conversations that the agent had when they ended today, as the server
- * reports or this page has seen. Empty groups are omitted. today: the start of the day in the server's time; the server
- * reports more than a day, and also returned conversations.
+ * The agent's work in groups: customers who wait for an answer and snoozes that have ended, chats before tickets
+ * and the longest wait first; customers who have got an answer, the newest first; parked conversations, the next to
+ * come back first; those of colleagues in which the agent takes part (an open invitation is an offer); conversations
+ * that the agent had when they ended today, as the server reports or this page has seen. Empty groups are omitted.
+ * today: the start of the day in the server's time; the server reports more than a day, and also returned conversations.
  */
 export function groups(rows: Iterable<Row>, self: string, me: Me | null, today = 0): Group[] {
   const reply: Row[] = [];
@@ -130,7 +130,7 @@ export function groups(rows: Iterable<Row>, self: string, me: Me | null, today =
     const at = doneAt(row, self, told.get(row.conv));
     if (at > 0 && at >= today) done.push([at, row]);
   }
-  reply.sort((a, b) => since(a) - since(b));
+  reply.sort((a, b) => Number(a.kind === 'ticket') - Number(b.kind === 'ticket') || since(a) - since(b));
   customer.sort((a, b) => since(b) - since(a));
   later.sort((a, b) => (a.snoozed_until ?? Infinity) - (b.snoozed_until ?? Infinity) || since(b) - since(a));
   invited.sort((a, b) => since(b) - since(a));

@@ -269,6 +269,7 @@ export const words = {
   rivalAnswered: 'ردّ {name} {when}. اضغط إرسال مرتين لإرسال ردّك أيضًا',
   justNow: 'الآن',
   ago: 'قبل {time}',
+  sinceTime: 'منذ {time}',
   mostFiles: 'تتسع الرسالة لـ {n} ملفات كحد أقصى',
   noFilesInChannel: 'خدمة المراسلة هذه لا تقبل الملفات',
   noSuchFilesInChannel: 'خدمة المراسلة هذه لا تقبل ملفات من هذا النوع',

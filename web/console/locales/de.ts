@@ -283,6 +283,7 @@ export const words = {
   rivalAnswered: '{name} hat {when} geantwortet. Drücken Sie zweimal Senden, um auch Ihre Antwort zu senden',
   justNow: 'gerade eben',
   ago: 'vor {time}',
+  sinceTime: 'seit {time}',
   mostFiles: 'Eine Nachricht fasst bis zu {n} Dateien',
   noFilesInChannel: 'Dieser Messenger nimmt keine Dateien an',
   noSuchFilesInChannel: 'Dieser Messenger nimmt keine Dateien dieses Typs an',

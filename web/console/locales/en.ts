@@ -167,6 +167,7 @@ export const words = {
   rivalAnswered: '{name} answered {when}. Press Send twice to send yours as well',
   justNow: 'just now',
   ago: '{time} ago',
+  sinceTime: 'since {time}',
   mostFiles: 'Up to {n} files fit into one message',
   noFilesInChannel: 'This channel takes no files',
   noSuchFilesInChannel: 'This channel takes no files of this type',

@@ -275,6 +275,7 @@ export const words = {
   rivalAnswered: '{name} ha respondido {when}. Pulsa Enviar dos veces para enviar también la tuya',
   justNow: 'ahora mismo',
   ago: 'hace {time}',
+  sinceTime: 'desde {time}',
   mostFiles: 'Un mensaje admite hasta {n} archivos',
   noFilesInChannel: 'Este servicio no admite archivos',
   noSuchFilesInChannel: 'Este servicio no admite archivos de este tipo',

@@ -281,6 +281,7 @@ export const words = {
   rivalAnswered: '{name} a répondu {when}. Appuyez deux fois sur Envoyer pour envoyer aussi la vôtre',
   justNow: 'à l’instant',
   ago: 'il y a {time}',
+  sinceTime: 'depuis {time}',
   mostFiles: 'Un message accepte jusqu’à {n} fichiers',
   noFilesInChannel: 'Cette messagerie n’accepte pas de fichiers',
   noSuchFilesInChannel: 'Cette messagerie n’accepte pas ce type de fichier',

@@ -275,6 +275,7 @@ export const words = {
   rivalAnswered: '{name}: odpowiedź wysłana {when}. Aby wysłać także swoją, naciśnij Wyślij dwa razy',
   justNow: 'przed chwilą',
   ago: '{time} temu',
+  sinceTime: 'od {time}',
   mostFiles: 'W jednej wiadomości zmieści się do {n} plików',
   noFilesInChannel: 'Ten komunikator nie przyjmuje plików',
   noSuchFilesInChannel: 'Ten komunikator nie przyjmuje plików tego typu',
