@@ -41,6 +41,7 @@ import type { Mode } from './drafts';
 import { EmojiButton } from './EmojiButton';
 import type { Inserts } from './InsertLists';
 import { ReplyToAll } from './ReplyToAll';
+import { escaped } from './typeAhead';
 import { useDraft } from './useDraft';
 import { useConcurrentReply, useSubmit } from './useSubmit';
 import { useTray } from './useTray';
@@ -146,7 +147,7 @@ export function Composer({ row, own, ref }: Props) {
   const soon = useRef(false);
   const write = () => {
     soon.current = !own;
-    if (own) to(wanted)();
+    if (own && !escaped(row.conv)) to(wanted)();
   };
   const onNavigate = useEffectEvent(() => {
     if (state?.compose) write();

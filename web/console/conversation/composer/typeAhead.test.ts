@@ -2,7 +2,7 @@
 import { memory } from '@parley/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Drafts } from './drafts';
-import { typeAhead } from './typeAhead';
+import { escaped, typeAhead } from './typeAhead';
 
 let drafts: Drafts;
 let previous: HTMLTextAreaElement;
@@ -111,6 +111,19 @@ test('nor does it while the accepted conversation is opened, but not shown yet',
   type('Hello');
   enter();
   expect([post.mock.calls, previous.value]).toEqual([[['cnv_2', { text: 'Hello' }]], '']);
+});
+
+test('Escape keeps the focus out of both reply fields, until the conversation is opened again', () => {
+  const pane = document.body.appendChild(document.createElement('main'));
+  pane.append(previous);
+  previous.className = 'comp';
+  previous.focus();
+  begin().opens();
+  document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }));
+  vi.advanceTimersByTime(3_000);
+  expect([escaped('cnv_2'), escaped('cnv_3'), document.activeElement === pane]).toEqual([true, false, true]);
+  begin().opens();
+  expect(escaped('cnv_2')).toBe(false);
 });
 
 test('a half-written note goes on, and nothing of it reaches the reply', () => {

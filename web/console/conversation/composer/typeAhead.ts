@@ -13,6 +13,16 @@ import type { Trays } from './trays';
 /** If the conversation does not open, the field is removed after this time without typing. */
 const IDLE_MS = 1_500;
 
+/** Escape keeps the focus out of the reply field for this long, which is more than a conversation takes to open. */
+const ESCAPE_MS = 10_000;
+
+let escape: { conv: string; at: number } | undefined;
+
+/** Whether the agent has pressed Escape while the conversation was opening. Its field must not take the focus then. */
+export function escaped(conv: string): boolean {
+  return escape?.conv === conv && Date.now() - escape.at < ESCAPE_MS;
+}
+
 /** The part of `Live` that typeAhead uses. */
 export interface TypeAheadContext {
   drafts: Drafts;
@@ -42,6 +52,7 @@ export interface Ahead {
  */
 export function typeAhead(live: TypeAheadContext, conv: string, from?: string): Ahead | undefined {
   const { drafts } = live;
+  escape = undefined;
   if (!globalThis.matchMedia || matchMedia('(pointer: coarse)').matches) return undefined;
   const before = document.activeElement as HTMLElement | null;
   const field = Object.assign(document.createElement('textarea'), {
@@ -102,7 +113,8 @@ export function typeAhead(live: TypeAheadContext, conv: string, from?: string): 
   const leave = () => {
     if (ended) return;
     end();
-    before?.focus();
+    // The reply field of the previous conversation would take the next shortcut as text.
+    if (!own || !previous?.contains(before)) before?.focus();
     // A pane stops being focusable when it loses the focus.
     if (before && document.activeElement !== before) focusPane(before);
   };
@@ -123,8 +135,10 @@ export function typeAhead(live: TypeAheadContext, conv: string, from?: string): 
     // Commands would apply to the conversation that is still shown.
     e.stopPropagation();
     if (composes(e)) return;
-    if (e.key === 'Escape') leave();
-    else if (e.key === 'Enter' && !e.altKey && !e.shiftKey && (e.ctrlKey || e.metaKey || live.prefs.value.enterSends))
+    if (e.key === 'Escape') {
+      escape = { conv, at: Date.now() };
+      leave();
+    } else if (e.key === 'Enter' && !e.altKey && !e.shiftKey && (e.ctrlKey || e.metaKey || live.prefs.value.enterSends))
       enter(e);
   });
   (document.querySelector('main') ?? document.body).append(field);
