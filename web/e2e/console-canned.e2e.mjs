@@ -60,7 +60,12 @@ test('ci: typed in a hurry, a short name is inserted before it can be sent, with
   assert.match(one.line.sent('send')[0].answer, /^ans_/);
   await one.box.pressSequentially('/unknown');
   await one.box.press('Enter');
-  await until(() => one.line.sent('send').length === 2, 'a word that is no short name is sent as it was typed');
+  await one.page.getByRole('alert').getByText('No canned response matches').waitFor();
+  await one.box.press('Enter');
+  assert.equal(await one.box.inputValue(), '/unknown');
+  await one.box.press('Escape');
+  await one.box.press('Enter');
+  await until(() => one.line.sent('send').length === 2, 'after Escape, a word that is no short name is sent');
   assert.equal(one.line.sent('send')[1].text, '/unknown');
   // An action that the server refuses later is shown in the timeline.
   await one.box.pressSequentially('/over');

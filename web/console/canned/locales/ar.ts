@@ -9,6 +9,7 @@ export const words = {
   forYou: 'ردودك',
   forEveryone: 'الجميع',
   noneMatch: 'لا يوجد رد جاهز مطابق',
+  noneMatchMeans: 'لإرسال النص كما هو، اضغط Esc ثم Enter.',
   noneYet: 'لا توجد ردود جاهزة بعد',
   noneYetMeans: 'احفظ نصًا تكتبه كثيرًا، ثم أدرجه بكتابة / واختصاره.',
   findResponse: 'ابحث في الاختصارات والنصوص',

@@ -9,6 +9,7 @@ export const words = {
   forYou: 'Eigene',
   forEveryone: 'Alle',
   noneMatch: 'Kein Textbaustein passt',
+  noneMatchMeans: 'Um den Text so zu senden, drücken Sie Esc und dann Enter.',
   noneYet: 'Es gibt noch keine Textbausteine',
   noneYetMeans: 'Speichern Sie einen Text, den Sie oft schreiben. Sie fügen ihn mit / und seinem Kürzel ein.',
   findResponse: 'In Kürzeln und Texten suchen',

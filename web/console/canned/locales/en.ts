@@ -10,6 +10,7 @@ export const words = {
   forYou: 'Yours',
   forEveryone: 'Everyone',
   noneMatch: 'No canned response matches',
+  noneMatchMeans: 'To send the text as it is, press Esc and then Enter.',
   noneYet: 'There are no canned responses yet',
   noneYetMeans: 'Save a text that you write often. You insert it with / and its short name.',
   findResponse: 'Search short names and texts',

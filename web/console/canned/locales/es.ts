@@ -9,6 +9,7 @@ export const words = {
   forYou: 'Tuyas',
   forEveryone: 'Todos',
   noneMatch: 'Ninguna respuesta predefinida coincide',
+  noneMatchMeans: 'Para enviar el texto tal cual, pulsa Esc y luego Intro.',
   noneYet: 'Todavía no hay respuestas predefinidas',
   noneYetMeans: 'Guarda un texto que escribas a menudo. Se inserta con / y su atajo.',
   findResponse: 'Buscar en atajos y textos',

@@ -9,6 +9,7 @@ export const words = {
   forYou: 'À vous',
   forEveryone: 'Tout le monde',
   noneMatch: 'Aucune réponse type ne correspond',
+  noneMatchMeans: 'Pour envoyer le texte tel quel, appuyez sur Échap, puis sur Entrée.',
   noneYet: 'Il n’y a pas encore de réponses types',
   noneYetMeans: 'Enregistrez un texte que vous écrivez souvent. Vous l’insérez avec / et son raccourci.',
   findResponse: 'Chercher dans les raccourcis et les textes',

@@ -9,6 +9,7 @@ export const words = {
   forYou: 'Własne',
   forEveryone: 'Wszyscy',
   noneMatch: 'Żadna gotowa odpowiedź nie pasuje',
+  noneMatchMeans: 'Aby wysłać tekst bez zmian, naciśnij Esc, a potem Enter.',
   noneYet: 'Nie ma jeszcze gotowych odpowiedzi',
   noneYetMeans: 'Zapisz tekst, który często piszesz. Wstawisz go, wpisując / i jego skrót.',
   findResponse: 'Szukaj w skrótach i tekstach',

@@ -235,7 +235,7 @@ export function Composer({ row, own, ref }: Props) {
     const enter = e.key === 'Enter' && !e.altKey;
     // The canned responses are not loaded yet; once they are, they decide what Enter does.
     if (enter && finishes) void (e.preventDefault(), leaveField(box.current));
-    else if (enter && !mod && !lists.current && /(^|\s)\/\S+$/.test(draft.text))
+    else if (enter && !mod && !lists.current && /(^|\s)\/\S*$/.test(draft.text))
       void (e.preventDefault(), (early.current = true));
     else if (enter && !mod && !lists.current && note && /^@\S*$/.test(draft.text)) e.preventDefault();
     else if (enter && mod && !e.shiftKey) void (e.preventDefault(), submit());
@@ -324,7 +324,6 @@ export function Composer({ row, own, ref }: Props) {
             box={box}
             draft={draft}
             early={early.current}
-            enter={submit}
             sheet={canned}
             setSheet={setCanned}
           />

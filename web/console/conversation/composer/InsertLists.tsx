@@ -53,18 +53,16 @@ interface Props {
   ref: RefObject<Inserts | null>;
   /** Enter was pressed after a slash and a word before this module was loaded. */
   early: boolean;
-  /** What Enter does if the word is not a canned response. */
-  enter: () => void;
   /** Whether the sheet with all canned responses is open. */
   sheet: boolean;
   setSheet: (open: boolean) => void;
 }
 
 /** The lists that open after ":" and "/", and after "@" in a note. */
-export function InsertLists({ row, note, box, draft, ref, early, enter, sheet, setSheet }: Props) {
+export function InsertLists({ row, note, box, draft, ref, early, sheet, setSheet }: Props) {
   const emoji = useEmoji(box, draft);
   const mention = useMention(box, draft, note);
-  const canned = useCanned(row, box, draft, enter, early);
+  const canned = useCanned(row, box, draft, early);
   useImperativeHandle(ref, () => ({
     keys: (e) => emoji.keys(e) || mention.keys(e) || canned.keys(e),
     look: () => void (emoji.look(), mention.look(), canned.look()),
@@ -77,6 +75,12 @@ export function InsertLists({ row, note, box, draft, ref, early, enter, sheet, s
       {emoji.list.length > 0 && <EmojiList id={emoji.id} list={emoji.list} at={emoji.at} pick={emoji.pick} />}
       {open === mention && <Colleagues {...mention} />}
       {open === canned && <CannedOptions canned={canned} />}
+      {!open && canned.unmatched && (
+        <div className="pop emolist unmatched" role="alert">
+          <div>{t('noneMatch')}</div>
+          {canned.sends && <div className="meta">{t('noneMatchMeans')}</div>}
+        </div>
+      )}
       {note && draft.text.includes('@') && <MentionedReaders row={row} note={draft.text} />}
       <ActionChips actions={draft.actions} set={(rest) => (draft.setActions(rest), box.current?.focus())} />
       {sheet && (
@@ -169,27 +173,21 @@ function listOf(live: Live): CannedList {
 const SHOWN = 50;
 
 /** The canned responses that match a slash and a word. */
-function useCanned(
-  row: Row,
-  box: RefObject<HTMLTextAreaElement | null>,
-  draft: Draft,
-  enter: () => void,
-  early: boolean,
-) {
+function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: Draft, early: boolean) {
   const live = useLive();
   const id = useId();
   const scope = useScope();
   const source = listOf(live);
   const [typed, setTyped] = useState<Typed | null>(null);
   const [at, setAt] = useState(0);
-  const [list, setList] = useState<readonly Canned[]>([]);
+  /** The responses that match; null until that is known. */
+  const [matches, setMatches] = useState<readonly Canned[] | null>(null);
+  const list = matches ?? [];
   /** Position of the slash at which Escape was pressed; it stays ordinary text. */
   const [gone, setGone] = useState(-1);
   // A response may be inserted after a request, when the draft has changed.
   const actions = useRef(draft.actions);
   actions.current = draft.actions;
-  const send = useRef(enter);
-  send.current = enter;
   const brand = useLiveState((s) => s.properties?.inboxes?.find((i) => i.id === row.inbox)?.public_name);
   const ownName = useOwnName();
   const agent = useLiveState((s) => s.properties?.aliases?.[live.session.agent.id]) ?? ownName;
@@ -219,14 +217,15 @@ function useCanned(
     if (next?.from === typed?.from && next?.word === typed?.word) return;
     setTyped(next);
     setAt(0);
-    if (!next) void (setGone(-1), setList([]));
+    if (next?.from !== typed?.from) setMatches(null);
+    if (!next) setGone(-1);
   };
   const onText = useEffectEvent(look);
   useEffect(() => onText(), [draft.text]);
   useEffect(() => {
     if (!typed) return;
     let shown = true;
-    const show = (found: readonly Canned[]) => shown && setList(found.slice(0, SHOWN));
+    const show = (found: readonly Canned[]) => shown && setMatches(found.slice(0, SHOWN));
     const update = () => {
       const known = source.known(typed.word);
       if (known) show(known);
@@ -253,28 +252,25 @@ function useCanned(
     setTyped(null);
   };
   const pick = (a: Canned, of = typed) => of && put(a, of.from, of.from + 1 + of.word.length);
-  /**
-   * Handles a key that was pressed before the server has answered. A word that is not a canned response is sent as
-   * typed, unless the text has changed meanwhile.
-   */
-  const hurry = (of: Typed, sending: boolean) => {
-    const before = box.current?.value;
+  /** Handles a key that was pressed before the server has answered. */
+  const hurry = (of: Typed) => {
     source.find(of.word).then(
       (found) => {
         const field = box.current;
         if (found[0] && field?.value.startsWith(`/${of.word}`, of.from)) pick(found[0], of);
-        else if (sending && !found[0] && field?.value === before) send.current();
       },
       () => setGone(of.from),
     ); // the next Enter sends the text as typed
   };
   const handleEarlyEnter = useEffectEvent(() => {
     const of = early && word();
-    if (of) hurry(of, true);
+    if (of) hurry(of);
   });
   useEffect(() => handleEarlyEnter(), []);
 
-  const open = typed !== null && typed.from !== gone && list.length > 0;
+  const active = typed !== null && typed.from !== gone;
+  const open = active && list.length > 0;
+  const unmatched = active && matches?.length === 0;
   const sends = usePrefs().enterSends && !touch();
   const keys = (e: KeyboardEvent): boolean => {
     const chooses = (e.key === 'Enter' && !e.shiftKey && !e.ctrlKey && !e.metaKey) || (e.key === 'Tab' && !e.shiftKey);
@@ -286,11 +282,13 @@ function useCanned(
     if (now && now.from !== gone && !known) {
       // Enter inserts a line break here and does not choose a response.
       if (e.key === 'Enter' && !sends) return false;
-      hurry(now, e.key === 'Enter');
+      hurry(now);
     } else if (now && now.from !== gone && known?.[0]) pick((now.word === typed?.word && known[at]) || known[0], now);
+    // A mistyped short name must not reach the customer.
+    else if (now && now.from !== gone && e.key === 'Enter' && sends) look();
     else if (open && (e.key === 'ArrowDown' || e.key === 'ArrowUp'))
       setAt((at + (e.key === 'ArrowDown' ? 1 : -1) + list.length) % list.length);
-    else if (open && e.key === 'Escape') setGone(typed.from);
+    else if ((open || unmatched) && e.key === 'Escape') setGone(typed.from);
     else if (left) box.current!.setSelectionRange(left.from, left.to);
     else return false;
     e.preventDefault();
@@ -305,5 +303,6 @@ function useCanned(
     if (of) pick(a, of);
     else if (field) put(a, field.selectionStart, field.selectionEnd);
   };
-  return { id, list, at, open, look, keys, pick, insert, values, scope, source, close: () => setTyped(null) };
+  const close = () => setTyped(null);
+  return { id, list, at, open, unmatched, sends, look, keys, pick, insert, values, scope, source, close };
 }

@@ -159,6 +159,7 @@ test.each([
   ['a refusal', '', 'Hi', 'fails'],
   ['an earlier draft', 'Dear ', 'Olga', 'opens'],
   ['a short name', '', '/hello', 'opens'],
+  ['a slash', '', '/', 'opens'],
   ['a variable', '', 'Hi {{customer.name}}', 'opens'],
   ['a text that is too long', '', 'x'.repeat(41), 'opens'],
 ] as const)('with %s, Enter sends nothing and the agent is told', (_, draft, text, then) => {

@@ -81,7 +81,7 @@ export function typeAhead(live: TypeAheadContext, conv: string, from?: string): 
     const text = field.value;
     if (blank(text)) return e.preventDefault();
     const begun = drafts.get(conv, 'reply') !== '' || drafts.get(conv, 'note') !== '' || live.trays.of(conv).length > 0;
-    const short = /(^|\s)\/\S+$/.test(text);
+    const short = /(^|\s)\/\S*$/.test(text);
     kept ||= from !== undefined;
     kept ||= begun || short || missingVariables(text, false).length > 0 || length(text) > live.store.state.limits.text;
     // Behind a line break, the reply field would not offer the canned response, and would send its short name.
