@@ -72,7 +72,7 @@ function QueueLine({ q }: { q: QueueView }) {
         </span>
         <span className={`num ${tone ? `t-${tone}` : ''}`}>
           {q.waiting === 0 ? (
-            <span className="meta">{t('nobodyWaitsShort')}</span>
+            <span className="meta">{q.tickets ? t('ticketsWait', { n: q.tickets }) : t('nobodyWaitsShort')}</span>
           ) : (
             rich(t('oldestWaiting', { time: clock(wait) }), { n: <b>{q.waiting}</b> })
           )}

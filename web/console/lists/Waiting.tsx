@@ -1,6 +1,6 @@
 import type { Row } from '@parley/client';
 import { type MouseEvent, useEffect, useState } from 'react';
-import { useNavigate } from 'react-router';
+import { Link, useNavigate } from 'react-router';
 import { Assignees } from '../conversation/Assignees';
 import { assignRefusal } from '../conversation/assignRefusal';
 import { typeAhead } from '../conversation/composer/typeAhead';
@@ -64,9 +64,7 @@ export function Waiting({
           ) : counted === undefined || (counted > 0 && sees) ? (
             <Skeleton rows={3} height={60} />
           ) : counted === 0 ? (
-            <Empty icon="check" title={t('nobodyWaits')}>
-              {t('newAppearHere')}
-            </Empty>
+            <NoChats queue={queue} />
           ) : (
             <Empty icon="stNew" title={t('waitingCount', { n: counted })}>
               {t('membersSee')}
@@ -87,6 +85,26 @@ export function Waiting({
         )}
       </PagedList>
     </div>
+  );
+}
+
+/** Shown while no chat waits. The list leaves tickets out, so this leads to those that wait. */
+function NoChats({ queue }: { queue: string | undefined }) {
+  const n = useLiveState((s) =>
+    (s.queues ?? []).reduce((sum, q) => sum + (queue === undefined || q.id === queue ? (q.tickets ?? 0) : 0), 0),
+  );
+  if (n === 0)
+    return (
+      <Empty icon="check" title={t('nobodyWaits')}>
+        {t('newAppearHere')}
+      </Empty>
+    );
+  return (
+    <Empty icon="note" title={t('noChatWaits')}>
+      <Link className="btn sm" to={`/all?kind=ticket&status=new${queue ? `&queue=${queue}` : ''}`}>
+        {t('ticketsWait', { n })}
+      </Link>
+    </Empty>
   );
 }
 

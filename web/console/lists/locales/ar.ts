@@ -340,6 +340,7 @@ export const words = {
   someAssigned: { other: 'أُسند إلى {name}: {n}' },
   someAssignedYou: { other: 'أُسند إليك: {n}' },
   nobodyWaits: 'لا أحد في الانتظار',
+  noChatWaits: 'لا توجد دردشة في الانتظار',
   newAppearHere: 'تظهر المحادثات الجديدة هنا.',
   membersSee: 'لا يراها إلا أعضاء القائمة.',
   offeredToShort: 'معروضة على {name}',

@@ -338,6 +338,7 @@ export const words = {
   someAssigned: { one: '{n} {name} zugewiesen', other: '{n} {name} zugewiesen' },
   someAssignedYou: { one: '{n} Ihnen zugewiesen', other: '{n} Ihnen zugewiesen' },
   nobodyWaits: 'Niemand wartet',
+  noChatWaits: 'Kein Chat wartet',
   newAppearHere: 'Neue Gespräche erscheinen hier.',
   membersSee: 'Nur Mitglieder der Warteschlange können sie sehen.',
   offeredToShort: 'wird {name} angeboten',

@@ -336,6 +336,7 @@ export const words = {
   someAssigned: { one: '{n} assigned to {name}', other: '{n} assigned to {name}' },
   someAssignedYou: { one: '{n} assigned to you', other: '{n} assigned to you' },
   nobodyWaits: 'Nobody is waiting',
+  noChatWaits: 'No chat is waiting',
   newAppearHere: 'New conversations appear here.',
   membersSee: 'Only members of the queue can see them.',
   offeredToShort: 'offered to {name}',

@@ -337,6 +337,7 @@ export const words = {
   someAssigned: { one: '{n} asignada a {name}', other: '{n} asignadas a {name}' },
   someAssignedYou: { one: '{n} se te ha asignado', other: '{n} se te han asignado' },
   nobodyWaits: 'No espera nadie',
+  noChatWaits: 'No hay chats en espera',
   newAppearHere: 'Las conversaciones nuevas aparecen aquí.',
   membersSee: 'Solo pueden verlas los miembros de la cola.',
   offeredToShort: 'ofrecida a {name}',

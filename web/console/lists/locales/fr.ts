@@ -340,6 +340,7 @@ export const words = {
   someAssigned: { one: '{n} attribuée à {name}', other: '{n} attribuées à {name}' },
   someAssignedYou: { one: '{n} vous est attribuée', other: '{n} vous sont attribuées' },
   nobodyWaits: 'Personne n’attend',
+  noChatWaits: 'Aucun chat n’attend',
   newAppearHere: 'Les nouvelles conversations apparaissent ici.',
   membersSee: 'Seuls les membres de la file peuvent les voir.',
   offeredToShort: 'proposée à {name}',

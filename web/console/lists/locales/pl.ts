@@ -341,6 +341,7 @@ export const words = {
   someAssigned: { other: 'Przypisane do {name}: {n}' },
   someAssignedYou: { other: 'Przypisane do Ciebie: {n}' },
   nobodyWaits: 'Nikt nie czeka',
+  noChatWaits: 'Żaden czat nie czeka',
   newAppearHere: 'Tu pojawią się nowe rozmowy.',
   membersSee: 'Widzą je tylko członkowie kolejki.',
   offeredToShort: 'zapytanie u: {name}',
