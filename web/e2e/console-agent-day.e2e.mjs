@@ -145,3 +145,52 @@ test('the keyboard keeps working after Resolve, and in a menu that has lost the 
   await menu.waitFor({ state: 'detached' });
   await one.leave();
 });
+
+test('Escape while a conversation opens keeps the focus out of its reply field', async () => {
+  const one = await place.open(talk('anna'));
+  const { page } = one;
+  await page.getByRole('textbox', { name: /^Reply to Anna-Lena/ }).waitFor();
+  // Both in one task, so that the conversation cannot open in between.
+  await one.row('مريم').evaluate((row) => {
+    row.focus();
+    row.click();
+    document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
+  });
+  await page.getByRole('textbox', { name: /^Reply to مريم/ }).waitFor();
+  await page.keyboard.press('n');
+  await page.locator('.comp.is-note textarea:focus').waitFor();
+  await one.leave();
+});
+
+test('a queue leads to its ticket, which follows the chats and has a header that can be read', async () => {
+  let ticket;
+  const one = await place.open(({ ids }) => `/queues/${ids.support}`, {
+    calm: true,
+    viewport: { width: 1280, height: 800 },
+    async before({ centre, ids }) {
+      for (const name of ['Marta', 'Jonas', 'Élodie', 'دانا', 'Bartholomew', 'Ines'])
+        await centre.agents[name].call('presence', { state: 'not_accepting' });
+      const tia = await centre.customer(ids.shop);
+      ticket = await tia.call('ticket', { email: 'tia@example.org', subject: 'Invoice 4417', text: 'It is missing.' });
+    },
+  });
+  const { page, me } = one;
+  await page.getByText('No chat is waiting').waitFor();
+  await page.locator('.empty').getByRole('link', { name: 'Tickets waiting: 1' }).click();
+  await page.locator('.arow', { hasText: 'tia@example.org' }).waitFor();
+
+  const ada = await one.centre.customer(one.ids.shop);
+  const chat = await ada.call('start', { text: 'Hello', name: 'Ada', email: 'ada@example.org' });
+  for (const { conv } of [ticket, chat]) await me.call('pick', { conv });
+  await page.getByRole('link', { name: /^My work/ }).click();
+  await page.mouse.move(0, 0);
+  await page
+    .locator('a.cv')
+    .nth(1)
+    .getByText(/^since /)
+    .click();
+  await page.locator('.thead').getByText('Ticket: Invoice 4417').waitFor();
+  const cut = (parts) => parts.filter((at) => at.scrollWidth > at.clientWidth).map((at) => at.textContent);
+  assert.deepEqual(await page.locator('.thead .cut').evaluateAll(cut), []);
+  await one.leave();
+});

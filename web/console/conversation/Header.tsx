@@ -164,52 +164,26 @@ export function Header({
             </span>
           )}
           {row.kind === 'ticket' && (
-            <span className="cut" dir="auto" title={row.subject}>
+            <span className="cut subject" dir="auto" title={row.subject}>
               {row.subject ? t('ticketNamed', { subject: row.subject }) : t('ticket')}
             </span>
           )}
-          {row.messaging && (
-            <>
-              <span aria-hidden="true">·</span>
-              <bdi className="cut">{row.messaging.channel.name}</bdi>
-            </>
-          )}
+          {row.messaging && <bdi className="cut">{row.messaging.channel.name}</bdi>}
           {row.muted && <span>{t('muted')}</span>}
           {row.snoozed_until !== undefined && (
             <time className="cut opt" dateTime={new Date(row.snoozed_until).toISOString()}>
               {moment(row.snoozed_until)}
             </time>
           )}
-          <span aria-hidden="true" className={late ? 'opt' : ''}>
-            ·
-          </span>
           <span className={late ? 'opt' : ''}>#{row.number}</span>
-          <span aria-hidden="true" className="opt">
-            ·
-          </span>
           <span className="cut opt" dir="auto" title={row.queue.name}>
             {row.queue.name}
           </span>
-          {row.owner && !own && (
-            <>
-              <span aria-hidden="true">·</span>
-              <span className="cut">{keeper(row.owner, self, ended)}</span>
-            </>
-          )}
-          {ended && row.ended_at && (
-            <>
-              <span aria-hidden="true">·</span>
-              <When at={row.ended_at} />
-            </>
-          )}
-          {late && phone && (
-            <>
-              <span aria-hidden="true">·</span>
-              <Due row={row} bare />
-            </>
-          )}
+          {row.owner && !own && <span className="cut">{keeper(row.owner, self, ended)}</span>}
+          {ended && row.ended_at && <When at={row.ended_at} />}
+          {late && phone && <Due row={row} bare />}
+          <InboxTag id={row.inbox} />
         </div>
-        <InboxTag id={row.inbox} />
       </div>
       <button
         type="button"
