@@ -7,6 +7,7 @@ package seedtest
 
 import (
 	"flag"
+	"iter"
 	"maps"
 	"math"
 	"slices"
@@ -21,17 +22,28 @@ var (
 // First returns the seed for a test that holds with any one seed.
 func First() uint64 { return *first }
 
+// Seeds returns n consecutive seeds, for a test that holds with each of them.
+func Seeds(n int) iter.Seq[uint64] {
+	if *count > 0 {
+		n = *count
+	}
+	return func(yield func(uint64) bool) {
+		for i := range uint64(n) {
+			if !yield(*first + i) {
+				return
+			}
+		}
+	}
+}
+
 // Samples has the values of each figure, one for each seed.
 type Samples map[string][]float64
 
 // Measure calls run with n consecutive seeds, and returns the values that it has added.
 func Measure(n int, run func(seed uint64, s Samples)) Samples {
-	if *count > 0 {
-		n = *count
-	}
 	s := Samples{}
-	for i := range uint64(n) {
-		run(*first+i, s)
+	for seed := range Seeds(n) {
+		run(seed, s)
 	}
 	return s
 }
@@ -53,6 +65,28 @@ func (s Samples) Check(t testing.TB, q, low, high float64) {
 		if got < low || got > high || math.IsNaN(sorted[0]) {
 			report = t.Errorf
 		}
-		report("%s: quantile %v is %.3g, want %v to %v; by seed: %.3g", figure, q, got, low, high, s[figure])
+		report("%s: quantile %v is %.3g, want %.3g to %.3g; by seed: %.3g", figure, q, got, low, high, s[figure])
+	}
+}
+
+// Expect adds a value of a figure whose median must be between low and high.
+type Expect func(figure string, value, low, high float64)
+
+// CheckMedians calls run with n consecutive seeds, and checks the median of each figure. Unlike Check, it
+// has other bounds for each figure.
+func CheckMedians(t testing.TB, n int, run func(seed uint64, expect Expect)) {
+	t.Helper()
+	bounds := map[string][2]float64{}
+	samples := Measure(n, func(seed uint64, s Samples) {
+		run(seed, func(figure string, value, low, high float64) {
+			s.Add(figure, value)
+			bounds[figure] = [2]float64{low, high}
+		})
+	})
+	if len(samples) == 0 {
+		t.Error("nothing was measured")
+	}
+	for _, figure := range slices.Sorted(maps.Keys(samples)) {
+		Samples{figure: samples[figure]}.Check(t, 0.5, bounds[figure][0], bounds[figure][1])
 	}
 }

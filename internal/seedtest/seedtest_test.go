@@ -38,3 +38,19 @@ func TestCheck(t *testing.T) {
 		}
 	}
 }
+
+func TestCheckMediansHasBoundsForEachFigure(t *testing.T) {
+	for _, test := range []struct {
+		small, large float64
+		want         bool
+	}{{1, 10, true}, {10, 10, false}, {1, 1, false}} {
+		r := &recorder{TB: t}
+		seedtest.CheckMedians(r, 3, func(_ uint64, expect seedtest.Expect) {
+			expect("small", test.small, 0, 2)
+			expect("large", test.large, 9, 11)
+		})
+		if r.failed == test.want {
+			t.Errorf("%+v: failed is %v", test, r.failed)
+		}
+	}
+}
