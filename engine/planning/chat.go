@@ -23,6 +23,9 @@ var (
 // never is the time of the answer to an offer that lapsed. No offer lasts so long.
 const never = time.Hour
 
+// afterLog is how much later a replay does what had not happened yet when an offer was withdrawn, or the log was read.
+const afterLog = time.Second
+
 // afterRule is how much later the agent parks or resolves a chat than a rule did. The log only shows that the agent had not done it yet.
 const afterRule = 5 * time.Minute
 
@@ -34,10 +37,8 @@ type Chat struct {
 	start   *conv.Start // without what the inbox and the topic determine
 	answers []simulation.Answer
 	steps   []simulation.Step
-	open    bool          // an agent had it when the log was read
-	rest    time.Duration // of an open chat: the time since its last step
-	gaveUp  bool          // the customer has ended the first wait
-	byHand  bool          // somebody has chosen its agent
+	gaveUp  bool // the customer has ended the first wait
+	byHand  bool // somebody has chosen its agent
 	actual  outcome
 	work    *Chat // whose steps are replayed: this chat, or another one if it was not served
 
@@ -87,15 +88,9 @@ func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.T
 	if r.queue.IsZero() || !sees(r.queue) {
 		return nil
 	}
-	r.endAssignment(now)
-	if r.standIn != nil {
-		r.steps = append(r.steps, *r.standIn)
-	}
+	r.finish(now)
 	if r.imported && r.assigned && !r.replied { // the log of a call has no messages, but no reply was overdue
 		r.steps = slices.Insert(r.steps, 0, simulation.Step{Command: post})
-	}
-	if r.open = r.open && !r.paused; r.open {
-		r.rest = r.elapsed + now.Sub(r.last)
 	}
 	if r.hidden = !readable; r.hidden {
 		r.customer, r.labels = nil, nil
@@ -123,7 +118,7 @@ func (c *Chat) Size() int {
 }
 
 // served reports whether the chat has shown how much work it is.
-func (c *Chat) served() bool { return len(c.steps) > 0 || c.open }
+func (c *Chat) served() bool { return len(c.steps) > 0 }
 
 // recorder makes a Chat of events.
 type recorder struct {
@@ -131,6 +126,7 @@ type recorder struct {
 	startedIn id.ID
 	ended     bool // it is resolved or closed
 	assigned  bool // an agent has had it
+	open      bool // an agent has had it since it began, or was last parked or ended
 	replied   bool // an agent has written
 	paused    bool // it waits for an agent
 	withBot   bool // a bot has it, or had it when it ended
@@ -151,6 +147,25 @@ func (r *recorder) record(e *event.Event, body *conv.Event) {
 	r.recordRouting(e, body)
 	r.recordStatus(e, body)
 	r.paused = r.paused || simulation.Pauses(body)
+}
+
+// finish adds what is still to come in a chat whose log was read at now. An open offer is accepted and an open chat is
+// resolved after that time, so a replay of a period that ends now has the same customers waiting at its end.
+func (r *recorder) finish(now time.Time) {
+	r.endAssignment(now)
+	if !r.offeredAt.IsZero() && !r.ended {
+		r.answers = append(r.answers, simulation.Answer{After: now.Sub(r.offeredAt) + afterLog})
+	}
+	if r.standIn != nil {
+		r.steps = append(r.steps, *r.standIn)
+	}
+	if r.open {
+		rest := r.elapsed + afterLog
+		if !r.paused {
+			rest += now.Sub(r.last)
+		}
+		r.steps = append(r.steps, simulation.Step{After: rest, Command: resolve})
+	}
 }
 
 // recordContent records the start and the messages.
@@ -289,7 +304,7 @@ func (r *recorder) offerEnded(why conv.OfferEnd, at time.Time) {
 	case conv.OfferEnd_LAPSED:
 		r.answers = append(r.answers, simulation.Answer{After: never})
 	default: // it was withdrawn before the agent answered
-		r.answers = append(r.answers, simulation.Answer{After: after + time.Second})
+		r.answers = append(r.answers, simulation.Answer{After: after + afterLog})
 	}
 	r.offeredAt = time.Time{}
 }

@@ -81,7 +81,7 @@ func (p *Period) Prepare(random Random) bool {
 			}
 			c.work = similar[random.IntN(len(similar))]
 		}
-		a.Steps, a.Handle = c.work.steps, c.work.rest
+		a.Steps = c.work.steps
 		p.arrivals = append(p.arrivals, a)
 	}
 	return true

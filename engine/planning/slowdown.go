@@ -72,7 +72,6 @@ func (p *Period) removeSlowdown() {
 		for i := range c.steps {
 			shorten(&c.steps[i].After)
 		}
-		shorten(&c.rest)
 	}
 }
 
