@@ -11,6 +11,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/planning"
 	"parley/engine/simulation"
+	"parley/internal/seedtest"
 )
 
 func TestAChatIsReplayedFromItsHandover(t *testing.T) {
@@ -38,7 +39,7 @@ func TestAChatIsReplayedFromItsHandover(t *testing.T) {
 		c.Integrations = map[id.ID]*centre.Integration{bot: {Id: bot.Bytes(), Kind: &centre.Integration_Bot{Bot: &centre.Bot{}}}}
 		c.Inboxes[inbox].Bot = bot.Bytes()
 	})
-	p = history(t, settings(nil), 1, all)
+	p = history(t, seedtest.First(), settings(nil), 1, all)
 	if got, want := describe(replay(t, p, c).Total), describe(replay(t, p, settings(nil)).Total); !slices.Equal(got, want) {
 		t.Errorf("with a bot: %v, without: %v", got, want)
 	}

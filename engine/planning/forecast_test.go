@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"parley/engine/planning"
+	"parley/internal/seedtest"
 	"parley/internal/testlevel"
 )
 
@@ -88,7 +89,7 @@ func TestBacktestUsesOnlyTheDaysBeforeEachWeek(t *testing.T) {
 // Large counts have an approximate range, which must continue the exact one.
 func TestRangeHasNoJump(t *testing.T) {
 	for _, variation := range []float64{0, 0.25, 0.6} {
-		f := planning.NewForecast(generated(rand.New(rand.NewPCG(47, 0)), 4, 30, variation))
+		f := planning.NewForecast(generated(rand.New(rand.NewPCG(seedtest.First(), 0)), 4, 30, variation))
 		lastLow, lastHigh := f.Range(1)
 		for expected := 1.25; expected < 200; expected += 0.25 {
 			low, high := f.Range(expected)
@@ -121,29 +122,44 @@ func generated(r *rand.Rand, weeks int, peak, variation float64) (past []plannin
 // The manual quotes what this test logs.
 func TestForecastOfGeneratedHistories(t *testing.T) {
 	testlevel.Slow(t)
-	const centres, week = 30, 7 * 30
-	for _, c := range []struct{ peak, variation float64 }{{5, 0.1}, {5, 0.25}, {30, 0.1}, {30, 0.25}, {200, 0.1}, {200, 0.25}} {
-		r := rand.New(rand.NewPCG(47, 0))
-		var arrivals, ours, ofMean, ofLastWeek, inRange, reported, named float64
-		for range centres {
-			all := generated(r, 9, c.peak, c.variation)
-			f := planning.NewForecast(all[:8*week])
-			reported, named = reported+f.Backtest().IntervalError/centres, named+float64(len(f.Unusual))/centres
-			for n := 8 * week; n < len(all); n++ {
-				actual, expected := all[n].Arrivals, f.Arrivals(all[n].From)
-				if low, high := f.Range(expected); low <= actual && actual <= high {
-					inRange += 1.0 / (centres * week)
+	const centres, week = 8, 7 * 30 // one week of one centre says little, so each seed has several
+	for _, c := range []struct{ peak, variation, wantError, wantInRange float64 }{
+		{5, 0.1, 0.51, 0.83}, // a range of small whole numbers contains more than 80 %
+		{5, 0.25, 0.55, 0.83},
+		{30, 0.1, 0.23, 0.8},
+		{30, 0.25, 0.31, 0.8},
+		{200, 0.1, 0.13, 0.8},
+		{200, 0.25, 0.25, 0.8},
+	} {
+		t.Run(fmt.Sprintf("peak %v, variation %v", c.peak, c.variation), func(t *testing.T) {
+			seedtest.CheckMedians(t, seeds(), func(seed uint64, expect seedtest.Expect) {
+				r := rand.New(rand.NewPCG(seed, 0))
+				var arrivals, ours, ofMean, ofLastWeek, inRange, reported, unusual float64
+				for range centres {
+					all := generated(r, 9, c.peak, c.variation)
+					f := planning.NewForecast(all[:8*week])
+					reported += f.Backtest().IntervalError
+					unusual += float64(len(f.Unusual))
+					for n := 8 * week; n < len(all); n++ {
+						actual, expected := all[n].Arrivals, f.Arrivals(all[n].From)
+						if low, high := f.Range(expected); low <= actual && actual <= high {
+							inRange++
+						}
+						off := func(expected float64) float64 { return math.Abs(float64(actual) - expected) }
+						before := func(weeks int) float64 { return float64(all[n-weeks*week].Arrivals) }
+						arrivals += float64(actual)
+						ours += off(expected)
+						ofMean += off((before(1) + before(2) + before(3) + before(4)) / 4)
+						ofLastWeek += off(before(1))
+					}
 				}
-				off := func(expected float64) float64 { return math.Abs(float64(actual) - expected) }
-				before := func(weeks int) float64 { return float64(all[n-weeks*week].Arrivals) }
-				arrivals, ours = arrivals+float64(actual), ours+off(expected)
-				ofMean, ofLastWeek = ofMean+off((before(1)+before(2)+before(3)+before(4))/4), ofLastWeek+off(before(1))
-			}
-		}
-		t.Logf("%+v: %.3f in range; error %.3f, backtest %.3f, mean of four weeks %.3f, last week %.3f; %.2f unusual days",
-			c, inRange, ours/arrivals, reported, ofMean/arrivals, ofLastWeek/arrivals, named)
-		if math.Abs(inRange-0.8) > 0.05 || ours > 1.01*min(ofMean, ofLastWeek) || math.Abs(reported/(ours/arrivals)-1) > 0.15 || named > 0.5 {
-			t.Errorf("%+v misses a bound", c)
-		}
+				expect("in range", inRange/(centres*week), c.wantInRange-0.055, c.wantInRange+0.055)
+				expect("error", ours/arrivals, 0.8*c.wantError, 1.2*c.wantError)
+				expect("error of the mean of four weeks", ofMean/arrivals, 0.8*c.wantError, 1.2*c.wantError)
+				expect("error relative to the best simple method", ours/min(ofMean, ofLastWeek), 0.9, 1.02)
+				expect("backtest relative to the error", reported/centres/(ours/arrivals), 0.85, 1.15)
+				expect("unusual days", unusual/centres, 0, 0.5)
+			})
+		})
 	}
 }

@@ -1,7 +1,6 @@
 package planning_test
 
 import (
-	"math"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -17,6 +16,8 @@ import (
 	"parley/engine/planning"
 	"parley/engine/rules"
 	"parley/engine/simulation"
+	"parley/internal/seedtest"
+	"parley/internal/testlevel"
 )
 
 var (
@@ -30,8 +31,8 @@ var (
 
 const agents = 5
 
-// historySeed is the seed of history. Some bounds on the effects of a change hold only for most seeds.
-const historySeed = 7
+// seeds returns the number of histories of a test that runs every day.
+func seeds() int { return testlevel.Size(5, 21) }
 
 // settings returns a centre whose inbox leads to sales, and its topic "Repair" to support.
 func settings(change func(*centre.Config)) *centre.Config {
@@ -49,9 +50,9 @@ func settings(change func(*centre.Config)) *centre.Config {
 
 // history simulates a centre in which agents decline, miss offers, park, transfer and take breaks, and customers leave. It returns the
 // period that is recorded from the events. The customers are the same for all settings.
-func history(t testing.TB, c *centre.Config, hours int, sees func(id.ID) bool) *planning.Period {
+func history(t testing.TB, seed uint64, c *centre.Config, hours int, sees func(id.ID) bool) *planning.Period {
 	t.Helper()
-	return slowedHistory(t, historySeed, c, hours, sees, 0)
+	return slowedHistory(t, seed, c, hours, sees, 0)
 }
 
 // slowedHistory is history with agents whom further chats slow down.
@@ -133,90 +134,118 @@ func TestUnchangedSettingsReproduceThePeriod(t *testing.T) {
 	silent := withLimit(4)
 	silent.Queues[sales].InactiveMs, silent.Queues[sales].WrapUpMs = 120_000, 30_000
 	for slowdown, c := range map[float64]*centre.Config{0: settings(nil), planning.UsualSlowdown: withLimit(3), 0.5: silent} {
-		p := slowedHistory(t, historySeed, c, 12, all, slowdown)
-		actual, replayed := p.Actual(c), replay(t, p, c)
-		if actual.Total.Abandoned < 20 || actual.Total.Occupancy() < 0.3 {
-			t.Fatalf("the centre is not busy: %v", describe(actual.Total))
-		}
-		for q, want := range actual.Queues {
-			if got := replayed.Queues[q]; !slices.Equal(describe(got), describe(want)) || planning.FitOf(want, got) != planning.Good {
-				t.Errorf("slowdown %v: got %v, want %v", slowdown, describe(got), describe(want))
+		seedtest.CheckMedians(t, seeds(), func(seed uint64, expect seedtest.Expect) {
+			p := slowedHistory(t, seed, c, 4, all, slowdown)
+			actual, replayed := p.Actual(c), replay(t, p, c)
+			for q, want := range actual.Queues {
+				got := replayed.Queues[q]
+				if !slices.Equal(describe(got), describe(want)) || planning.FitOf(want, got) != planning.Good {
+					t.Errorf("slowdown %v, seed %d: got %v, want %v", slowdown, seed, describe(got), describe(want))
+				}
 			}
-		}
+			// An idle centre would be easy to reproduce.
+			expect("abandonment", actual.Total.Abandonment(), 0.04, 1)
+			expect("occupancy", actual.Total.Occupancy(), 0.3, 1)
+		})
 	}
 }
 
 // The replay does not know the patience of those who were answered, nor the work of those who left. It still predicts what the same
 // customers get under other settings.
 func TestReplayPredictsTheEffectOfAChange(t *testing.T) {
-	const hours = 40
-	p := history(t, settings(nil), hours, all)
-	for name, change := range map[string]func(*centre.Config){
-		"two at once":      func(c *centre.Config) { c.Settings.Limit = 2 },
-		"two agents fewer": func(c *centre.Config) { c.Agents[simulation.ID(1)].Limit, c.Agents[simulation.ID(3)].Limit = 0, 0 },
+	testlevel.Slow(t)
+	const good, fair, poor = float64(planning.Good), float64(planning.Fair), float64(planning.Poor)
+	for _, test := range []struct {
+		name   string
+		hours  int
+		change func(*centre.Config)
+	}{
+		{"two at once", 8, func(c *centre.Config) { c.Settings.Limit = 2 }},
+		{"two agents fewer", 24, func(c *centre.Config) { // long waits vary more, so they need a longer history
+			c.Agents[simulation.ID(1)].Limit, c.Agents[simulation.ID(3)].Limit = 0, 0
+		}},
 	} {
-		c := settings(change)
-		got, want := replay(t, p, c).Total, history(t, c, hours, all).Actual(c).Total
-		before := p.Actual(settings(nil)).Total
-		t.Logf("%s: %v, really %v, before %v", name, describe(got), describe(want), describe(before))
-		if planning.FitOf(want, got) != planning.Good || planning.FitOf(want, before) == planning.Good {
-			t.Errorf("%s: the prediction is wrong, or the change has no effect", name)
-		}
+		t.Run(test.name, func(t *testing.T) {
+			if test.hours > 8 {
+				testlevel.CI(t)
+			}
+			c := settings(test.change)
+			seedtest.CheckMedians(t, seeds(), func(seed uint64, expect seedtest.Expect) {
+				p := history(t, seed, settings(nil), test.hours, all)
+				want := history(t, seed, c, test.hours, all).Actual(c).Total
+				got, before := replay(t, p, c).Total, p.Actual(settings(nil)).Total
+				expect("fit of the replay", float64(planning.FitOf(want, got)), good, good)
+				expect("fit of the time before", float64(planning.FitOf(want, before)), fair, poor)
+			})
+		})
 	}
 }
 
 func TestReplayFollowsTheSettingsOfInboxAndQueue(t *testing.T) {
-	p := history(t, settings(nil), 4, all)
-	repairs := p.Actual(settings(nil)).Queues[support].Chats()
-
-	f := replay(t, p, settings(func(c *centre.Config) {
+	unskilled := settings(func(c *centre.Config) {
 		c.Inboxes[simulation.ID(1)].Topics[0].Skills = []*centre.Requirement{{Name: "Welding"}}
-	})).Queues[support]
-	if f.Chats() != repairs || f.Answered != 0 || f.ServiceLevel() != 0 || f.Abandoned == 0 {
-		t.Errorf("a skill that nobody has: %v", describe(f))
-	}
+	})
+	halfClosed := settings(func(c *centre.Config) {
+		week := &centre.Week{Open: []*centre.Span{{Day: 1, From: 600, To: 1440}}}
+		c.Queues[support].Nobody, c.Queues[support].Hours = centre.Ticket, &centre.BusinessHours{Week: week}
+	})
+	manual := settings(func(c *centre.Config) {
+		c.Queues[support].PullOnly, c.Queues[support].RequiredAttributes = true, []string{"order"}
+		c.Settings.BreakReasons = []string{"Lunch"}
+	})
+	seedtest.CheckMedians(t, seeds(), func(seed uint64, expect seedtest.Expect) {
+		p := history(t, seed, settings(nil), 4, all)
+		actual := p.Actual(settings(nil))
+		repairs := actual.Queues[support].Chats()
 
-	f = replay(t, p, settings(func(c *centre.Config) {
-		c.Queues[support].Nobody = centre.Ticket
-		c.Queues[support].Hours = &centre.BusinessHours{Week: &centre.Week{Open: []*centre.Span{{Day: 1, From: 600, To: 1440}}}}
-	})).Queues[support]
-	if f.Chats() != repairs || math.Abs(float64(f.Tickets)/float64(repairs)-0.5) > 0.2 {
-		t.Errorf("closed for half of the time: %v", describe(f))
-	}
+		f := replay(t, p, unskilled).Queues[support]
+		if f.Chats() != repairs || f.Answered != 0 || f.ServiceLevel() != 0 {
+			t.Errorf("seed %d, a skill that nobody has: %v", seed, describe(f))
+		}
+		expect("abandoned for lack of a skill", float64(f.Abandoned)/float64(repairs), 0.9, 1)
 
-	f = replay(t, p, settings(func(c *centre.Config) {
-		c.Queues[support].PullOnly, c.Queues[support].RequiredAttributes, c.Settings.BreakReasons = true, []string{"order"}, []string{"Lunch"}
-	})).Total
-	if want := p.Actual(settings(nil)).Total; !slices.Equal(describe(f), describe(want)) {
-		t.Errorf("settings for manual work: %v, want %v", describe(f), describe(want))
-	}
+		f = replay(t, p, halfClosed).Queues[support]
+		if f.Chats() != repairs {
+			t.Errorf("seed %d, closed for half of the time: %v", seed, describe(f))
+		}
+		expect("tickets if closed for half of the time", float64(f.Tickets)/float64(repairs), 0.35, 0.65)
+
+		f = replay(t, p, manual).Total
+		if !slices.Equal(describe(f), describe(actual.Total)) {
+			t.Errorf("seed %d, settings for manual work: %v, want %v", seed, describe(f), describe(actual.Total))
+		}
+	})
 }
 
 func TestReplayShowsTheEffectOfRoutingSettings(t *testing.T) {
-	p := history(t, settings(nil), 12, all)
-	with := func(change func(*centre.Queue)) *planning.Figures {
-		return replay(t, p, settings(func(c *centre.Config) { change(c.Queues[sales]) })).Queues[sales]
-	}
-	before := with(func(*centre.Queue) {})
-	if f := with(func(q *centre.Queue) { q.AutoAccept = true }); f.MeanWait() > before.MeanWait()-3*time.Second {
-		t.Errorf("auto-accept: %v, before %v", describe(f), describe(before))
-	}
-	if f := with(func(q *centre.Queue) { q.WrapUpMs = 120_000 }); f.ServiceLevel() > before.ServiceLevel()-0.1 || f.Occupancy() < before.Occupancy()+0.1 {
-		t.Errorf("wrap-up: %v, before %v", describe(f), describe(before))
-	}
-	if f := with(func(q *centre.Queue) { q.InactiveMs = 30_000 }); f.Occupancy() >= before.Occupancy() {
-		t.Errorf("silent customers: %v, before %v", describe(f), describe(before))
-	}
-	if f := with(func(q *centre.Queue) {
-		q.Nobody, q.Hours = centre.Ticket, &centre.BusinessHours{Week: &centre.Week{}}
-		q.Overflow = []*centre.OverflowStep{{Queue: support.Bytes(), When: "closed"}}
-	}); f.Tickets > 0 || planning.FitOf(before, f) != planning.Good {
-		t.Errorf("overflow to the same agents: %v, before %v", describe(f), describe(before))
-	}
+	seedtest.CheckMedians(t, seeds(), func(seed uint64, expect seedtest.Expect) {
+		p := history(t, seed, settings(nil), 8, all)
+		with := func(change func(*centre.Queue)) *planning.Figures {
+			return replay(t, p, settings(func(c *centre.Config) { change(c.Queues[sales]) })).Queues[sales]
+		}
+		before := p.Actual(settings(nil)).Queues[sales]
+
+		f := with(func(q *centre.Queue) { q.AutoAccept = true })
+		expect("auto-accept, mean wait", (f.MeanWait() - before.MeanWait()).Seconds(), -20, -2)
+
+		f = with(func(q *centre.Queue) { q.WrapUpMs = 120_000 })
+		expect("wrap-up, service level", f.ServiceLevel()-before.ServiceLevel(), -0.2, -0.06)
+		expect("wrap-up, occupancy", f.Occupancy()-before.Occupancy(), 0.08, 0.15)
+
+		f = with(func(q *centre.Queue) { q.InactiveMs = 30_000 })
+		expect("silent customers, occupancy", f.Occupancy()-before.Occupancy(), -0.13, -0.06)
+
+		f = with(func(q *centre.Queue) {
+			q.Nobody, q.Hours = centre.Ticket, &centre.BusinessHours{Week: &centre.Week{}}
+			q.Overflow = []*centre.OverflowStep{{Queue: support.Bytes(), When: "closed"}}
+		})
+		expect("overflow to the same agents, tickets", float64(f.Tickets), 0, 0)
+		expect("overflow to the same agents, fit", float64(planning.FitOf(before, f)), 0, float64(planning.Good))
+	})
 }
 
 func TestChatsOfOtherQueuesAreNotRecorded(t *testing.T) {
-	s := history(t, settings(nil), 2, func(q id.ID) bool { return q == sales }).Actual(settings(nil))
+	s := history(t, seedtest.First(), settings(nil), 2, func(q id.ID) bool { return q == sales }).Actual(settings(nil))
 	if len(s.Queues) != 1 || s.Total.Chats() != s.Queues[sales].Chats() {
 		t.Errorf("%d queues, %d chats", len(s.Queues), s.Total.Chats())
 	}
@@ -224,29 +253,34 @@ func TestChatsOfOtherQueuesAreNotRecorded(t *testing.T) {
 
 // Every tenth chat has recorded the tier gold. All customers have the tier silver by now.
 func TestRulesSeeTheAttributesOfCustomers(t *testing.T) {
-	p := history(t, settings(nil), 4, all)
-	for _, chat := range p.Chats {
-		chat.AddCustomer(tier("silver"), nil)
-	}
-	gold := (len(p.Chats) + 3) / 10
-	for value, want := range map[string]int{"gold": gold, "silver": len(p.Chats) - gold, "bronze": 0} {
-		f := replay(t, p, settings(func(c *centre.Config) {
-			c.Rules = map[id.ID]*rules.Rule{sales: {Id: sales.Bytes(), On: rules.Trigger_STARTED,
-				All:     []*rules.Condition{{Field: "attribute.tier", Op: "is_not", Value: value}},
-				Actions: []*act.Action{{Do: act.Do_REQUIRE_SKILL, Text: "Welding"}}}}
-			welder := c.Agents[simulation.ID(1)]
-			c.Settings.Limit, welder.Limit, welder.Skills = 20, 0, []*centre.Skill{{Name: "Welding", Level: 1}}
-		})).Total
-		if f.Answered > want || f.Answered < want*3/4 { // some leave during an offer
-			t.Errorf("only %s customers can be served: %d of %d were", value, f.Answered, want)
+	seedtest.CheckMedians(t, seeds(), func(seed uint64, expect seedtest.Expect) {
+		p := history(t, seed, settings(nil), 3, all)
+		for _, chat := range p.Chats {
+			chat.AddCustomer(tier("silver"), nil)
 		}
-	}
+		gold := (len(p.Chats) + 3) / 10
+		for value, want := range map[string]int{"gold": gold, "silver": len(p.Chats) - gold, "bronze": 0} {
+			f := replay(t, p, settings(func(c *centre.Config) {
+				c.Rules = map[id.ID]*rules.Rule{sales: {Id: sales.Bytes(), On: rules.Trigger_STARTED,
+					All:     []*rules.Condition{{Field: "attribute.tier", Op: "is_not", Value: value}},
+					Actions: []*act.Action{{Do: act.Do_REQUIRE_SKILL, Text: "Welding"}}}}
+				welder := c.Agents[simulation.ID(1)]
+				c.Settings.Limit, welder.Limit, welder.Skills = 20, 0, []*centre.Skill{{Name: "Welding", Level: 1}}
+			})).Total
+			if f.Answered > want {
+				t.Errorf("seed %d: only %d %s customers can be served, but %d were", seed, want, value, f.Answered)
+			}
+			if want > 0 { // some leave during an offer
+				expect("share served of "+value, float64(f.Answered)/float64(want), 0.75, 1)
+			}
+		}
+	})
 }
 
 // BenchmarkReplay replays as many conversations as what_if accepts, without its pauses. A what_if with changes takes two replays.
 func BenchmarkReplay(b *testing.B) {
 	c := settings(nil)
-	p := history(b, c, 50_000/40, all)
+	p := history(b, seedtest.First(), c, 50_000/40, all)
 	for b.Loop() {
 		replay(b, p, c)
 	}

@@ -1,8 +1,8 @@
 package planning_test
 
 import (
+	"fmt"
 	"iter"
-	"math"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -11,6 +11,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/planning"
 	"parley/engine/simulation"
+	"parley/internal/seedtest"
 	"parley/internal/testlevel"
 )
 
@@ -26,16 +27,26 @@ func withLimit(limit int32) *centre.Config {
 
 // The history had two chats at once. Its replays are compared with what the same customers really get at other limits.
 func TestReplayPredictsTheSlowdownAtAnotherLimit(t *testing.T) {
-	const hours, slowdown = 24, 0.3
-	p := slowedHistory(t, historySeed, withLimit(2), hours, all, slowdown)
-	before := p.Actual(withLimit(2)).Total.MeanHandle().Seconds()
-	for limit, factor := range map[int32][2]float64{1: {0.75, 0.9}, 20: {1.5, 4}} {
-		c := withLimit(limit)
-		got, want := replay(t, p, c).Total.MeanHandle().Seconds(), slowedHistory(t, historySeed, c, hours, all, slowdown).Actual(c).Total.MeanHandle().Seconds()
-		t.Logf("limit %d: chats take %.0f s, really %.0f s, before %.0f s", limit, got, want, before)
-		if math.Abs(got/want-1) > 0.1 || got < before*factor[0] || got > before*factor[1] {
-			t.Errorf("limit %d: the prediction is wrong, or the change has no effect", limit)
-		}
+	testlevel.Slow(t)
+	const slowdown = 0.3
+	for _, test := range []struct {
+		limit     int32
+		hours     int
+		low, high float64 // of the handle time, relative to the past one
+	}{{1, 6, 0.75, 0.9}, {20, 16, 1.3, 1.8}} {
+		t.Run(fmt.Sprint("limit ", test.limit), func(t *testing.T) {
+			if test.hours > 8 {
+				testlevel.CI(t)
+			}
+			past, c := withLimit(2), withLimit(test.limit)
+			seedtest.CheckMedians(t, seeds(), func(seed uint64, expect seedtest.Expect) {
+				p := slowedHistory(t, seed, past, test.hours, all, slowdown)
+				got, before := replay(t, p, c).Total.MeanHandle(), p.Actual(past).Total.MeanHandle()
+				want := slowedHistory(t, seed, c, test.hours, all, slowdown).Actual(c).Total.MeanHandle()
+				expect("handle time, relative to the real one", got.Seconds()/want.Seconds(), 0.9, 1.1)
+				expect("handle time, relative to the past one", got.Seconds()/before.Seconds(), test.low, test.high)
+			})
+		})
 	}
 }
 
@@ -91,21 +102,29 @@ func TestStaffingAgreesWithTheSimulation(t *testing.T) {
 		for s.Agents(perHour*1.0001) <= test.agents {
 			perHour *= 1.0001
 		}
-		first := func(chats int) iter.Seq[simulation.Arrival] {
-			traffic := simulation.Traffic{PerHour: perHour, Handle: s.Handle, Exp: rand.New(rand.NewPCG(1, 0)).ExpFloat64}
+		arrivals := func(seed uint64, chats int) iter.Seq[simulation.Arrival] {
+			random := rand.New(rand.NewPCG(seed, 0))
+			traffic := simulation.Traffic{PerHour: perHour, Handle: s.Handle, Exp: random.ExpFloat64}
 			return traffic.Poisson(simulation.ID(1), time.Duration(float64(chats)/perHour*float64(time.Hour)))
 		}
-		sc, chats := simulation.Uniform(1, test.agents, s.Concurrency), testlevel.Size(20_000, 100_000)
-		sc.Config.Queue(simulation.ID(1)).WrapUpMs = s.WrapUp.Milliseconds()
-		sc.Arrivals, sc.Slowdown, sc.Threshold = first(chats), s.Slowdown, s.Within
-		r, err := simulation.Run(sc)
-		luck, tolerance := 0.0, 0.04
-		if s.WrapUp == 0 {
-			luck, tolerance = evenTeam(s, test.agents, first(chats))-evenTeam(s, test.agents, first(5_000_000)), 0.015
+		corrected, tolerance, usual := s.WrapUp == 0, 0.04, 0.0
+		if corrected {
+			tolerance, usual = 0.02, evenTeam(s, test.agents, arrivals(seedtest.First(), 5_000_000))
 		}
-		t.Logf("%+v: service level %.3f at %.1f chats an hour; %.3f before the correction", test, r.ServiceLevel-luck, perHour, r.ServiceLevel)
-		if err != nil || math.Abs(r.ServiceLevel-luck-s.Target) > tolerance {
-			t.Errorf("the difference is too large, or: %v", err)
-		}
+		name := fmt.Sprintf("service level of %d agents with %d chats each", test.agents, s.Concurrency)
+		seedtest.CheckMedians(t, testlevel.Size(5, 7), func(seed uint64, expect seedtest.Expect) {
+			sc, chats := simulation.Uniform(1, test.agents, s.Concurrency), testlevel.Size(8000, 16_000)
+			sc.Config.Queue(simulation.ID(1)).WrapUpMs = s.WrapUp.Milliseconds()
+			sc.Arrivals, sc.Slowdown, sc.Threshold = arrivals(seed, chats), s.Slowdown, s.Within
+			r, err := simulation.Run(sc)
+			if err != nil {
+				t.Fatal(err)
+			}
+			luck := 0.0
+			if corrected {
+				luck = evenTeam(s, test.agents, arrivals(seed, chats)) - usual
+			}
+			expect(name, r.ServiceLevel-luck, s.Target-tolerance, s.Target+tolerance)
+		})
 	}
 }

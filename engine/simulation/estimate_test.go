@@ -1,6 +1,7 @@
 package simulation_test
 
 import (
+	"fmt"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/simulation"
+	"parley/internal/seedtest"
 	"parley/internal/testlevel"
 )
 
@@ -20,7 +22,7 @@ type centreDay struct {
 	agents, concurrency int
 	peak                float64 // load at noon, if all agents were at work
 	patience            time.Duration
-	chats               int  // at least so many are expected
+	chats               int  // at least so many are expected in the proofs
 	everyday            bool // the others run only in CI and the proofs
 
 	queues    []queueShare // that share all agents; nil = one queue
@@ -88,11 +90,11 @@ func (c centreDay) scenario(seed uint64, chats int) simulation.Scenario {
 	return sc
 }
 
-// The method was developed on another model, with other centres and seeds. The seeds are fixed, so each level always has the same result.
+// The method was developed on another model, with other centres and seeds.
 func TestMostWaitsAreInTheEstimatedRange(t *testing.T) {
 	testlevel.Slow(t)
 	const minute = time.Minute
-	for i, c := range []centreDay{
+	for _, c := range []centreDay{
 		{name: "six queues", agents: 10, concurrency: 1, peak: 0.9, patience: 8 * minute, chats: 40_000, logNormal: true,
 			queues: []queueShare{{0.6, 50}, {0.15, 50}, {0.1, 50}, {0.07, 50}, {0.05, 50}, {0.03, 50}}},
 		{name: "six queues with priorities", agents: 6, concurrency: 1, peak: 0.9, patience: 8 * minute, chats: 25_000, logNormal: true, everyday: true,
@@ -115,22 +117,24 @@ func TestMostWaitsAreInTheEstimatedRange(t *testing.T) {
 			} else if !c.everyday {
 				testlevel.CI(t)
 			}
-			sc := c.scenario(uint64(i), max(c.chats, 8000)*testlevel.Size(1, 4))
-			byQueue := map[id.ID][]simulation.Estimate{}
-			sc.Estimated = func(e simulation.Estimate) { byQueue[e.Queue] = append(byQueue[e.Queue], e) }
-			run(t, sc)
-			for q := range len(sc.Config.Queues) {
-				checkEstimates(t, byQueue[simulation.ID(q+1)])
-			}
+			seedtest.CheckMedians(t, testlevel.Size(3, 5), func(seed uint64, expect seedtest.Expect) {
+				sc := c.scenario(seed, max(c.chats, 8000)/testlevel.Size(2, 1))
+				byQueue := map[id.ID][]simulation.Estimate{}
+				sc.Estimated = func(e simulation.Estimate) { byQueue[e.Queue] = append(byQueue[e.Queue], e) }
+				run(t, sc)
+				for q := 1; q <= len(sc.Config.Queues); q++ {
+					measureEstimates(t, expect, fmt.Sprint("queue ", q), byQueue[simulation.ID(q)])
+				}
+			})
 		})
 	}
 }
 
-// checkEstimates checks the estimates of one queue.
-func checkEstimates(t *testing.T, all []simulation.Estimate) {
+// measureEstimates adds the figures of the estimates of one queue. DESIGN.md quotes them.
+func measureEstimates(t *testing.T, expect seedtest.Expect, queue string, all []simulation.Estimate) {
 	t.Helper()
-	if len(all) < 250 {
-		t.Fatalf("only %d customers got an estimate", len(all))
+	if len(all) < 50 {
+		t.Fatalf("%s: only %d customers got an estimate", queue, len(all))
 	}
 	var waits, widths []time.Duration
 	inside := 0
@@ -142,9 +146,7 @@ func checkEstimates(t *testing.T, all []simulation.Estimate) {
 	}
 	slices.Sort(waits)
 	slices.Sort(widths)
-	share := float64(inside) / float64(len(all))
-	t.Logf("%.1f %% of %d waits; median wait %.0f s, median width %.0f s", 100*share, len(all), waits[len(all)/2].Seconds(), widths[len(all)/2].Seconds())
-	if share < 0.75 || share > 0.85 {
-		t.Error("want 75 to 85 %")
-	}
+	expect(queue+", in the range", float64(inside)/float64(len(all)), 0.75, 0.85)
+	t.Logf("%s: %d waits, median %.0f s, median width %.0f s",
+		queue, len(all), waits[len(all)/2].Seconds(), widths[len(all)/2].Seconds())
 }

@@ -13,6 +13,7 @@ import (
 	"parley/engine/msg/agt"
 	"parley/engine/simulation"
 	"parley/internal/heap"
+	"parley/internal/seedtest"
 )
 
 const handle = 6 * time.Minute
@@ -107,7 +108,7 @@ func TestSmallScenarios(t *testing.T) {
 // confidence interval, this comparison finds an error of one millisecond.
 func TestWaitsAreThoseOfOneLine(t *testing.T) {
 	const agents, concurrency = 4, 3
-	sc := poisson(1, agents, concurrency, 1, 10*time.Minute, 0, 5000)
+	sc := poisson(seedtest.First(), agents, concurrency, 1, 10*time.Minute, 0, 5000)
 	arrivals := slices.Collect(sc.Arrivals)
 	sc.Arrivals = slices.Values(arrivals)
 	sc.Config.Queues[first].FirstReplyMs = 60_000 // a conversation without a reply would be offered to a second agent

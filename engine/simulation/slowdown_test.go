@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"parley/engine/simulation"
+	"parley/internal/seedtest"
 )
 
 // waitsForOneAgent returns the waits, in seconds, for an agent whose conversations all advance at a speed that falls with their number.
@@ -36,7 +37,7 @@ func TestSlowdownAgreesWithAModelOfOneAgent(t *testing.T) {
 		limit          int
 		slowdown, load float64
 	}{{1, 1, 0.8}, {4, 0.13, 0.65}, {3, 1, 0.3}, {20, 0.13, 0.3}} {
-		sc := poisson(1, 1, test.limit, test.load, 0, 0, 1000)
+		sc := poisson(seedtest.First(), 1, test.limit, test.load, 0, 0, 1000)
 		arrivals := slices.Collect(sc.Arrivals)
 		sc.Arrivals, sc.Slowdown = slices.Values(arrivals), test.slowdown
 		waits, mean := waitsForOneAgent(arrivals, test.limit, test.slowdown), 0.0
