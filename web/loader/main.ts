@@ -195,6 +195,7 @@ function load(): void {
     ready() {
       ready = true;
       paint();
+      view.refocus();
       tell();
       if (leaving) post({ parley: 'logout' });
       leaving = false;

@@ -118,6 +118,15 @@ export function draw({ key, position, zIndex, launcher }: Settings, toggle: () =
       return frame;
     },
     focus: () => opener.focus({ preventScroll: true }),
+    /**
+     * Gives the frame the focus again if it has it. Chromium sometimes sends no keys to a frame of another site that got
+     * the focus while it was loading, although the frame shows a caret.
+     */
+    refocus(): void {
+      if (!frame || root.activeElement !== frame) return;
+      frame.blur();
+      frame.focus();
+    },
     attach(): Element {
       document.documentElement.append(host);
       return host;
