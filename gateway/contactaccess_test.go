@@ -291,3 +291,42 @@ func TestAPanelBesideAnEnteredTicketGetsNoCard(t *testing.T) {
 		}
 	})
 }
+
+// An export has neither the link of a continued ticket nor deleted messages, from which the origin follows.
+func TestATicketGivesTheSameAccessAfterAMove(t *testing.T) {
+	withHRAt(t, 0, func(h *hrCentre) {
+		hr := h.mail(hrInbox, eva, "Eva", nil)
+		shared := h.ticket(h.admin, protocol.Ticket{Contact: h.contactOf(hr)})
+		h.expect("", h.admin, "delete", protocol.OfConv{Conv: shared}) // closes it
+		h.expect("", h.admin, "restore", protocol.OfConv{Conv: shared})
+		closed, _ := id.Parse(id.Conversation, shared)
+		answer := &conv.Post{Text: "Hello", Via: channel.Email.Via}
+		next, err := h.sender(gatewaytest.Inbox, eva).Send(h.t.Context(), h.newKey(), closed, h.record(eva).ID, answer)
+		if err != nil || next == closed {
+			h.t.Fatalf("no new ticket: %v", err)
+		}
+		continued := id.Format(id.Conversation, next)
+		time.Sleep(10 * time.Second)
+		exported := h.ask(h.admin, "export_conversations", protocol.ExportPage{})
+		all := must[protocol.ExportConversationsOK](h.t, exported).Conversations
+		for i := range all {
+			all[i].Revision = "1"
+			for n := range all[i].Events {
+				all[i].Events[n].N = uint32(n)
+			}
+		}
+
+		moved := newHRCentre(h.t, 0)
+		imported := moved.ask(moved.admin, "import_conversations", protocol.ImportConversations{Conversations: all})
+		for _, result := range must[protocol.ImportOK](h.t, imported).Results {
+			if result.Outcome != protocol.ImportCreated || len(result.Problems) > 0 {
+				h.t.Fatalf("the import: %+v", result)
+			}
+		}
+		moved.backend.Connect(gatewaytest.Ana)
+		ana := id.Format(id.Agent, gatewaytest.Ana)
+		moved.expect("", moved.admin, "assign", protocol.Assign{Conv: continued, Agent: ana, Forced: true})
+		moved.expect("", moved.agent, "set_status", protocol.SetStatus{Conv: continued, Status: "open"})
+		moved.expect(protocol.NotFound, moved.agent, "history", protocol.History{Conv: hr})
+	})
+}

@@ -41,6 +41,19 @@ func (r originReader) Of(ctx context.Context, v *conv.View) (origin, *protocol.E
 	return r.read(ctx, id.FromBytes(v.Id))
 }
 
+// ForExport returns the origin of a conversation that began as a ticket. An import cannot derive it, because
+// exports lack the links between conversations, and deleted messages. It may block. Errors: those of the backend.
+func (r originReader) ForExport(ctx context.Context, ticket id.ID) (conv.TicketOrigin, *protocol.Error) {
+	o, err := r.read(ctx, ticket)
+	switch o {
+	case Entered:
+		return conv.TicketOrigin_TICKET_ORIGIN_ENTERED, err
+	case delegated:
+		return conv.TicketOrigin_TICKET_ORIGIN_DELEGATED, err
+	}
+	return conv.TicketOrigin_TICKET_ORIGIN_UNSET, err
+}
+
 func (r originReader) read(ctx context.Context, c id.ID) (o origin, err *protocol.Error) {
 	if o, ok := r.known[c]; ok || len(r.known) >= maxOrigins {
 		return o, nil
@@ -59,6 +72,10 @@ func (r originReader) read(ctx context.Context, c id.ID) (o origin, err *protoco
 	switch started, message, by := first.GetStarted(), second.GetPosted(), events[1].By; {
 	case started != nil && started.Kind != conv.Kind_KIND_TICKET:
 		o = byCustomer
+	case started.GetImportedOrigin() == conv.TicketOrigin_TICKET_ORIGIN_ENTERED:
+		o = Entered
+	case started.GetImportedOrigin() == conv.TicketOrigin_TICKET_ORIGIN_DELEGATED:
+		o = delegated
 	case len(started.GetPrevious()) > 0: // whoever was in copy of a closed ticket can continue it
 		o, err = r.read(ctx, id.FromBytes(started.Previous))
 	case by.IsStaff() && r.env.supervisesAll(by.ID):

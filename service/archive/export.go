@@ -130,6 +130,7 @@ func (p *exportPage) customer(ctx context.Context, self id.ID, card *ctc.View) (
 // addConversation adds the conversation of the cursor, or as much of it as fits, unless it is deleted.
 func (p *exportPage) addConversation(ctx context.Context) *protocol.Error {
 	ref, after := p.cursor.Ref, p.cursor.Seq
+	isFirstPart := after == 0
 	p.cursor.Seq = 0
 	v, err := service.ViewOf[*conv.View](ctx, p.Backend, ref)
 	if err != nil || v.GetSeq() == 0 || v.DeletedAt != 0 || v.ErasedAt != 0 {
@@ -157,8 +158,16 @@ func (p *exportPage) addConversation(ctx context.Context) *protocol.Error {
 			}
 		}
 	}
-	if a.More = after < v.Seq; a.More {
+	a.More = after < v.Seq
+	if a.More {
 		p.cursor.Seq = after
+	}
+	if isFirstPart && a.Kind == "ticket" {
+		origin, err := p.Origins().ForExport(ctx, ref.ID)
+		if err != nil {
+			return err
+		}
+		a.Origin = wire.TicketOrigin(origin)
 	}
 	p.conversations = append(p.conversations, a)
 	return nil

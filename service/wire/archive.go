@@ -18,6 +18,14 @@ import (
 
 var archivedStyles = words[centre.Style]{centre.Style_LIVE: "live", centre.Style_LIVE_RETURN: "live_return", centre.Style_MESSAGING: "messaging"}
 
+var ticketOrigins = words[conv.TicketOrigin]{
+	conv.TicketOrigin_TICKET_ORIGIN_ENTERED:   "entered",
+	conv.TicketOrigin_TICKET_ORIGIN_DELEGATED: "delegated",
+}
+
+// TicketOrigin returns the origin of a ticket as exports have it.
+func TicketOrigin(o conv.TicketOrigin) string { return ticketOrigins.at(o) }
+
 // Archived returns a conversation for an export, without what its events add.
 func Archived(v *conv.View, customer protocol.ArchivedCustomer, c *centre.Config) protocol.ArchivedConversation {
 	a := protocol.ArchivedConversation{

@@ -15,6 +15,7 @@ import (
 	"parley/engine/contact"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/identity"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/spelling"
@@ -96,6 +97,9 @@ func (n *ArchiveNames) Read(a *protocol.ArchivedConversation, customer id.ID, ca
 	if a.Priority != "" {
 		s.Priority = archivedWord(r, "priority", priorities, a.Priority)
 	}
+	if a.Origin != "" && r.supportsSince(identity.EnteredSince, "the origins of tickets") {
+		s.ImportedOrigin = archivedWord(r, "origin", ticketOrigins, a.Origin)
+	}
 	if a.Channel != "" {
 		if s.Channel = channel.Of(a.Channel).ID; channel.Name(s.Channel) != a.Channel {
 			r.fail("channel", a.Channel)
@@ -139,10 +143,14 @@ func (r *archiveReader) leaveOut(format string, args ...any) {
 
 // supports reports whether all nodes know what the imports of cluster version 5 have added. Otherwise it reports that as left out.
 func (r *archiveReader) supports(what string) bool {
-	if r.clusterVersion < contact.IdentifiedSince {
-		r.leaveOut("%s are left out, because they need cluster version %d", what, contact.IdentifiedSince)
+	return r.supportsSince(contact.IdentifiedSince, what)
+}
+
+func (r *archiveReader) supportsSince(version uint32, what string) bool {
+	if r.clusterVersion < version {
+		r.leaveOut("%s are left out, because they need cluster version %d", what, version)
 	}
-	return r.clusterVersion >= contact.IdentifiedSince
+	return r.clusterVersion >= version
 }
 
 func archivedWord[E ~int32](r *archiveReader, field string, all words[E], word string) E {

@@ -945,6 +945,56 @@ func (Result) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
 }
 
+// TicketOrigin is what a ticket gave access to in the centre from which it was imported (service/origin.go).
+type TicketOrigin int32
+
+const (
+	TicketOrigin_TICKET_ORIGIN_UNSET     TicketOrigin = 0 // its first events decide
+	TicketOrigin_TICKET_ORIGIN_ENTERED   TicketOrigin = 1
+	TicketOrigin_TICKET_ORIGIN_DELEGATED TicketOrigin = 2
+)
+
+// Enum value maps for TicketOrigin.
+var (
+	TicketOrigin_name = map[int32]string{
+		0: "TICKET_ORIGIN_UNSET",
+		1: "TICKET_ORIGIN_ENTERED",
+		2: "TICKET_ORIGIN_DELEGATED",
+	}
+	TicketOrigin_value = map[string]int32{
+		"TICKET_ORIGIN_UNSET":     0,
+		"TICKET_ORIGIN_ENTERED":   1,
+		"TICKET_ORIGIN_DELEGATED": 2,
+	}
+)
+
+func (x TicketOrigin) Enum() *TicketOrigin {
+	p := new(TicketOrigin)
+	*p = x
+	return p
+}
+
+func (x TicketOrigin) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (TicketOrigin) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[16].Descriptor()
+}
+
+func (TicketOrigin) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[16]
+}
+
+func (x TicketOrigin) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use TicketOrigin.Descriptor instead.
+func (TicketOrigin) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
+}
+
 type Addition_Kind int32
 
 const (
@@ -1005,11 +1055,11 @@ func (x Addition_Kind) String() string {
 }
 
 func (Addition_Kind) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[16].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[17].Descriptor()
 }
 
 func (Addition_Kind) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[16]
+	return &file_engine_msg_conv_conv_proto_enumTypes[17]
 }
 
 func (x Addition_Kind) Number() protoreflect.EnumNumber {
@@ -1054,11 +1104,11 @@ func (x TextRange_Field) String() string {
 }
 
 func (TextRange_Field) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[17].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[18].Descriptor()
 }
 
 func (TextRange_Field) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[17]
+	return &file_engine_msg_conv_conv_proto_enumTypes[18]
 }
 
 func (x TextRange_Field) Number() protoreflect.EnumNumber {
@@ -7970,6 +8020,7 @@ type Started struct {
 	Subject        string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"`
 	Origin         *Link                  `protobuf:"bytes,115,opt,name=origin,proto3" json:"origin,omitempty"` // the conversation from which an agent has created the ticket
 	Channel        Channel                `protobuf:"varint,16,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
+	ImportedOrigin TicketOrigin           `protobuf:"varint,1900,opt,name=imported_origin,json=importedOrigin,proto3,enum=parley.conv.TicketOrigin" json:"imported_origin,omitempty"` // since cluster version 6
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -8177,6 +8228,13 @@ func (x *Started) GetChannel() Channel {
 		return x.Channel
 	}
 	return Channel_CHANNEL_UNSET
+}
+
+func (x *Started) GetImportedOrigin() TicketOrigin {
+	if x != nil {
+		return x.ImportedOrigin
+	}
+	return TicketOrigin_TICKET_ORIGIN_UNSET
 }
 
 // KindSet makes a live conversation a ticket, or the reverse. The style of a ticket is messaging, and the presence of its customer does not
@@ -12856,7 +12914,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"TargetsSet\x12.\n" +
 	"\atargets\x18\x01 \x01(\v2\x14.parley.conv.TargetsR\atargets\x12,\n" +
-	"\aresults\x18\x02 \x03(\v2\x12.parley.conv.ClockR\aresults\"\x94\x06\n" +
+	"\aresults\x18\x02 \x03(\v2\x12.parley.conv.ClockR\aresults\"\xd9\x06\n" +
 	"\aStarted\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
@@ -12883,7 +12941,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04kind\x18q \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12\x1e\n" +
 	"\asubject\x18r \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12)\n" +
 	"\x06origin\x18s \x01(\v2\x11.parley.conv.LinkR\x06origin\x12.\n" +
-	"\achannel\x18\x10 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\"\xb3\x01\n" +
+	"\achannel\x18\x10 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x12C\n" +
+	"\x0fimported_origin\x18\xec\x0e \x01(\x0e2\x19.parley.conv.TicketOriginR\x0eimportedOrigin\"\xb3\x01\n" +
 	"\aKindSet\x12%\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12\x1e\n" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12\x1a\n" +
@@ -13413,7 +13472,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04NEAR\x10\x01\x12\a\n" +
 	"\x03MET\x10\x02\x12\n" +
 	"\n" +
-	"\x06MISSED\x10\x03B\x18Z\x16parley/engine/msg/convb\x06proto3"
+	"\x06MISSED\x10\x03*_\n" +
+	"\fTicketOrigin\x12\x17\n" +
+	"\x13TICKET_ORIGIN_UNSET\x10\x00\x12\x19\n" +
+	"\x15TICKET_ORIGIN_ENTERED\x10\x01\x12\x1b\n" +
+	"\x17TICKET_ORIGIN_DELEGATED\x10\x02B\x18Z\x16parley/engine/msg/convb\x06proto3"
 
 var (
 	file_engine_msg_conv_conv_proto_rawDescOnce sync.Once
@@ -13427,7 +13490,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 	return file_engine_msg_conv_conv_proto_rawDescData
 }
 
-var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 18)
+var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 19)
 var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 121)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
@@ -13446,374 +13509,376 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Handover)(0),                // 13: parley.conv.Handover
 	(Target)(0),                  // 14: parley.conv.Target
 	(Result)(0),                  // 15: parley.conv.Result
-	(Addition_Kind)(0),           // 16: parley.conv.Addition.Kind
-	(TextRange_Field)(0),         // 17: parley.conv.TextRange.Field
-	(*Attachment)(nil),           // 18: parley.conv.Attachment
-	(*Original)(nil),             // 19: parley.conv.Original
-	(*Rank)(nil),                 // 20: parley.conv.Rank
-	(*Wait)(nil),                 // 21: parley.conv.Wait
-	(*Command)(nil),              // 22: parley.conv.Command
-	(*Import)(nil),               // 23: parley.conv.Import
-	(*PastEvent)(nil),            // 24: parley.conv.PastEvent
-	(*ImportEnd)(nil),            // 25: parley.conv.ImportEnd
-	(*ImportState)(nil),          // 26: parley.conv.ImportState
-	(*ExpectOwner)(nil),          // 27: parley.conv.ExpectOwner
-	(*Start)(nil),                // 28: parley.conv.Start
-	(*CustomerAttributes)(nil),   // 29: parley.conv.CustomerAttributes
-	(*CreateTicket)(nil),         // 30: parley.conv.CreateTicket
-	(*Creation)(nil),             // 31: parley.conv.Creation
-	(*Link)(nil),                 // 32: parley.conv.Link
-	(*Ticket)(nil),               // 33: parley.conv.Ticket
-	(*Live)(nil),                 // 34: parley.conv.Live
-	(*SetContact)(nil),           // 35: parley.conv.SetContact
-	(*Record)(nil),               // 36: parley.conv.Record
-	(*Post)(nil),                 // 37: parley.conv.Post
-	(*Addition)(nil),             // 38: parley.conv.Addition
-	(*Choice)(nil),               // 39: parley.conv.Choice
-	(*ExternalAddress)(nil),      // 40: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 41: parley.conv.Receive
-	(*Delivery)(nil),             // 42: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 43: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 44: parley.conv.Resend
-	(*Messaging)(nil),            // 45: parley.conv.Messaging
-	(*MailPeople)(nil),           // 46: parley.conv.MailPeople
-	(*Forward)(nil),              // 47: parley.conv.Forward
-	(*PostWithActions)(nil),      // 48: parley.conv.PostWithActions
-	(*Offer)(nil),                // 49: parley.conv.Offer
-	(*Accept)(nil),               // 50: parley.conv.Accept
-	(*Decline)(nil),              // 51: parley.conv.Decline
-	(*Holds)(nil),                // 52: parley.conv.Holds
-	(*Withdraw)(nil),             // 53: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 54: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 55: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 56: parley.conv.Reroute
-	(*Resolve)(nil),              // 57: parley.conv.Resolve
-	(*Reopen)(nil),               // 58: parley.conv.Reopen
-	(*End)(nil),                  // 59: parley.conv.End
-	(*Delete)(nil),               // 60: parley.conv.Delete
-	(*Restore)(nil),              // 61: parley.conv.Restore
-	(*Erase)(nil),                // 62: parley.conv.Erase
-	(*Assign)(nil),               // 63: parley.conv.Assign
-	(*Unassign)(nil),             // 64: parley.conv.Unassign
-	(*Transfer)(nil),             // 65: parley.conv.Transfer
-	(*HandOver)(nil),             // 66: parley.conv.HandOver
-	(*Invite)(nil),               // 67: parley.conv.Invite
-	(*Leave)(nil),                // 68: parley.conv.Leave
-	(*SetStatus)(nil),            // 69: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 70: parley.conv.SetPriority
-	(*Skills)(nil),               // 71: parley.conv.Skills
-	(*Mute)(nil),                 // 72: parley.conv.Mute
-	(*Transcript)(nil),           // 73: parley.conv.Transcript
-	(*SendMail)(nil),             // 74: parley.conv.SendMail
-	(*Announce)(nil),             // 75: parley.conv.Announce
-	(*MailFailed)(nil),           // 76: parley.conv.MailFailed
-	(*Mail)(nil),                 // 77: parley.conv.Mail
-	(*Banned)(nil),               // 78: parley.conv.Banned
-	(*Rate)(nil),                 // 79: parley.conv.Rate
-	(*Connected)(nil),            // 80: parley.conv.Connected
-	(*Disconnected)(nil),         // 81: parley.conv.Disconnected
-	(*Reply)(nil),                // 82: parley.conv.Reply
-	(*Event)(nil),                // 83: parley.conv.Event
-	(*BotAssigned)(nil),          // 84: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 85: parley.conv.HandedOver
-	(*BotState)(nil),             // 86: parley.conv.BotState
-	(*RuleTimer)(nil),            // 87: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 88: parley.conv.RuleActed
-	(*RuleState)(nil),            // 89: parley.conv.RuleState
-	(*Clock)(nil),                // 90: parley.conv.Clock
-	(*Targets)(nil),              // 91: parley.conv.Targets
-	(*TargetsSet)(nil),           // 92: parley.conv.TargetsSet
-	(*Started)(nil),              // 93: parley.conv.Started
-	(*KindSet)(nil),              // 94: parley.conv.KindSet
-	(*Unattended)(nil),           // 95: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 96: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 97: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 98: parley.conv.Posted
-	(*Queued)(nil),               // 99: parley.conv.Queued
-	(*Overflow)(nil),             // 100: parley.conv.Overflow
-	(*Offered)(nil),              // 101: parley.conv.Offered
-	(*OfferEnded)(nil),           // 102: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 103: parley.conv.Assigned
-	(*Seeking)(nil),              // 104: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 105: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 106: parley.conv.Resolved
-	(*Reopened)(nil),             // 107: parley.conv.Reopened
-	(*Closed)(nil),               // 108: parley.conv.Closed
-	(*Unassigned)(nil),           // 109: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 110: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 111: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 112: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 113: parley.conv.Rated
-	(*NotHeld)(nil),              // 114: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 115: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 116: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 117: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 118: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 119: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 120: parley.conv.ActionRefused
-	(*Muted)(nil),                // 121: parley.conv.Muted
-	(*MessageRef)(nil),           // 122: parley.conv.MessageRef
-	(*Redaction)(nil),            // 123: parley.conv.Redaction
-	(*TextRange)(nil),            // 124: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 125: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 126: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 127: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 128: parley.conv.MailPlanned
-	(*Joined)(nil),               // 129: parley.conv.Joined
-	(*Left)(nil),                 // 130: parley.conv.Left
-	(*Transferred)(nil),          // 131: parley.conv.Transferred
-	(*Marks)(nil),                // 132: parley.conv.Marks
-	(*Mark)(nil),                 // 133: parley.conv.Mark
-	(*View)(nil),                 // 134: parley.conv.View
-	(*State)(nil),                // 135: parley.conv.State
-	(*MailLedger)(nil),           // 136: parley.conv.MailLedger
-	(*MailRange)(nil),            // 137: parley.conv.MailRange
-	nil,                          // 138: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 139: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 140: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 141: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 142: parley.event.Actor
-	(*centre.Value)(nil),         // 143: parley.centre.Value
-	(centre.Style)(0),            // 144: parley.centre.Style
-	(*act.Action)(nil),           // 145: parley.act.Action
+	(TicketOrigin)(0),            // 16: parley.conv.TicketOrigin
+	(Addition_Kind)(0),           // 17: parley.conv.Addition.Kind
+	(TextRange_Field)(0),         // 18: parley.conv.TextRange.Field
+	(*Attachment)(nil),           // 19: parley.conv.Attachment
+	(*Original)(nil),             // 20: parley.conv.Original
+	(*Rank)(nil),                 // 21: parley.conv.Rank
+	(*Wait)(nil),                 // 22: parley.conv.Wait
+	(*Command)(nil),              // 23: parley.conv.Command
+	(*Import)(nil),               // 24: parley.conv.Import
+	(*PastEvent)(nil),            // 25: parley.conv.PastEvent
+	(*ImportEnd)(nil),            // 26: parley.conv.ImportEnd
+	(*ImportState)(nil),          // 27: parley.conv.ImportState
+	(*ExpectOwner)(nil),          // 28: parley.conv.ExpectOwner
+	(*Start)(nil),                // 29: parley.conv.Start
+	(*CustomerAttributes)(nil),   // 30: parley.conv.CustomerAttributes
+	(*CreateTicket)(nil),         // 31: parley.conv.CreateTicket
+	(*Creation)(nil),             // 32: parley.conv.Creation
+	(*Link)(nil),                 // 33: parley.conv.Link
+	(*Ticket)(nil),               // 34: parley.conv.Ticket
+	(*Live)(nil),                 // 35: parley.conv.Live
+	(*SetContact)(nil),           // 36: parley.conv.SetContact
+	(*Record)(nil),               // 37: parley.conv.Record
+	(*Post)(nil),                 // 38: parley.conv.Post
+	(*Addition)(nil),             // 39: parley.conv.Addition
+	(*Choice)(nil),               // 40: parley.conv.Choice
+	(*ExternalAddress)(nil),      // 41: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 42: parley.conv.Receive
+	(*Delivery)(nil),             // 43: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 44: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 45: parley.conv.Resend
+	(*Messaging)(nil),            // 46: parley.conv.Messaging
+	(*MailPeople)(nil),           // 47: parley.conv.MailPeople
+	(*Forward)(nil),              // 48: parley.conv.Forward
+	(*PostWithActions)(nil),      // 49: parley.conv.PostWithActions
+	(*Offer)(nil),                // 50: parley.conv.Offer
+	(*Accept)(nil),               // 51: parley.conv.Accept
+	(*Decline)(nil),              // 52: parley.conv.Decline
+	(*Holds)(nil),                // 53: parley.conv.Holds
+	(*Withdraw)(nil),             // 54: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 55: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 56: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 57: parley.conv.Reroute
+	(*Resolve)(nil),              // 58: parley.conv.Resolve
+	(*Reopen)(nil),               // 59: parley.conv.Reopen
+	(*End)(nil),                  // 60: parley.conv.End
+	(*Delete)(nil),               // 61: parley.conv.Delete
+	(*Restore)(nil),              // 62: parley.conv.Restore
+	(*Erase)(nil),                // 63: parley.conv.Erase
+	(*Assign)(nil),               // 64: parley.conv.Assign
+	(*Unassign)(nil),             // 65: parley.conv.Unassign
+	(*Transfer)(nil),             // 66: parley.conv.Transfer
+	(*HandOver)(nil),             // 67: parley.conv.HandOver
+	(*Invite)(nil),               // 68: parley.conv.Invite
+	(*Leave)(nil),                // 69: parley.conv.Leave
+	(*SetStatus)(nil),            // 70: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 71: parley.conv.SetPriority
+	(*Skills)(nil),               // 72: parley.conv.Skills
+	(*Mute)(nil),                 // 73: parley.conv.Mute
+	(*Transcript)(nil),           // 74: parley.conv.Transcript
+	(*SendMail)(nil),             // 75: parley.conv.SendMail
+	(*Announce)(nil),             // 76: parley.conv.Announce
+	(*MailFailed)(nil),           // 77: parley.conv.MailFailed
+	(*Mail)(nil),                 // 78: parley.conv.Mail
+	(*Banned)(nil),               // 79: parley.conv.Banned
+	(*Rate)(nil),                 // 80: parley.conv.Rate
+	(*Connected)(nil),            // 81: parley.conv.Connected
+	(*Disconnected)(nil),         // 82: parley.conv.Disconnected
+	(*Reply)(nil),                // 83: parley.conv.Reply
+	(*Event)(nil),                // 84: parley.conv.Event
+	(*BotAssigned)(nil),          // 85: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 86: parley.conv.HandedOver
+	(*BotState)(nil),             // 87: parley.conv.BotState
+	(*RuleTimer)(nil),            // 88: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 89: parley.conv.RuleActed
+	(*RuleState)(nil),            // 90: parley.conv.RuleState
+	(*Clock)(nil),                // 91: parley.conv.Clock
+	(*Targets)(nil),              // 92: parley.conv.Targets
+	(*TargetsSet)(nil),           // 93: parley.conv.TargetsSet
+	(*Started)(nil),              // 94: parley.conv.Started
+	(*KindSet)(nil),              // 95: parley.conv.KindSet
+	(*Unattended)(nil),           // 96: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 97: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 98: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 99: parley.conv.Posted
+	(*Queued)(nil),               // 100: parley.conv.Queued
+	(*Overflow)(nil),             // 101: parley.conv.Overflow
+	(*Offered)(nil),              // 102: parley.conv.Offered
+	(*OfferEnded)(nil),           // 103: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 104: parley.conv.Assigned
+	(*Seeking)(nil),              // 105: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 106: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 107: parley.conv.Resolved
+	(*Reopened)(nil),             // 108: parley.conv.Reopened
+	(*Closed)(nil),               // 109: parley.conv.Closed
+	(*Unassigned)(nil),           // 110: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 111: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 112: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 113: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 114: parley.conv.Rated
+	(*NotHeld)(nil),              // 115: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 116: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 117: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 118: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 119: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 120: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 121: parley.conv.ActionRefused
+	(*Muted)(nil),                // 122: parley.conv.Muted
+	(*MessageRef)(nil),           // 123: parley.conv.MessageRef
+	(*Redaction)(nil),            // 124: parley.conv.Redaction
+	(*TextRange)(nil),            // 125: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 126: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 127: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 128: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 129: parley.conv.MailPlanned
+	(*Joined)(nil),               // 130: parley.conv.Joined
+	(*Left)(nil),                 // 131: parley.conv.Left
+	(*Transferred)(nil),          // 132: parley.conv.Transferred
+	(*Marks)(nil),                // 133: parley.conv.Marks
+	(*Mark)(nil),                 // 134: parley.conv.Mark
+	(*View)(nil),                 // 135: parley.conv.View
+	(*State)(nil),                // 136: parley.conv.State
+	(*MailLedger)(nil),           // 137: parley.conv.MailLedger
+	(*MailRange)(nil),            // 138: parley.conv.MailRange
+	nil,                          // 139: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 140: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 141: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 142: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 143: parley.event.Actor
+	(*centre.Value)(nil),         // 144: parley.centre.Value
+	(centre.Style)(0),            // 145: parley.centre.Style
+	(*act.Action)(nil),           // 146: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	139, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	21,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
-	28,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
-	23,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
-	37,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	49,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	50,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	51,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	52,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	53,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	54,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	57,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	58,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	59,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	63,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	64,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	79,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	80,  // 17: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	81,  // 18: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	55,  // 19: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	56,  // 20: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	140, // 21: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	141, // 22: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	65,  // 23: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	66,  // 24: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	69,  // 25: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	70,  // 26: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	48,  // 27: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	71,  // 28: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	72,  // 29: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	67,  // 30: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	68,  // 31: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	35,  // 32: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	122, // 33: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	123, // 34: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	78,  // 35: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	33,  // 36: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	73,  // 37: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	76,  // 38: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	74,  // 39: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	75,  // 40: parley.conv.Command.announce:type_name -> parley.conv.Announce
-	41,  // 41: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	43,  // 42: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	44,  // 43: parley.conv.Command.resend:type_name -> parley.conv.Resend
-	19,  // 44: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	32,  // 45: parley.conv.Command.link:type_name -> parley.conv.Link
-	30,  // 46: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	60,  // 47: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	61,  // 48: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	34,  // 49: parley.conv.Command.live:type_name -> parley.conv.Live
-	62,  // 50: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	29,  // 51: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	27,  // 52: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	93,  // 53: parley.conv.Import.started:type_name -> parley.conv.Started
-	24,  // 54: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	25,  // 55: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	142, // 56: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	83,  // 57: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	143, // 58: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	113, // 59: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	139, // 60: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	144, // 61: parley.conv.Start.style:type_name -> parley.centre.Style
-	37,  // 62: parley.conv.Start.message:type_name -> parley.conv.Post
-	143, // 63: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	140, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	22,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	29,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	24,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
+	38,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
+	50,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	51,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	52,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	53,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	54,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	55,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	58,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	59,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	60,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	64,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	65,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	80,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	81,  // 17: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	82,  // 18: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	56,  // 19: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	57,  // 20: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	141, // 21: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	142, // 22: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	66,  // 23: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	67,  // 24: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	70,  // 25: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	71,  // 26: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	49,  // 27: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	72,  // 28: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	73,  // 29: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	68,  // 30: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	69,  // 31: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	36,  // 32: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	123, // 33: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	124, // 34: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	79,  // 35: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	34,  // 36: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	74,  // 37: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	77,  // 38: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	75,  // 39: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	76,  // 40: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	42,  // 41: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	44,  // 42: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	45,  // 43: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	20,  // 44: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	33,  // 45: parley.conv.Command.link:type_name -> parley.conv.Link
+	31,  // 46: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	61,  // 47: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	62,  // 48: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	35,  // 49: parley.conv.Command.live:type_name -> parley.conv.Live
+	63,  // 50: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	30,  // 51: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	28,  // 52: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	94,  // 53: parley.conv.Import.started:type_name -> parley.conv.Started
+	25,  // 54: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	26,  // 55: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	143, // 56: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	84,  // 57: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	144, // 58: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	114, // 59: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	140, // 60: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	145, // 61: parley.conv.Start.style:type_name -> parley.centre.Style
+	38,  // 62: parley.conv.Start.message:type_name -> parley.conv.Post
+	144, // 63: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 64: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	31,  // 65: parley.conv.Start.created:type_name -> parley.conv.Creation
-	143, // 66: parley.conv.Start.form:type_name -> parley.centre.Value
-	143, // 67: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	143, // 68: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	32,  // 65: parley.conv.Start.created:type_name -> parley.conv.Creation
+	144, // 66: parley.conv.Start.form:type_name -> parley.centre.Value
+	144, // 67: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	144, // 68: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
 	8,   // 69: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	32,  // 70: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	33,  // 70: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	8,   // 71: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
 	4,   // 72: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 73: parley.conv.Link.status:type_name -> parley.conv.Status
-	37,  // 74: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	143, // 75: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	143, // 76: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	36,  // 77: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	18,  // 78: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	39,  // 79: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	40,  // 80: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	46,  // 81: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	47,  // 82: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	38,  // 83: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	16,  // 84: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	37,  // 85: parley.conv.Receive.message:type_name -> parley.conv.Post
+	38,  // 74: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	144, // 75: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	144, // 76: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	37,  // 77: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	19,  // 78: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	40,  // 79: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	41,  // 80: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	47,  // 81: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	48,  // 82: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	39,  // 83: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	17,  // 84: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	38,  // 85: parley.conv.Receive.message:type_name -> parley.conv.Post
 	9,   // 86: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	42,  // 87: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	40,  // 88: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	42,  // 89: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	37,  // 90: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	145, // 91: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	120, // 92: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	43,  // 87: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	41,  // 88: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	43,  // 89: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	38,  // 90: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	146, // 91: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	121, // 92: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
 	10,  // 93: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
 	0,   // 94: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	139, // 95: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	140, // 95: parley.conv.Skills.required:type_name -> parley.centre.Requirement
 	11,  // 96: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
 	12,  // 97: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	145, // 98: parley.conv.Reply.action:type_name -> parley.act.Action
-	93,  // 99: parley.conv.Event.started:type_name -> parley.conv.Started
-	98,  // 100: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	99,  // 101: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	101, // 102: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	102, // 103: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	103, // 104: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	104, // 105: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	105, // 106: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	106, // 107: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	107, // 108: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	108, // 109: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	109, // 110: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	110, // 111: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	111, // 112: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	112, // 113: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	113, // 114: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	114, // 115: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	115, // 116: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	125, // 117: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	116, // 118: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	117, // 119: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	140, // 120: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	141, // 121: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	118, // 122: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	119, // 123: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	120, // 124: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	71,  // 125: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	121, // 126: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	126, // 127: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	127, // 128: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	129, // 129: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	130, // 130: parley.conv.Event.left:type_name -> parley.conv.Left
-	84,  // 131: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	85,  // 132: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	131, // 133: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	35,  // 134: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	122, // 135: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	123, // 136: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	78,  // 137: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	94,  // 138: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	128, // 139: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	77,  // 140: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	42,  // 141: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	19,  // 142: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	32,  // 143: parley.conv.Event.linked:type_name -> parley.conv.Link
-	95,  // 144: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	97,  // 145: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	96,  // 146: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	60,  // 147: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	61,  // 148: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	62,  // 149: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	29,  // 150: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	87,  // 151: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	88,  // 152: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	92,  // 153: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	146, // 98: parley.conv.Reply.action:type_name -> parley.act.Action
+	94,  // 99: parley.conv.Event.started:type_name -> parley.conv.Started
+	99,  // 100: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	100, // 101: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	102, // 102: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	103, // 103: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	104, // 104: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	105, // 105: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	106, // 106: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	107, // 107: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	108, // 108: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	109, // 109: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	110, // 110: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	111, // 111: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	112, // 112: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	113, // 113: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	114, // 114: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	115, // 115: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	116, // 116: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	126, // 117: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	117, // 118: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	118, // 119: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	141, // 120: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	142, // 121: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	119, // 122: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	120, // 123: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	121, // 124: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	72,  // 125: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	122, // 126: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	127, // 127: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	128, // 128: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	130, // 129: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	131, // 130: parley.conv.Event.left:type_name -> parley.conv.Left
+	85,  // 131: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	86,  // 132: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	132, // 133: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	36,  // 134: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	123, // 135: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	124, // 136: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	79,  // 137: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	95,  // 138: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	129, // 139: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	78,  // 140: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	43,  // 141: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	20,  // 142: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	33,  // 143: parley.conv.Event.linked:type_name -> parley.conv.Link
+	96,  // 144: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	98,  // 145: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	97,  // 146: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	61,  // 147: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	62,  // 148: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	63,  // 149: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	30,  // 150: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	88,  // 151: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	89,  // 152: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	93,  // 153: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
 	13,  // 154: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
 	13,  // 155: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	87,  // 156: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	143, // 157: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	88,  // 156: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	144, // 157: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
 	14,  // 158: parley.conv.Clock.target:type_name -> parley.conv.Target
 	15,  // 159: parley.conv.Clock.result:type_name -> parley.conv.Result
-	90,  // 160: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	90,  // 161: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	91,  // 162: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	90,  // 163: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	144, // 164: parley.conv.Started.style:type_name -> parley.centre.Style
+	91,  // 160: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	91,  // 161: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	92,  // 162: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	91,  // 163: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	145, // 164: parley.conv.Started.style:type_name -> parley.centre.Style
 	4,   // 165: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	32,  // 166: parley.conv.Started.origin:type_name -> parley.conv.Link
+	33,  // 166: parley.conv.Started.origin:type_name -> parley.conv.Link
 	5,   // 167: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 168: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	144, // 169: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	18,  // 170: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	39,  // 171: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	40,  // 172: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	46,  // 173: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	38,  // 174: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	20,  // 175: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	100, // 176: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 177: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 178: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 179: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 180: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 181: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 182: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 183: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	145, // 184: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	122, // 185: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	124, // 186: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	17,  // 187: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 188: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 189: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	138, // 190: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	144, // 191: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 192: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 193: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 194: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 195: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	26,  // 196: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	98,  // 197: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 198: parley.conv.View.kind:type_name -> parley.conv.Kind
-	32,  // 199: parley.conv.View.links:type_name -> parley.conv.Link
-	20,  // 200: parley.conv.View.rank:type_name -> parley.conv.Rank
-	132, // 201: parley.conv.View.marks:type_name -> parley.conv.Marks
-	143, // 202: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 203: parley.conv.View.channel:type_name -> parley.conv.Channel
-	45,  // 204: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	86,  // 205: parley.conv.View.bot:type_name -> parley.conv.BotState
-	126, // 206: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	36,  // 207: parley.conv.View.record:type_name -> parley.conv.Record
-	91,  // 208: parley.conv.View.targets:type_name -> parley.conv.Targets
-	144, // 209: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 210: parley.conv.State.kind:type_name -> parley.conv.Kind
-	32,  // 211: parley.conv.State.links:type_name -> parley.conv.Link
-	26,  // 212: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 213: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 214: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 215: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 216: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	20,  // 217: parley.conv.State.rank:type_name -> parley.conv.Rank
-	104, // 218: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	98,  // 219: parley.conv.State.last:type_name -> parley.conv.Posted
-	143, // 220: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 221: parley.conv.State.channel:type_name -> parley.conv.Channel
-	45,  // 222: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	86,  // 223: parley.conv.State.bot:type_name -> parley.conv.BotState
-	126, // 224: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	36,  // 225: parley.conv.State.record:type_name -> parley.conv.Record
-	136, // 226: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	91,  // 227: parley.conv.State.targets:type_name -> parley.conv.Targets
-	89,  // 228: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	137, // 229: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	133, // 230: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	231, // [231:231] is the sub-list for method output_type
-	231, // [231:231] is the sub-list for method input_type
-	231, // [231:231] is the sub-list for extension type_name
-	231, // [231:231] is the sub-list for extension extendee
-	0,   // [0:231] is the sub-list for field type_name
+	16,  // 168: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 169: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	145, // 170: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	19,  // 171: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	40,  // 172: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	41,  // 173: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	47,  // 174: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	39,  // 175: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	21,  // 176: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	101, // 177: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 178: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 179: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 180: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 181: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 182: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 183: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 184: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	146, // 185: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	123, // 186: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	125, // 187: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	18,  // 188: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 189: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 190: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	139, // 191: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	145, // 192: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 193: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 194: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 195: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 196: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	27,  // 197: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	99,  // 198: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 199: parley.conv.View.kind:type_name -> parley.conv.Kind
+	33,  // 200: parley.conv.View.links:type_name -> parley.conv.Link
+	21,  // 201: parley.conv.View.rank:type_name -> parley.conv.Rank
+	133, // 202: parley.conv.View.marks:type_name -> parley.conv.Marks
+	144, // 203: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 204: parley.conv.View.channel:type_name -> parley.conv.Channel
+	46,  // 205: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	87,  // 206: parley.conv.View.bot:type_name -> parley.conv.BotState
+	127, // 207: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	37,  // 208: parley.conv.View.record:type_name -> parley.conv.Record
+	92,  // 209: parley.conv.View.targets:type_name -> parley.conv.Targets
+	145, // 210: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 211: parley.conv.State.kind:type_name -> parley.conv.Kind
+	33,  // 212: parley.conv.State.links:type_name -> parley.conv.Link
+	27,  // 213: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 214: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 215: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 216: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 217: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	21,  // 218: parley.conv.State.rank:type_name -> parley.conv.Rank
+	105, // 219: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	99,  // 220: parley.conv.State.last:type_name -> parley.conv.Posted
+	144, // 221: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 222: parley.conv.State.channel:type_name -> parley.conv.Channel
+	46,  // 223: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	87,  // 224: parley.conv.State.bot:type_name -> parley.conv.BotState
+	127, // 225: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	37,  // 226: parley.conv.State.record:type_name -> parley.conv.Record
+	137, // 227: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	92,  // 228: parley.conv.State.targets:type_name -> parley.conv.Targets
+	90,  // 229: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	138, // 230: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	134, // 231: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	232, // [232:232] is the sub-list for method output_type
+	232, // [232:232] is the sub-list for method input_type
+	232, // [232:232] is the sub-list for extension type_name
+	232, // [232:232] is the sub-list for extension extendee
+	0,   // [0:232] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -13935,7 +14000,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
-			NumEnums:      18,
+			NumEnums:      19,
 			NumMessages:   121,
 			NumExtensions: 0,
 			NumServices:   0,

@@ -7837,6 +7837,13 @@ func (m *Started) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.ImportedOrigin != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ImportedOrigin))
+		i--
+		dAtA[i] = 0x76
+		i--
+		dAtA[i] = 0xe0
+	}
 	if m.QueueByRule {
 		i--
 		if m.QueueByRule {
@@ -15761,6 +15768,9 @@ func (m *Started) SizeVT() (n int) {
 	}
 	if m.QueueByRule {
 		n += 3
+	}
+	if m.ImportedOrigin != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.ImportedOrigin))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -34855,6 +34865,25 @@ func (m *Started) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.QueueByRule = bool(v != 0)
+		case 1900:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ImportedOrigin", wireType)
+			}
+			m.ImportedOrigin = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.ImportedOrigin |= TicketOrigin(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

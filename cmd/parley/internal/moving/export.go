@@ -150,7 +150,8 @@ func (x *exporter) conversations(ctx context.Context) error {
 		}
 		for _, c := range page.Conversations {
 			if c.ID == begun.ID {
-				c.Queue, c.Kind, c.Style, c.Consent, c.Events = begun.Queue, begun.Kind, begun.Style, begun.Consent, append(begun.Events, c.Events...)
+				c.Queue, c.Kind, c.Style, c.Consent = begun.Queue, begun.Kind, begun.Style, begun.Consent
+				c.Origin, c.Events = begun.Origin, append(begun.Events, c.Events...)
 			}
 			if c.More {
 				begun = c
