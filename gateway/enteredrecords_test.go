@@ -217,3 +217,26 @@ func TestTheBanOfUnconfirmedEmailDoesNotRefuseTheCustomer(t *testing.T) {
 		h.mail(hrInbox, eva, "Eva", nil) // fails if she is banned
 	})
 }
+
+func TestTheTicketsOfEachSignedAddressAreExportedAndErased(t *testing.T) {
+	withHRAt(t, 0, func(h *hrCentre) {
+		const married, writes = "eva.married@example.org", "eva.writes@example.org"
+		her := id.Ref{Kind: id.Contact, ID: h.newKey()}
+		want := map[string]bool{h.mail(hrInbox, writes, "Eva", nil): false} // that record is a customer of its own
+		for _, address := range []string{eva, writes, married} {
+			signIn := &ctc.SignIn{Browser: her.ID.Bytes(), Token: []byte(address), ValidMs: 60_000, Email: address}
+			h.backend.Do(event.Customer(her.ID), her, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: signIn}})
+			want[h.ticket(h.apiKey, protocol.Ticket{Email: address})] = true
+			want[h.ticket(h.admin, protocol.Ticket{Email: address})] = address != writes
+		}
+		export := string(h.ask(h.admin, "export_contact", protocol.ExportContact{Contact: her.String(), Notes: true}).body)
+		h.expect("", h.admin, "erase", protocol.Erase{Contact: her.String()})
+		time.Sleep(10 * time.Second)
+		for ticket, included := range want {
+			exported, erased := strings.Contains(export, ticket), h.isErased(ticket)
+			if exported != included || erased != included {
+				h.t.Errorf("%s: exported %v, erased %v, want %v", ticket, exported, erased, included)
+			}
+		}
+	})
+}

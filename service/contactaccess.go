@@ -164,11 +164,15 @@ func (x *Exec) groups(ctx context.Context, card *ctc.View) (map[id.ID]*recordGro
 		}
 		g := groups[key]
 		g.lines, g.records = append(g.lines, v.Conversations...), append(g.records, v)
-		// The customer was imported without a conversation, or new tickets have displaced the older conversations.
-		older := len(v.Conversations) == 0 || v.Since < v.Conversations[0].At
-		g.hidden = g.hidden || older && (contact.MayHaveDropped(v) || !x.keyHasUser(v))
+		g.hidden = g.hidden || predatesItsLines(v) && (contact.MayHaveDropped(v) || !x.keyHasUser(v))
 	}
 	return groups, nil
+}
+
+// predatesItsLines reports whether a customer was imported without a conversation, or new tickets have displaced
+// the older conversations from the record.
+func predatesItsLines(v *ctc.View) bool {
+	return len(v.Conversations) == 0 || v.Since < v.Conversations[0].At
 }
 
 // unrelatedGroups returns the groups of a card in which the caller reads nothing but entered tickets.

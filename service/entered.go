@@ -77,31 +77,49 @@ func (x *Exec) hasAccess(ctx context.Context, record id.ID) (bool, *protocol.Err
 	return err == nil, Passing(err)
 }
 
-// NewestEntered returns the newest entered records of a customer, whom LoadContact has read.
+// NewestEntered returns the newest records with tickets that were entered for a customer, whom
+// LoadContact has read. It reads no log whose length is not bounded.
 func (e *Env) NewestEntered(ctx context.Context, customer *ctc.View) ([]*ctc.View, *protocol.Error) {
-	return e.enteredOf(ctx, customer, e.EnteredFor)
-}
-
-// AllEntered is NewestEntered without a limit.
-func (e *Env) AllEntered(ctx context.Context, customer *ctc.View) ([]*ctc.View, *protocol.Error) {
-	return e.enteredOf(ctx, customer, e.allEnteredFor)
-}
-
-// enteredOf leaves out the records that an agent has merged into anything but each other.
-func (e *Env) enteredOf(
-	ctx context.Context, customer *ctc.View, find func(context.Context, string) ([]*ctc.View, *protocol.Error),
-) ([]*ctc.View, *protocol.Error) {
 	addresses, err := e.mailAddresses(ctx, customer)
 	if err != nil {
 		return nil, err
 	}
+	return e.enteredOf(ctx, customer, addresses, e.EnteredFor)
+}
+
+// AllEntered is NewestEntered without a limit, and also for the addresses that the site has signed earlier.
+func (e *Env) AllEntered(ctx context.Context, customer *ctc.View) ([]*ctc.View, *protocol.Error) {
+	addresses, err := e.mailAddresses(ctx, customer)
+	if err != nil {
+		return nil, err
+	}
+	signed, err := e.signedAddresses(ctx, customer)
+	if err != nil {
+		return nil, err
+	}
+	return e.enteredOf(ctx, customer, append(addresses, signed...), e.allEnteredFor)
+}
+
+// enteredOf leaves out the records that an agent has merged into anything but each other.
+func (e *Env) enteredOf(
+	ctx context.Context, customer *ctc.View, addresses []string,
+	find func(context.Context, string) ([]*ctc.View, *protocol.Error),
+) ([]*ctc.View, *protocol.Error) {
 	var all []*ctc.View
-	for _, address := range addresses {
+	slices.Sort(addresses)
+	for _, address := range slices.Compact(addresses) {
 		found, err := find(ctx, address)
 		if err != nil {
 			return nil, err
 		}
 		all = append(all, found...)
+		record, err := e.recordWithoutCustomer(ctx, address, customer)
+		if err != nil {
+			return nil, err
+		}
+		if record != nil {
+			all = append(all, record)
+		}
 	}
 	found := map[id.ID]bool{}
 	for _, v := range all {
@@ -141,8 +159,54 @@ func (e *Env) mailAddresses(ctx context.Context, customer *ctc.View) ([]string, 
 			}
 		}
 	}
-	slices.Sort(addresses)
-	return slices.Compact(addresses), nil
+	return addresses, nil
+}
+
+// signedAddresses returns all addresses with which the records of a customer have signed in.
+func (e *Env) signedAddresses(ctx context.Context, customer *ctc.View) ([]string, *protocol.Error) {
+	records := [][]byte{customer.Id}
+	for _, m := range customer.Merged {
+		records = append(records, m.Contact)
+	}
+	var addresses []string
+	for _, record := range records {
+		ref := id.Ref{Kind: id.Contact, ID: id.FromBytes(record)}
+		failed := backend.EachEventOf(ctx, e.Backend, ref, func(e *event.Event) bool {
+			body, _ := e.Body.(*ctc.Event)
+			if address := body.GetSignedIn().GetEmail(); address != "" {
+				addresses = append(addresses, address)
+			}
+			return true
+		})
+		if failed != nil {
+			return nil, Fault(failed)
+		}
+	}
+	return addresses, nil
+}
+
+// recordWithoutCustomer returns the record of an address if it has nothing but tickets that others
+// have created, and nil otherwise. A caller with access to all queues creates such a record for
+// the address of a customer who has only signed in.
+func (e *Env) recordWithoutCustomer(
+	ctx context.Context, address string, customer *ctc.View,
+) (*ctc.View, *protocol.Error) {
+	record := contact.ByEmail(e.Backend.Derive, address)
+	if record == id.FromBytes(customer.Id) {
+		return nil, nil
+	}
+	v, err := ViewOf[*ctc.View](ctx, e.Backend, id.Ref{Kind: id.Contact, ID: record})
+	if v == nil || v.Email != address || v.Into != nil || len(v.Merged) > 0 || predatesItsLines(v) {
+		return nil, err
+	}
+	origins := e.Origins()
+	for _, line := range v.Conversations {
+		o, err := origins.read(ctx, id.FromBytes(line.Conversation))
+		if err != nil || o == byCustomer {
+			return nil, err
+		}
+	}
+	return v, nil
 }
 
 // EnteredFor returns the newest entered records that have an address, oldest first.
