@@ -4,7 +4,7 @@ package protocol
 type SavedView struct {
 	View    string `json:"view" class:"plain"`
 	Name    string `json:"name" class:"mixed"`
-	Query   string `json:"query" class:"text" doc:"its filters, columns and order, as in the address of the console's list: status=snoozed&by=-idle"`
+	Query   string `json:"query" class:"query" doc:"its filters, columns and order, as in the address of the console's list: status=snoozed&by=-idle"`
 	Shared  bool   `json:"shared"`
 	Editing bool   `json:"editing" doc:"whether you may change it"`
 }

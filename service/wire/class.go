@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"net/url"
 	"reflect"
 	"regexp"
 	"strings"
@@ -30,6 +31,7 @@ const (
 	classDelivery  class = "delivery"  // the reason of a DeliveryBody
 	classCondition class = "condition" // the value of a Condition
 	classAction    class = "action"    // the value of an Action
+	classQuery     class = "query"     // the query of a SavedView
 )
 
 // text returns a string as the reader gets it. parent is the struct that contains it.
@@ -54,6 +56,8 @@ func (p projection) text(s string, tag class, parent reflect.Value) string {
 		return maskCondition(parent.Interface().(protocol.Condition), p.config)
 	case classAction:
 		return maskAction(parent.Interface().(protocol.Action))
+	case classQuery:
+		return maskQuery(parent.Interface().(protocol.SavedView), p.config)
 	}
 	if s == "" { // agents need to know whether a customer can be reached
 		return s
@@ -95,6 +99,31 @@ func maskCondition(one protocol.Condition, c *centre.Config) string {
 		return contactmask.Placeholder
 	}
 	return contactmask.Text(one.Value)
+}
+
+// maskQuery returns the query of a view. A view that is not shared has only what its reader has typed.
+func maskQuery(view protocol.SavedView, c *centre.Config) string {
+	if !view.Shared {
+		return view.Query
+	}
+	query, _ := url.ParseQuery(view.Query) // it returns the pairs that it can read
+	ofCustomers := c.Attribute(query.Get("attribute")).GetSubject() == centre.Subject_CONTACT
+	pairs := strings.Split(view.Query, "&")
+	for i, pair := range pairs {
+		key, escaped, _ := strings.Cut(pair, "=")
+		value, err := url.QueryUnescape(escaped)
+		masked := contactmask.Addresses(value)
+		switch {
+		case err != nil, key == "value" && ofCustomers:
+			masked = contactmask.Placeholder
+		case key == "text":
+			masked = contactmask.Text(value)
+		}
+		if masked != value {
+			pairs[i] = key + "=" + url.QueryEscape(masked)
+		}
+	}
+	return strings.Join(pairs, "&")
 }
 
 // mention matches the mention of an agent or a team, whose id can have as many digits in a row as

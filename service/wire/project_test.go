@@ -17,6 +17,8 @@ var (
 	withAliases = &centre.Config{
 		Agents:  map[id.ID]*centre.Agent{{1}: {Name: "Marta Kowalczyk", Alias: "Mia"}},
 		Inboxes: map[id.ID]*centre.Inbox{{2}: {Name: "Shop (internal)", PublicName: "Shop"}},
+
+		Attributes: map[id.ID]*centre.Attribute{{4}: {Key: "city", Subject: centre.Subject_CONTACT}},
 	}
 )
 
@@ -89,6 +91,14 @@ func TestProject(t *testing.T) {
 		{"a condition", masked,
 			protocol.AuditChange{To: []protocol.Condition{{Field: "email", Op: "contains", Value: "anna"}}},
 			`"value":"•••"`},
+		{"a shared view", masked,
+			protocol.SavedView{Shared: true, Query: "queue=que_0123456789&text=a%40b.example+0171+1234567"},
+			`text=%E2%80%A2%E2%80%A2%E2%80%A2+%E2%80%A2%E2%80%A2%E2%80%A2"`},
+		{"the ids in a shared view", masked,
+			protocol.SavedView{Shared: true, Query: "queue=que_0123456789"}, `"queue=que_0123456789"`},
+		{"a customer's attribute in a shared view", masked,
+			protocol.SavedView{Shared: true, Query: "attribute=city&value=Kiel"}, `value=%E2%80%A2%E2%80%A2%E2%80%A2"`},
+		{"one's own view", masked, protocol.SavedView{Query: "text=" + address}, `"text=a@b.example"`},
 		{"an action", masked,
 			protocol.Rule{Actions: []protocol.Action{{Do: "note", Value: "@" + marta + " call " + phone}}},
 			`"value":"@` + marta + ` call •••"`},

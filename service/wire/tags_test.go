@@ -123,6 +123,8 @@ func TestEveryStringForMaskedAgentsHasAClass(t *testing.T) {
 			fits = of == reflect.TypeFor[protocol.DeliveryBody]()
 		case "condition":
 			fits = of == reflect.TypeFor[protocol.Condition]()
+		case "query":
+			fits = of == reflect.TypeFor[protocol.SavedView]()
 		case "action":
 			fits = of == reflect.TypeFor[protocol.Action]()
 		}
