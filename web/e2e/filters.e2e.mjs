@@ -106,7 +106,7 @@ test('ci: a supervisor saves and shares a view, in which an agent sees their own
   await accessible(ines, 'the dialog of a view');
   await page.getByRole('dialog').getByRole('button', { name: 'Save view' }).click();
   await page.getByRole('link', { name: 'Open now' }).waitFor();
-  assert.equal(await page.getByRole('link', { name: 'In hand' }).count(), 0);
+  await page.getByRole('link', { name: 'In hand' }).waitFor({ state: 'detached' });
   await page.getByRole('link', { name: 'All conversations' }).click();
   await until(async () => (await names(page)).length > 5, 'all conversations');
   await page.getByRole('link', { name: 'Open now' }).click();
