@@ -4918,6 +4918,11 @@ export interface components {
              * @description an import gives it a new one
              */
             number?: number;
+            /**
+             * @description of a ticket that the customer did not begin: entered gives its readers no access to the customer, and delegated only to the card
+             * @enum {string}
+             */
+            origin?: "entered" | "delegated";
             page?: string;
             /** @enum {string} */
             priority?: "urgent" | "high" | "low";
@@ -9192,7 +9197,7 @@ export interface components {
             mail_text?: string;
             /** @description Customers who have left the chat get no e-mail with unread replies. A change without this field leaves it as it is. */
             mail_unread_off?: boolean;
-            /** @description Shown to agents, and in the header of the chat. Up to 200 characters. */
+            /** @description Shown to agents. Without a public name, it is also in the header of the chat. Up to 200 characters. */
             name: string;
             /** @description Replaces “Name” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is. */
             name_label?: string;
@@ -11076,7 +11081,7 @@ export interface components {
             mail_text?: string;
             /** @description Customers who have left the chat get no e-mail with unread replies. A change without this field leaves it as it is. */
             mail_unread_off?: boolean;
-            /** @description Shown to agents, and in the header of the chat. Up to 200 characters. */
+            /** @description Shown to agents. Without a public name, it is also in the header of the chat. Up to 200 characters. */
             name: string;
             /** @description Replaces “Name” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is. */
             name_label?: string;

@@ -190,7 +190,7 @@ export const words = {
     'queue.nobody.ticket': 'Ein Ticket hinterlassen',
     'queue.nobody.ticket.doc': 'Der Kunde hinterlässt ein Ticket, das per E-Mail beantwortet wird',
     'inbox.name': 'Name des Posteingangs',
-    'inbox.name.doc': 'Für Agenten und in der Kopfzeile des Chats sichtbar.',
+    'inbox.name.doc': 'Für Agenten sichtbar. Ohne öffentlichen Namen steht er auch in der Kopfzeile des Chats.',
     'inbox.public_name': 'Öffentlicher Name',
     'inbox.public_name.doc': 'Die Marke, die Kunden im Chat, in automatischen Nachrichten und in E-Mails sehen.',
     'inbox.style': 'Gesprächstyp',

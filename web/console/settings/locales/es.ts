@@ -188,7 +188,7 @@ export const words = {
     'queue.nobody.ticket': 'Dejar un ticket',
     'queue.nobody.ticket.doc': 'El cliente deja un ticket, que se responde por correo electrónico',
     'inbox.name': 'Nombre de la bandeja de entrada',
-    'inbox.name.doc': 'Visible para los agentes y en la cabecera del chat.',
+    'inbox.name.doc': 'Visible para los agentes. Sin nombre público, también aparece en la cabecera del chat.',
     'inbox.public_name': 'Nombre público',
     'inbox.public_name.doc': 'La marca que ven los clientes en el chat, los mensajes automáticos y los correos.',
     'inbox.style': 'Tipo de conversación',

@@ -193,7 +193,7 @@ export const words = {
     'queue.nobody.ticket': 'Laisser un ticket',
     'queue.nobody.ticket.doc': 'Le client laisse un ticket, auquel on répond par e-mail',
     'inbox.name': 'Nom de la boîte de réception',
-    'inbox.name.doc': 'Visible des conseillers et dans l’en-tête du chat.',
+    'inbox.name.doc': 'Visible des conseillers. Sans nom public, il figure aussi dans l’en-tête du chat.',
     'inbox.public_name': 'Nom public',
     'inbox.public_name.doc': 'La marque que les clients voient dans le chat, les messages automatiques et les e-mails.',
     'inbox.style': 'Type de conversation',

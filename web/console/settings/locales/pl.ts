@@ -184,7 +184,7 @@ export const words = {
     'queue.nobody.ticket': 'Zostawić zgłoszenie',
     'queue.nobody.ticket.doc': 'Klient zostawia zgłoszenie, na które odpowiedź przychodzi e-mailem',
     'inbox.name': 'Nazwa skrzynki',
-    'inbox.name.doc': 'Widoczna dla konsultantów i w nagłówku czatu.',
+    'inbox.name.doc': 'Widoczna dla konsultantów. Bez nazwy publicznej jest też w nagłówku czatu.',
     'inbox.public_name': 'Nazwa publiczna',
     'inbox.public_name.doc': 'Marka, którą klienci widzą w czacie, wiadomościach automatycznych i e-mailach.',
     'inbox.style': 'Typ rozmowy',
