@@ -228,7 +228,9 @@ func TestTheTicketsOfEachSignedAddressAreExportedAndErased(t *testing.T) {
 			h.backend.Do(event.Customer(her.ID), her, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: signIn}})
 			want[h.ticket(h.apiKey, protocol.Ticket{Email: address})] = true
 			want[h.ticket(h.admin, protocol.Ticket{Email: address})] = address != writes
+			time.Sleep(time.Second)
 		}
+		want[h.ticket(h.createOnly, protocol.Ticket{Email: eva})] = false // somebody else may have the address now
 		export := string(h.ask(h.admin, "export_contact", protocol.ExportContact{Contact: her.String(), Notes: true}).body)
 		h.expect("", h.admin, "erase", protocol.Erase{Contact: her.String()})
 		time.Sleep(10 * time.Second)

@@ -144,12 +144,18 @@ type recordGroup struct {
 	hidden  bool // it has a conversation that the caller may not read, or is older than the conversations that it lists
 }
 
-// groups reads the records of a card.
-func (x *Exec) groups(ctx context.Context, card *ctc.View) (map[id.ID]*recordGroup, *protocol.Error) {
+// RecordsOf returns the ids of a customer's record and of those that were merged into it.
+func RecordsOf(card *ctc.View) [][]byte {
 	records := [][]byte{card.Id}
 	for _, m := range card.Merged {
 		records = append(records, m.Contact)
 	}
+	return records
+}
+
+// groups reads the records of a card.
+func (x *Exec) groups(ctx context.Context, card *ctc.View) (map[id.ID]*recordGroup, *protocol.Error) {
+	records := RecordsOf(card)
 	groups := map[id.ID]*recordGroup{}
 	for _, record := range records {
 		v, key := card, x.groupOf(card, record)

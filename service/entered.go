@@ -2,7 +2,10 @@ package service
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"maps"
+	"math"
 	"slices"
 
 	"parley/engine/contact"
@@ -77,48 +80,59 @@ func (x *Exec) hasAccess(ctx context.Context, record id.ID) (bool, *protocol.Err
 	return err == nil, Passing(err)
 }
 
-// NewestEntered returns the newest records with tickets that were entered for a customer, whom
-// LoadContact has read. It reads no log whose length is not bounded.
+// heldAddresses has the time until which each address was a customer's, in Unix milliseconds.
+type heldAddresses map[string]int64
+
+// stillHeld is the time of an address that the customer has at present.
+const stillHeld = math.MaxInt64
+
+// NewestEntered returns the newest records with tickets that were entered for the present addresses
+// of a customer, whom LoadContact has read.
 func (e *Env) NewestEntered(ctx context.Context, customer *ctc.View) ([]*ctc.View, *protocol.Error) {
-	addresses, err := e.mailAddresses(ctx, customer)
-	if err != nil {
-		return nil, err
-	}
-	return e.enteredOf(ctx, customer, addresses, e.EnteredFor)
+	return e.enteredOf(ctx, customer, heldAddresses{}, e.EnteredFor)
 }
 
-// AllEntered is NewestEntered without a limit, and also for the addresses that the site has signed earlier.
+// AllEntered is NewestEntered without a limit, and also for the addresses that the site has signed
+// earlier. It reads the customer's whole log, which has an event for each page with a sign-in.
 func (e *Env) AllEntered(ctx context.Context, customer *ctc.View) ([]*ctc.View, *protocol.Error) {
-	addresses, err := e.mailAddresses(ctx, customer)
+	earlier, err := e.earlierAddresses(ctx, customer)
 	if err != nil {
 		return nil, err
 	}
-	signed, err := e.signedAddresses(ctx, customer)
-	if err != nil {
-		return nil, err
-	}
-	return e.enteredOf(ctx, customer, append(addresses, signed...), e.allEnteredFor)
+	return e.enteredOf(ctx, customer, earlier, e.allEnteredFor)
 }
 
-// enteredOf leaves out the records that an agent has merged into anything but each other.
+// enteredOf adds the customer's present addresses to held, and returns the records of all of them.
+// It leaves out those that an agent has merged into anything but each other.
 func (e *Env) enteredOf(
-	ctx context.Context, customer *ctc.View, addresses []string,
+	ctx context.Context, customer *ctc.View, held heldAddresses,
 	find func(context.Context, string) ([]*ctc.View, *protocol.Error),
 ) ([]*ctc.View, *protocol.Error) {
+	present, err := e.mailAddresses(ctx, customer)
+	if err != nil {
+		return nil, err
+	}
+	for _, address := range present {
+		held[address] = stillHeld
+	}
 	var all []*ctc.View
-	slices.Sort(addresses)
-	for _, address := range slices.Compact(addresses) {
-		found, err := find(ctx, address)
+	for _, address := range slices.Sorted(maps.Keys(held)) {
+		records, err := find(ctx, address)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, found...)
-		record, err := e.recordWithoutCustomer(ctx, address, customer)
+		created, err := e.recordOfCreatedTickets(ctx, address, customer)
 		if err != nil {
 			return nil, err
 		}
-		if record != nil {
-			all = append(all, record)
+		if created != nil {
+			records = append(records, created)
+		}
+		isLater := func(l *ctc.Line) bool { return l.At > held[address] } // it may be somebody else's
+		for _, v := range records {
+			if !slices.ContainsFunc(v.Conversations, isLater) {
+				all = append(all, v)
+			}
 		}
 	}
 	found := map[id.ID]bool{}
@@ -162,33 +176,36 @@ func (e *Env) mailAddresses(ctx context.Context, customer *ctc.View) ([]string, 
 	return addresses, nil
 }
 
-// signedAddresses returns all addresses with which the records of a customer have signed in.
-func (e *Env) signedAddresses(ctx context.Context, customer *ctc.View) ([]string, *protocol.Error) {
-	records := [][]byte{customer.Id}
-	for _, m := range customer.Merged {
-		records = append(records, m.Contact)
-	}
-	var addresses []string
-	for _, record := range records {
+// earlierAddresses returns the addresses that the site has signed for a customer, and that were
+// replaced since.
+func (e *Env) earlierAddresses(ctx context.Context, customer *ctc.View) (heldAddresses, *protocol.Error) {
+	earlier := heldAddresses{}
+	for _, record := range RecordsOf(customer) {
+		var signed string
 		ref := id.Ref{Kind: id.Contact, ID: id.FromBytes(record)}
 		failed := backend.EachEventOf(ctx, e.Backend, ref, func(e *event.Event) bool {
 			body, _ := e.Body.(*ctc.Event)
-			if address := body.GetSignedIn().GetEmail(); address != "" {
-				addresses = append(addresses, address)
+			next := body.GetSignedIn().GetEmail()
+			if cmp.Or(next, body.GetUpdated().GetEmail(), body.GetStarting().GetEmail()) == "" {
+				return true
 			}
+			if signed != "" {
+				earlier[signed] = max(earlier[signed], e.At.UnixMilli())
+			}
+			signed = next
 			return true
 		})
 		if failed != nil {
 			return nil, Fault(failed)
 		}
 	}
-	return addresses, nil
+	return earlier, nil
 }
 
-// recordWithoutCustomer returns the record of an address if it has nothing but tickets that others
+// recordOfCreatedTickets returns the record of an address if it has nothing but tickets that others
 // have created, and nil otherwise. A caller with access to all queues creates such a record for
 // the address of a customer who has only signed in.
-func (e *Env) recordWithoutCustomer(
+func (e *Env) recordOfCreatedTickets(
 	ctx context.Context, address string, customer *ctc.View,
 ) (*ctc.View, *protocol.Error) {
 	record := contact.ByEmail(e.Backend.Derive, address)

@@ -11,7 +11,7 @@ type ArchivedConversation struct {
 	Queue        string           `json:"queue" doc:"at its start, as kind and style"`
 	Kind         string           `json:"kind" enum:"live,ticket"`
 	Style        string           `json:"style,omitempty" enum:"live,live_return,messaging"`
-	Origin       string           `json:"origin,omitempty" enum:"entered,delegated" doc:"of a ticket that the customer did not begin: entered gives its readers no access to the customer, and delegated only to the card"`
+	Origin       string           `json:"origin,omitempty" enum:"entered,delegated" doc:"of a ticket that the customer did not begin: entered gives its readers no access to the customer, and delegated only to the card. An export has it in the first part"`
 	Channel      string           `json:"channel,omitempty" enum:"web,email,api,whatsapp"`
 	Subject      string           `json:"subject,omitempty"`
 	Topic        string           `json:"topic,omitempty"`

@@ -58,11 +58,7 @@ func erase(ctx context.Context, x *service.Exec, b *protocol.Erase) (service.Pla
 // mayErase checks that the caller could erase each conversation of a customer, and has access to the card.
 // Errors: forbidden, not_found if the caller sees none of them, and those of countLed.
 func mayErase(ctx context.Context, x *service.Exec, customer *ctc.View) *protocol.Error {
-	records := [][]byte{customer.Id}
-	for _, m := range customer.Merged {
-		records = append(records, m.Contact)
-	}
-	seen, hidden, err := countLed(ctx, x, records)
+	seen, hidden, err := countLed(ctx, x, service.RecordsOf(customer))
 	switch {
 	case err != nil:
 		return err

@@ -4919,7 +4919,7 @@ export interface components {
              */
             number?: number;
             /**
-             * @description of a ticket that the customer did not begin: entered gives its readers no access to the customer, and delegated only to the card
+             * @description of a ticket that the customer did not begin: entered gives its readers no access to the customer, and delegated only to the card. An export has it in the first part
              * @enum {string}
              */
             origin?: "entered" | "delegated";
