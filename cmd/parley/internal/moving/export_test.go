@@ -71,6 +71,7 @@ attributes: [{key: plan, name: Plan, type: text, subject: contact}, {key: order,
 		c.Events = append(c.Events, protocol.ArchivedEvent{Type: "bot_assigned", At: at, By: "system", Bot: "Robin", Value: "returned"})
 		muted.ID, muted.Customer, muted.Muted, muted.Style, muted.Agent = id.Format(id.Conversation, id.ID{2}), c.Customer, true, "live", "ana"
 		muted.Events[0].Files = nil
+		muted.Kind, muted.Origin = "ticket", "entered"
 
 		set := map[string]bool{}
 		for _, other := range strings.Fields(`ArchivedConversation.Number ArchivedConversation.Revision ArchivedConversation.More ArchivedEvent.N
