@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/engine/channel"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -240,5 +241,22 @@ func TestTheTicketsOfEachSignedAddressAreExportedAndErased(t *testing.T) {
 				h.t.Errorf("%s: exported %v, erased %v, want %v", ticket, exported, erased, included)
 			}
 		}
+	})
+}
+
+func TestTheBanOfAStoredUserDoesNotDependOnTheCustomerOfTheAddress(t *testing.T) {
+	withHRAt(t, 0, func(h *hrCentre) {
+		h.mail(hrInbox, eva, "Eva", nil)
+		support, user := h.supervisorKey(), protocol.PutContact{Inbox: inbox, SiteID: "7", Email: eva}
+		contact := must[protocol.PutContactOK](h.t, h.ask(support, "put_contact", user)).Contact
+		ticket, _ := id.Parse(id.Conversation, h.ticket(support, protocol.Ticket{Contact: contact}))
+		record, _ := id.Parse(id.Contact, contact)
+		answer := &conv.Post{Text: "Who are you?", Via: channel.Email.Via}
+		if _, err := h.sender(gatewaytest.Inbox, eva).Send(h.t.Context(), h.newKey(), ticket, record, answer); err != nil {
+			h.t.Fatal(err)
+		}
+		h.expect("", support, "ban", protocol.PutBan{Contact: contact, Reason: "Spam"})
+		time.Sleep(time.Second)
+		h.mail(hrInbox, eva, "Eva", nil) // fails if she is banned
 	})
 }

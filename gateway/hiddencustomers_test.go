@@ -229,13 +229,28 @@ func (h *history) look() {
 	who, address := anyOf(h.support, []string{h.agent, h.supervisor}), anyOf(h.support, hiddenAddresses)
 	for _, ticket := range []string{h.tickets[len(h.tickets)-1], anyOf(h.support, h.tickets)} {
 		h.do(who, "view", protocol.OfConv{Conv: ticket})
-		h.do(who, "history", protocol.History{Conv: ticket})
+		h.lookAtHistory(who, ticket)
 		h.do(who, "card", protocol.OfContact{Contact: h.contactOf(ticket)})
 	}
 	h.do(who, "card", protocol.OfContact{Contact: h.record(address).String()})
 	h.do(who, "contacts", protocol.FindContacts{Query: address})
 	h.do(who, "list", protocol.List{Contact: h.record(address).String()})
 	h.do(h.supervisor, "bans", protocol.Page{})
+}
+
+// lookAtHistory sorts the events, because linked tickets that are closed together tell each other in any order.
+func (h *history) lookAtHistory(who, ticket string) {
+	a := h.ask(who, "history", protocol.History{Conv: ticket})
+	if a.code() != "" {
+		h.note("history", string(a.body))
+		return
+	}
+	var lines []string
+	for _, e := range must[struct{ Events []json.RawMessage }](h.t, a).Events {
+		lines = append(lines, h.normalise(anySeq.ReplaceAllString(string(e), "*")))
+	}
+	slices.Sort(lines)
+	h.seen = append(h.seen, lines...)
 }
 
 // lookAtEvents sorts the events, because those of different shards have no order.
@@ -279,7 +294,8 @@ func (h *history) note(what, answer string) {
 }
 
 var (
-	anyID = regexp.MustCompile(`\b[a-z]{3,4}_[0-9a-zA-Z]{20,}`)
+	anyID  = regexp.MustCompile(`\b[a-z]{3,4}_[0-9a-zA-Z]{20,}`)
+	anySeq = regexp.MustCompile(`"seq":\d+`)
 	// Times, the numbers of conversations and cursors depend on what else the centre does.
 	varying = regexp.MustCompile(`\b\d{12,13}\b|"number":\d+|"(cursor|next|key)":"[^"]*"`)
 )

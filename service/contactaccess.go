@@ -75,9 +75,11 @@ func (x *Exec) CheckAddress(ctx context.Context, card *ctc.View) *protocol.Error
 }
 
 // checkSame returns forbidden if a customer outside the caller's scope has given the address of a record.
+// A record that no e-mails reach is not checked, because the refusal would show that this customer exists.
 func (x *Exec) checkSame(ctx context.Context, record *ctc.View) *protocol.Error {
-	if record.Entered {
-		return nil
+	addresses, err := x.mailAddresses(ctx, record)
+	if record.Entered || len(addresses) == 0 {
+		return err
 	}
 	others, err := x.MaybeSame(ctx, record)
 	for _, same := range others {

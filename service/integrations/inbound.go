@@ -145,6 +145,13 @@ func (s *Sender) owns(ctx context.Context, v *ctc.View) (proven bool, _ *protoco
 		if c.GetEmail() != s.address {
 			continue
 		}
+		origin, err := s.env.Origins().Of(ctx, c)
+		if err != nil {
+			return false, err
+		}
+		if origin == service.Entered { // its creator could otherwise ban any address that answers
+			continue
+		}
 		address := "" // of the conversation when the event was written; agents can change it
 		bad := backend.EachEvent(ctx, s.env.Backend, id.FromBytes(l.Conversation), false, func(e *event.Event) bool {
 			body, _ := e.Body.(*conv.Event)
