@@ -28,7 +28,7 @@ var defaultClose = []int64{Style_LIVE: 0, Style_LIVE_RETURN: 2 * hour, Style_MES
 // Inboxes lists the settings of an inbox.
 var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "InboxConfig is an entry point as an administrator sees it.", Settings: []Setting{
 	{Name: "name", Type: Text, Must: true, Min: 1, Max: maxName, Section: "look", Label: "Inbox name",
-		Doc: "Shown to agents. Without a public name, it is also in the header of the chat.", TakesEffect: atOnce},
+		Doc: "Shown to agents. Without a public name, also in the header of the chat.", TakesEffect: atOnce},
 	{Name: "public_name", Type: Text, Since: 5, Max: maxName, Valid: notBlank, None: "the centre’s name",
 		Section: "look", Label: "Public name", Doc: "The brand that customers see in the chat, automatic messages and e-mail.", TakesEffect: atOnce},
 	{Name: "style", Type: Choice, Must: true, Words: []Word{

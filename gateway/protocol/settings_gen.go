@@ -71,7 +71,7 @@ type Queue struct {
 // InboxConfig is an entry point as an administrator sees it.
 type InboxConfig struct {
 	ID                string    `json:"id" class:"plain" doc:"inb_…"`
-	Name              string    `json:"name" class:"name" doc:"Shown to agents. Without a public name, it is also in the header of the chat. Up to 200 characters."`
+	Name              string    `json:"name" class:"name" doc:"Shown to agents. Without a public name, also in the header of the chat. Up to 200 characters."`
 	PublicName        *string   `json:"public_name,omitempty" class:"plain" doc:"The brand that customers see in the chat, automatic messages and e-mail. Up to 200 characters. Default: the centre’s name. A change without this field leaves it as it is."`
 	Style             string    `json:"style" class:"plain" doc:"Whether customers can reopen a resolved conversation, and for how long." enum:"live,live_return,messaging"`
 	Queue             string    `json:"queue" class:"plain" doc:"Where new conversations of this inbox go."`

@@ -9197,7 +9197,7 @@ export interface components {
             mail_text?: string;
             /** @description Customers who have left the chat get no e-mail with unread replies. A change without this field leaves it as it is. */
             mail_unread_off?: boolean;
-            /** @description Shown to agents. Without a public name, it is also in the header of the chat. Up to 200 characters. */
+            /** @description Shown to agents. Without a public name, also in the header of the chat. Up to 200 characters. */
             name: string;
             /** @description Replaces “Name” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is. */
             name_label?: string;
@@ -11081,7 +11081,7 @@ export interface components {
             mail_text?: string;
             /** @description Customers who have left the chat get no e-mail with unread replies. A change without this field leaves it as it is. */
             mail_unread_off?: boolean;
-            /** @description Shown to agents. Without a public name, it is also in the header of the chat. Up to 200 characters. */
+            /** @description Shown to agents. Without a public name, also in the header of the chat. Up to 200 characters. */
             name: string;
             /** @description Replaces “Name” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is. */
             name_label?: string;

@@ -63,7 +63,7 @@ export const SETTINGS = {
     {"name":"archived","type":"flag","min":0,"max":0,"section":"basics","label":"Archive queue","hint":"Retire the queue and keep its past conversations.","doc":"Retires the queue and keeps its past conversations. An archived queue can have no members, and no inbox or other queue can route to it.","takesEffect":"immediately"},
   ],
   inbox: [
-    {"name":"name","type":"text","min":1,"max":200,"must":true,"section":"look","label":"Inbox name","doc":"Shown to agents. Without a public name, it is also in the header of the chat.","takesEffect":"immediately"},
+    {"name":"name","type":"text","min":1,"max":200,"must":true,"section":"look","label":"Inbox name","doc":"Shown to agents. Without a public name, also in the header of the chat.","takesEffect":"immediately"},
     {"name":"public_name","type":"text","min":0,"max":200,"none":"the centre’s name","section":"look","label":"Public name","doc":"The brand that customers see in the chat, automatic messages and e-mail.","takesEffect":"immediately"},
     {"name":"style","type":"choice","min":0,"max":0,"must":true,"words":[{"word":"live","label":"Live chat","doc":"Closes as soon as it is resolved"},{"word":"live_return","label":"Live chat with reopen window","doc":"The customer can return to the same agent for a while"},{"word":"messaging","label":"Messaging","doc":"Continues over days, and replies may take time"}],"section":"work","label":"Conversation type","doc":"Whether customers can reopen a resolved conversation, and for how long.","takesEffect":"for new conversations"},
     {"name":"queue","type":"reference","min":0,"max":0,"must":true,"section":"work","label":"Queue","doc":"Where new conversations of this inbox go.","takesEffect":"for new conversations"},
