@@ -97,7 +97,9 @@ func TestServersThatDoNotWork(t *testing.T) {
 			o.TLS = trusting(certificate)
 			o.TLS.Time = func() time.Time { return time.Date(2200, 1, 1, 0, 0, 0, 0, time.UTC) }
 		}, "expired"},
-		{"silent", silent.Addr().String(), func(*centre.MailServer) {}, func(o *fetch.Options) { o.Patience = 50 * time.Millisecond }, "connect to"},
+		// On a busy machine the time can be over before the connection is made. Both errors name the server.
+		{"silent", silent.Addr().String(), func(*centre.MailServer) {},
+			func(o *fetch.Options) { o.Patience = 50 * time.Millisecond }, "127.0.0.1"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			n := gatewaytest.Start(t, gatewaytest.Options{})
