@@ -1,1 +1,0 @@
-import{r as e}from"./rolldown-runtime-XKyaHtl9.js";import{y as t}from"./vendor-D7A2GKRn.js";var n=e(t(),1);function r(e,t){return(0,n.createElement)(n.Fragment,null,...e.split(/\{(\w+)\}/).map((e,n)=>n%2==0?e:t[e]))}export{r as t};

@@ -1,1 +1,0 @@
-import{ci as e}from"./first-BnXZsoY4.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
