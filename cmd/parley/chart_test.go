@@ -113,8 +113,9 @@ func TestChartObjects(t *testing.T) {
 	plain := render(t, "parley")
 	full := render(t, "parley", "-f", values, "--set", "replicas=5,existingSecret=mine,config.limits.connections=1000000,nodeSelector.disk=ssd",
 		"--set", "extraEnv[0].name=GOGC,extraEnv[0].value=off,podLabels.team=sre,affinity.nodeAffinity.x=y,priorityClassName=high")
-	if len(plain) != 7 || len(full) != 9 {
-		t.Errorf("%d objects by default and %d with Ingress and ServiceMonitor, want 7 and 9", len(plain), len(full))
+	if len(plain) != 5 || len(full) != 9 {
+		t.Errorf("%d objects by default and %d with Ingress, ServiceMonitor and rollout guard, want 5 and 9",
+			len(plain), len(full))
 	}
 	company := render(t, "parley", "-f", configFile(t, kubernetesExample(t, "Then name it in")))
 	routed := render(t, "parley", "-f", configFile(t, kubernetesExample(t, "For the Gateway API")))
@@ -154,6 +155,7 @@ func TestChartObjects(t *testing.T) {
 		{full, "Service/parley", "spec.ports[*].targetPort", "[http]"},
 		{full, "Service/parley-headless", "spec.ports[*].targetPort", full.text(t, "Service/parley-headless", "spec.ports[*].name")},
 		{full, "Service/parley-headless", "spec.ports[3].name", full.text(t, "ServiceMonitor/parley", "spec.endpoints[0].port")},
+		{full, "ValidatingAdmissionPolicyBinding/rollout-guard.parley.support", "spec.paramRef.name", "parley"},
 		{full, "Ingress/parley", "spec.tls", "[map[hosts:[chat.example.org] secretName:chat-tls]]"},
 		{full, "Ingress/parley", "spec.rules[0].http.paths[0].backend.service", "map[name:parley port:map[name:http]]"},
 
@@ -249,7 +251,7 @@ func TestChartRefusesAnUpgradeWhileAPodIsDown(t *testing.T) {
 		{`{}`, "image.tag=next", false},
 	} {
 		_, err := helm(t, "template", "parley", chart, "--namespace", "support", "--is-upgrade", "--dry-run=server", "--set", tt.set,
-			"--set", "podDisruptionBudget.enabled=false,rolloutGuard.enabled=false", "--disable-openapi-validation",
+			"--set", "podDisruptionBudget.enabled=false", "--disable-openapi-validation",
 			"--kubeconfig", serveStatefulSet(t, tt.status))
 		if (err != nil) != tt.refused || err != nil && !strings.Contains(err.Error(), "only 2 of 3 pods are ready") {
 			t.Errorf("%s with %s: %v", tt.status, tt.set, err)

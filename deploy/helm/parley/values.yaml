@@ -111,9 +111,9 @@ metrics:
 podDisruptionBudget:
   enabled: true
 
-# Makes a rollout wait while a pod is not ready. Installing this admission policy needs rights for the whole Kubernetes cluster.
+# Makes a rollout wait while a pod is not ready. Turn it on if you can: this admission policy needs rights for the whole Kubernetes cluster.
 rolloutGuard:
-  enabled: true
+  enabled: false
 
 # Lets helm upgrade begin while some pods are not ready.
 allowUnsafeUpgrade: false

@@ -22,6 +22,7 @@ func TestKubernetes(t *testing.T) {
 		"stop-and-start":           stopAndStart,
 		"existing-installation":    existingInstallation,
 		"rights-in-one-namespace":  rightsInOneNamespace,
+		"upgrade-in-one-namespace": upgradeInOneNamespace,
 		"larger-volumes":           largerVolumes,
 	} {
 		t.Run(name, func(t *testing.T) { test(newRelease(t, c, name)) })
@@ -97,14 +98,18 @@ func stopAndStart(r *release) {
 	r.waitsForPod(1, restart)
 }
 
+// installOld installs a chart that knows no guard.
+const installOld = `cp -r deploy/helm/parley old
+	rm old/templates/rolloutguard.yaml
+	sed -i '/^rolloutGuard:/,+1d' old/values.yaml
+	helm install parley ./old`
+
 // An installation of a chart without the guard gets it by an upgrade, and keeps it in a rollback.
 func existingInstallation(r *release) {
-	r.run(`cp -r deploy/helm/parley old
-		rm old/templates/rolloutguard.yaml
-		sed -i '/^rolloutGuard:/,+1d' old/values.yaml
-		helm install parley ./old`)
+	r.run(installOld)
 	r.startCold()
 	r.run(upgrade + " --reuse-values --set image.tag=next")
+	r.run("helm get notes parley >notes; ! grep 'rollout guard' notes")
 	r.roll(2, 1, 0)
 	r.waitsForPod(0, "helm rollback parley")
 	r.run(upgrade)
@@ -112,12 +117,15 @@ func existingInstallation(r *release) {
 	r.expectNoDeletion()
 }
 
+// The default values need no other rights. The guard does, so an administrator adds it.
 func rightsInOneNamespace(r *release) {
-	r.run("kubectl create rolebinding admin --clusterrole=admin --user=" + namespaceAdmin)
-	r.user = namespaceAdmin
-	r.await(r.t, func() error { return r.try("kubectl auth can-i create statefulsets") })
-	r.run(install + " --set rolloutGuard.enabled=false")
+	r.restrictToNamespace()
+	r.run(install)
+	r.run("helm get notes parley | grep 'The rollout guard is off'")
 	r.startCold()
+	r.run(upgrade + " --set image.tag=second")
+	r.roll(2, 1, 0)
+
 	err := r.try(upgrade + " --set rolloutGuard.enabled=true,image.tag=next")
 	if !strings.Contains(fmt.Sprint(err), "is forbidden") {
 		r.t.Fatalf("an upgrade with the guard: %v", err)
@@ -128,13 +136,32 @@ func rightsInOneNamespace(r *release) {
 	r.user = clusterAdmin
 	r.runManual("and ask an administrator")
 	r.user = namespaceAdmin
-	r.waitsForPod(0, upgrade+" --set rolloutGuard.enabled=false,image.tag=next,allowUnsafeUpgrade=true")
+	r.waitsForPod(0, upgrade+" --set image.tag=next,allowUnsafeUpgrade=true")
+}
+
+// The upgrade from a chart without the guard needs no new rights, with the old defaults or the new ones.
+func upgradeInOneNamespace(r *release) {
+	r.restrictToNamespace()
+	r.run(installOld)
+	r.startCold()
+	r.run(upgrade + " --reuse-values --set image.tag=second")
+	r.roll(2, 1, 0)
+	r.run(upgrade + " --set image.tag=next")
+	r.roll(2, 1, 0)
+}
+
+// restrictToNamespace makes the following commands run with rights in one namespace, and with the default values.
+func (r *release) restrictToNamespace() {
+	r.t.Helper()
+	r.run(": >values.yaml; kubectl create rolebinding admin --clusterrole=admin --user=" + namespaceAdmin)
+	r.user = namespaceAdmin
+	r.await(r.t, func() error { return r.try("kubectl auth can-i create statefulsets") })
 }
 
 func largerVolumes(r *release) {
 	must(r.t, r.call(http.MethodPost, "/apis/storage.k8s.io/v1/storageclasses", `{
 		"metadata": {"name": "growing"}, "provisioner": "example.org/none", "allowVolumeExpansion": true}`, nil))
-	r.run("echo 'persistence: {storageClass: growing}' >values.yaml; " + install + " -f values.yaml")
+	r.run("echo 'persistence: {storageClass: growing}' >>values.yaml; " + install)
 	r.startCold()
 	r.run(`kubectl patch pvc data-parley-{0..2} --subresource=status -p '{"status": {"phase": "Bound"}}'`)
 

@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	install = "helm install parley deploy/helm/parley"
-	upgrade = "helm upgrade parley deploy/helm/parley"
+	install = "helm install parley deploy/helm/parley -f values.yaml"
+	upgrade = "helm upgrade parley deploy/helm/parley -f values.yaml"
 	restart = "kubectl rollout restart statefulset/parley"
 
 	refusal = "the rollout waits until all pods are ready"
@@ -27,7 +27,7 @@ type release struct {
 	*controlPlane
 	t         *testing.T
 	namespace string
-	dir       string // the working directory of commands, with deploy/ and an empty values.yaml
+	dir       string // the working directory of commands, with deploy/ and a values.yaml that turns the guard on
 	user      string // who runs the commands
 	pods      string // the path of the pods in the API
 	uids      []string
@@ -37,7 +37,7 @@ func newRelease(t *testing.T, c *controlPlane, namespace string) *release {
 	t.Helper()
 	r := &release{controlPlane: c, t: t, namespace: namespace, user: clusterAdmin}
 	r.pods = "/api/v1/namespaces/" + namespace + "/pods"
-	r.dir = filepath.Dir(tempFile(t, "values.yaml", ""))
+	r.dir = filepath.Dir(tempFile(t, "values.yaml", "rolloutGuard: {enabled: true}\n"))
 	must(t, os.CopyFS(filepath.Join(r.dir, "deploy/helm"), os.DirFS(repository+"/deploy/helm")))
 	must(t, c.call(http.MethodPost, "/api/v1/namespaces", fmt.Sprintf(`{"metadata": {"name": %q}}`, namespace), nil))
 	c.await(t, func() error { return c.get("/api/v1/namespaces/"+namespace+"/serviceaccounts/default", nil) })

@@ -5,7 +5,7 @@ a cluster, and maxUnavailable needs a feature gate. So the API server refuses th
 Helm keeps both objects, so they also guard a rollback to an older chart. Besides, an API server stops watching StatefulSets until
 its next start once the last policy for them is deleted (ensureParamsForPolicyLocked in k8s.io/apiserver 0.34).
 */ -}}
-{{- if dig "rolloutGuard" "enabled" true .Values.AsMap }}
+{{- if (.Values.rolloutGuard).enabled }}
 {{- $name := printf "rollout-guard.%s.%s" (include "parley.name" .) .Release.Namespace }}
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
