@@ -89,7 +89,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 func TestNoTestSleepsForReal(t *testing.T) {
 	bubbles := []string{
 		`"testing/synctest"`, "centreBubble(t,", "aheadBubble(t,", "bubble(t,", "withLists(t,", "withHRAt(t,",
-		"threenodes.Run(t,", "inCentre(t,", "inRig(t,", "withShippers(t,", "inBubble(t,",
+		"threenodes.Run(t,", "inCentre(t,", "inRig(t,", "withShippers(t,", "withDesks(t,", "inBubble(t,",
 		"in(t, func(t *testing.T, r *rig)", "with(t, gatewaytest.Options{",
 	}
 	for name, text := range texts(t) {
