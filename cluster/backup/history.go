@@ -41,6 +41,7 @@ type History struct {
 	Faults  []string `json:"faults,omitempty"` // the missing segments
 
 	backups []baseBackup // by name
+	others  []*History   // the other histories of the destination; only Moment.history sets them
 }
 
 // baseBackup is a backup with which a restore can begin.

@@ -2,6 +2,7 @@ package backup
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -61,6 +62,14 @@ type fetchedSegment struct {
 	name segmentName
 	*segment
 	err error
+}
+
+// end returns the time up to which the log is read, as far as the names of the segments tell it.
+func (r *logReader) end() time.Time {
+	if len(r.segments) == 0 {
+		return r.at
+	}
+	return laterOf(r.at, cmp.Or(r.until, r.segments[len(r.segments)-1].at))
 }
 
 // replay applies the segments to the restored shards.

@@ -70,7 +70,7 @@ func (b *Backup) Restore(ctx context.Context, t Target) (*Restored, error) {
 	if err := t.empty(); err != nil {
 		return nil, err
 	}
-	return b.restore(ctx, t, &logReader{at: b.Began}, func(t Target, dir string) (configuration, error) {
+	return b.restore(ctx, t, &logReader{at: b.Began}, func(t Target, dir string) (laterState, error) {
 		return b.laterThanBackup(ctx, t, dir)
 	})
 }
@@ -152,7 +152,7 @@ func (t *Target) openStore(dir string, key [32]byte, shards int) (*journal.Store
 
 // build writes all shards and attachments to a folder, and completes made.
 func (t *Target) build(
-	ctx context.Context, dir string, v *Verified, log *logReader, later configuration, made *Restored,
+	ctx context.Context, dir string, v *Verified, log *logReader, later laterState, made *Restored,
 ) error {
 	s, err := t.openStore(dir, v.Key, len(v.Shards))
 	if err != nil {

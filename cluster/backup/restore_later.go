@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"parley/cluster/journal"
 	"parley/engine/centre"
@@ -23,9 +24,15 @@ type configuration struct {
 	version uint64
 }
 
-// laterReader returns the newest configuration that the destination has, or none if that is the restored one.
-// It may use dir, and leaves it missing. With an error it may return an older configuration.
-type laterReader func(t Target, dir string) (configuration, error)
+// laterState is what a destination has of a centre after the restored moment.
+type laterState struct {
+	own        configuration    // the newest one of the backup's cluster, or none if that is the restored one
+	successors []*centre.Config // the newest one of each cluster that may have been restored from it
+}
+
+// laterReader reads the later state. It may use dir, and leaves it missing.
+// With an error it may return fewer or older configurations.
+type laterReader func(t Target, dir string) (laterState, error)
 
 func configurationIn(s *journal.Store) (configuration, error) {
 	noEvents := func([]journal.Row) uint64 { return math.MaxInt64 } // each change writes its rows too
@@ -45,20 +52,23 @@ func configurationIn(s *journal.Store) (configuration, error) {
 	return configuration{m.Config(), stored.Version}, nil
 }
 
-// findRevocations adds what was revoked between the state of a restored store and a later configuration.
-func (r *Restored) findRevocations(s *journal.Store, later configuration) {
-	if later.version == 0 {
+// findRevocations adds what was revoked between the state of a restored store and the later state.
+func (r *Restored) findRevocations(s *journal.Store, later laterState) {
+	if later.own.version == 0 && len(later.successors) == 0 {
 		return
 	}
 	restored, err := configurationIn(s)
-	switch {
-	case err != nil:
+	if err != nil {
 		r.warnOfRevocations(err)
-	case restored.version < later.version:
-		var warnings []string
-		r.Revocations, warnings = revocationsBetween(restored.Config, later.Config)
-		r.Warnings = append(r.Warnings, warnings...)
+		return
 	}
+	configs := later.successors // their versions say nothing, because they may have begun at an earlier moment
+	if restored.version < later.own.version {
+		configs = append(configs, later.own.Config)
+	}
+	var warnings []string
+	r.Revocations, warnings = revocationsBetween(restored.Config, configs...)
+	r.Warnings = append(r.Warnings, warnings...)
 }
 
 // warnOfRevocations reports that the later state is not fully known. That must not prevent a restore: damage
@@ -69,18 +79,51 @@ func (r *Restored) warnOfRevocations(err error) {
 }
 
 // laterThanBackup is the laterReader of a restore without a log.
-func (b *Backup) laterThanBackup(ctx context.Context, t Target, dir string) (configuration, error) {
+func (b *Backup) laterThanBackup(ctx context.Context, t Target, dir string) (laterState, error) {
 	m := Moment{From: b.from, Backup: b.name, Until: b.Began, Keys: b.identities}
 	h, _, err := m.history(ctx)
 	if err != nil {
-		return configuration{}, err
+		return laterState{}, err
 	}
 	base := slices.IndexFunc(h.backups, func(other baseBackup) bool { return other.Name == b.name })
-	return m.laterConfiguration(ctx, h, h.backups[base], t, dir)
+	return m.readLater(ctx, h, h.backups[base], b.Began, t, dir)
 }
 
-// laterConfiguration is the laterReader of a restore that begins with base. Revoked keys and deactivated
-// accounts stay in the configuration, so it needs only the newest backup and the log after that one.
+// readLater is the laterReader of a restore that begins with base and ends at a time.
+func (m Moment) readLater(
+	ctx context.Context, h *History, base baseBackup, end time.Time, t Target, dir string,
+) (later laterState, err error) {
+	later.own, err = m.laterConfiguration(ctx, h, base, t, dir)
+	for _, other := range h.others {
+		if !other.maySucceed(h, end) {
+			continue
+		}
+		c, failed := m.laterConfiguration(ctx, other, baseBackup{Anchor: Anchor{At: end}}, t, dir)
+		if c.Config != nil {
+			later.successors = append(later.successors, c.Config)
+		}
+		if failed != nil {
+			err = errors.Join(err, fmt.Errorf("the later cluster %s may have been restored from this one: %w",
+				other.Name, failed))
+		}
+	}
+	return later, err
+}
+
+// maySucceed reports whether h may continue the centre of another history after a time. A restore keeps the
+// ORIGIN in the names of logs. Without a log nothing tells a successor from another centre, but that one has
+// other ids, so its configuration revokes nothing.
+func (h *History) maySucceed(earlier *History, after time.Time) bool {
+	_, origin, _ := strings.Cut(h.Name, "-")
+	if h.HasLog() && earlier.HasLog() && !strings.HasSuffix(earlier.Name, origin) {
+		return false
+	}
+	return slices.ContainsFunc(h.backups, func(b baseBackup) bool { return b.At.After(after) })
+}
+
+// laterConfiguration returns the newest configuration of a history, or none if a restore that begins with base
+// has it. Revoked keys and deactivated accounts stay in the configuration, so it needs only the newest backup
+// and the log after that one.
 func (m Moment) laterConfiguration(
 	ctx context.Context, h *History, base baseBackup, t Target, dir string,
 ) (configuration, error) {

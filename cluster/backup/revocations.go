@@ -49,17 +49,21 @@ func (r Revocation) String() string {
 }
 
 // revocationsBetween returns the keys and accounts that have access in the restored configuration and none
-// in a later one. The warnings name those whose access a node cannot end.
-func revocationsBetween(restored, later *centre.Config) (all []Revocation, warnings []string) {
+// in one of the later ones. The warnings name those whose access a node cannot end.
+func revocationsBetween(restored *centre.Config, later ...*centre.Config) (all []Revocation, warnings []string) {
 	keys, keyWarnings := revokedKeys(restored, later)
 	accounts, accountWarnings := deactivatedAccounts(restored, later)
 	return slices.Concat(keys, accounts), slices.Concat(keyWarnings, accountWarnings)
 }
 
-func revokedKeys(restored, later *centre.Config) (all []Revocation, warnings []string) {
+func revokedKeys(restored *centre.Config, later []*centre.Config) (all []Revocation, warnings []string) {
 	for i, key := range restored.APIKeys {
-		switch now := later.APIKeys[i]; {
-		case !key.Valid() || now == nil || now.Valid() && now.TokenHash == key.TokenHash:
+		revoked := func(c *centre.Config) bool {
+			now := c.APIKeys[i]
+			return now != nil && (!now.Valid() || now.TokenHash != key.TokenHash)
+		}
+		switch {
+		case !key.Valid() || !slices.ContainsFunc(later, revoked):
 		case key.Use == centre.KeyUse_PROGRAM:
 			all = append(all, Revocation{APIKey: id.Format(id.APIKey, i), Name: key.Name})
 		default: // it ends only with its integration, whose deletion the restore may be meant to undo
@@ -73,14 +77,15 @@ func revokedKeys(restored, later *centre.Config) (all []Revocation, warnings []s
 	return all, warnings
 }
 
-func deactivatedAccounts(restored, later *centre.Config) (all []Revocation, warnings []string) {
+func deactivatedAccounts(restored *centre.Config, later []*centre.Config) (all []Revocation, warnings []string) {
 	var administrators []Revocation
 	administered := false // an administrator stays active
 	for i, agent := range restored.Agents {
 		r := Revocation{Agent: id.Format(id.Agent, i), Name: agent.Login}
+		deactivated := func(c *centre.Config) bool { return c.Agents[i].GetDeactivated() }
 		switch {
 		case agent.Deactivated:
-		case !later.Agents[i].GetDeactivated():
+		case !slices.ContainsFunc(later, deactivated):
 			administered = administered || agent.FullAdministrator()
 		case restored.SignIn.GetRequired() && bytes.Equal(agent.Id, restored.SignIn.EmergencyAdministrator):
 			administered = true

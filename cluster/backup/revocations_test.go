@@ -133,6 +133,67 @@ func TestRestoreOfAnOlderBackupFindsRevocationsInTheNewest(t *testing.T) {
 	c.expectRevoked(older, second(1), "", "check the API keys and accounts")
 }
 
+// successor restores a backup until a time, and returns the new cluster. It has the same destination.
+func (c *loggedCentre) successor(backup string, until time.Time) *loggedCentre {
+	r, err := c.restore(backup, until)
+	c.check(err)
+	restored, err := configurationIn(r.s)
+	c.check(err)
+	next := &loggedCentre{t: c.t, s: r.s, d: c.d, to: c.to, keys: c.keys, term: c.term + 1}
+	next.version[orgShard] = restored.version
+	return next
+}
+
+func TestRestoreFindsTheRevocationsOfSuccessors(t *testing.T) {
+	c := newLoggedCentre(t, nil)
+	for _, name := range []string{"ana", "bo", "cy"} {
+		c.putAgent(name, false)
+	}
+	c.putKey("crm", 0)
+	first := c.backUp(1, true)
+	for range 5 { // the successors have lower versions
+		c.putKey("shop", 0)
+	}
+	c.talk("a", 2)
+	c.putAgent("ana", true)
+	c.talk("b", 4)
+
+	// The operator has kept ana.
+	next := c.successor(first, second(1))
+	next.beginLog(100)
+	nextBackup := next.backUp(101, true)
+	next.putKey("crm", 1)
+	next.store(next.cut(102))
+	c.expectRevoked(first, second(2), "crm ana")
+	c.expectRevoked(first, latestState, "crm")
+	c.expectRevoked(nextBackup, latestState, "")
+
+	// The successor's successor has no log.
+	last := next.successor(nextBackup, latestState)
+	last.putAgent("bo", true)
+	lastBackup := last.backUp(200, false)
+	c.expectRevoked(first, second(2), "crm ana bo")
+	c.expectRevoked(nextBackup, latestState, "bo")
+
+	b, err := Open(t.Context(), c.d, first, c.keys)
+	c.check(err)
+	made, err := b.Restore(t.Context(), Target{FS: vfs.NewMem(), Dir: "data", Now: time.Now, Rand: rand.Reader})
+	if c.check(err); namesOf(made.Revocations) != "crm ana bo" {
+		t.Errorf("without the log, %v are revoked", made.Revocations)
+	}
+
+	// Another centre with a log is not read, so its private key is not needed.
+	other := newLoggedCentre(t, nil)
+	other.d = c.d
+	other.beginLog(300)
+	other.backUp(301, true)
+	c.expectRevoked(first, second(2), "crm ana bo")
+
+	c.damage(lastBackup + "/" + contentsName)
+	warning := "the later cluster " + last.s.ClusterID().String()[:8] + " may have been restored from this one"
+	c.expectRevoked(first, second(2), "crm ana", warning)
+}
+
 func TestRevocationsThatNeedAPerson(t *testing.T) {
 	administrators := func(deactivated bool, logins ...string) *centre.Config {
 		c := &centre.Config{Agents: map[id.ID]*centre.Agent{}}
@@ -164,6 +225,12 @@ func TestRevocationsThatNeedAPerson(t *testing.T) {
 		if namesOf(all) != tt.revoked || !slices.EqualFunc(warnings, tt.warnings, strings.Contains) {
 			t.Errorf("%s: %v, %q", tt.name, all, warnings)
 		}
+	}
+
+	both := administrators(false, "ana", "bo")
+	all, warnings := revocationsBetween(both, administrators(true, "ana"), administrators(true, "bo"))
+	if namesOf(all) != "bo" || len(warnings) != 1 {
+		t.Errorf("each of two clusters deactivates one administrator: %v, %q", all, warnings)
 	}
 }
 

@@ -95,8 +95,9 @@ func (m Moment) history(ctx context.Context) (h *History, warnings []string, err
 	case err != nil:
 		return nil, nil, err
 	case m.Backup != "":
-		for _, h := range all {
+		for i, h := range all {
 			if slices.ContainsFunc(h.backups, func(b baseBackup) bool { return b.Name == m.Backup }) {
+				h.others = slices.Concat(all[:i], all[i+1:])
 				return h, nil, nil
 			}
 		}
@@ -137,8 +138,8 @@ func (m Moment) restoreFrom(ctx context.Context, h *History, b baseBackup, t Tar
 	if r.chain.missing != 0 && r.until.IsZero() {
 		return nil, r.check(ctx, opened.Manifest, t.Progress) // it finds an earlier fault too, so that the time that it offers works
 	}
-	made, err := opened.restore(ctx, t, r, func(t Target, dir string) (configuration, error) {
-		return m.laterConfiguration(ctx, h, b, t, dir)
+	made, err := opened.restore(ctx, t, r, func(t Target, dir string) (laterState, error) {
+		return m.readLater(ctx, h, b, r.end(), t, dir)
 	})
 	if err == nil && twice {
 		made.Warnings = append(made.Warnings, fmt.Sprintf("the log has %s more than once, because a clock was set. Check that this is the state that you want", TimeText(m.Until)))

@@ -70,7 +70,8 @@ func newLoggedCentre(t *testing.T, like *loggedCentre) *loggedCentre {
 }
 
 func (c *loggedCentre) beginLog(at int) {
-	c.log = LogName(fmt.Sprintf("%.8s-%.8s-%06d-0a0b", c.s.ClusterID(), c.s.NodeID(), c.log.number()+1))
+	origin := c.s.ClusterKey()
+	c.log = LogName(fmt.Sprintf("%.8s-%x-%06d-0a0b", c.s.ClusterID(), origin[:4], c.log.number()+1))
 	c.seq, c.shipped = 0, c.s.Positions()
 	c.store(c.cutAfterPause(at))
 }
@@ -221,7 +222,9 @@ func (c *loggedCentre) restore(backup string, until time.Time, change ...func(*T
 		}
 		return r, err
 	}
-	r.s, err = journal.OpenStore(journaltest.Options(r.fs))
+	o := journaltest.Options(r.fs)
+	o.RetainBytes = 1 << 20 // for the log of a successor
+	r.s, err = journal.OpenStore(o)
 	c.check(err)
 	c.t.Cleanup(func() { r.s.Close() })
 	var texts [3]string
