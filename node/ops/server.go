@@ -137,8 +137,8 @@ func recording(name string, set func(on int)) http.HandlerFunc {
 	}
 }
 
-// readyz answers 200 when every check has passed and 503 otherwise. With verbose it lists every check on its own line, or as
-// JSON with "Accept: application/json".
+// readyz answers 200 when every check has passed and 503 otherwise. It lists the failed checks, each on its own line, and
+// with verbose all of them. With "Accept: application/json" it lists all as JSON.
 func (s *Server) readyz(w http.ResponseWriter, r *http.Request) {
 	results := s.Checks.Run(r.Context())
 	status, word := http.StatusOK, "ok"
@@ -156,16 +156,15 @@ func (s *Server) readyz(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.WriteHeader(status)
-	if r.URL.Query().Has("verbose") {
-		for _, result := range results {
-			switch {
-			case result.Error != "":
-				fmt.Fprintf(w, "[-] %s: %s\n", result.Name, result.Error)
-			case result.Note != "":
-				fmt.Fprintf(w, "[!] %s: %s\n", result.Name, result.Note)
-			default:
-				fmt.Fprintf(w, "[+] %s ok\n", result.Name)
-			}
+	verbose := r.URL.Query().Has("verbose")
+	for _, result := range results {
+		switch {
+		case result.Error != "":
+			fmt.Fprintf(w, "[-] %s: %s\n", result.Name, result.Error)
+		case verbose && result.Note != "":
+			fmt.Fprintf(w, "[!] %s: %s\n", result.Name, result.Note)
+		case verbose:
+			fmt.Fprintf(w, "[+] %s ok\n", result.Name)
 		}
 	}
 	fmt.Fprintln(w, word)

@@ -45,6 +45,9 @@ func TestPages(t *testing.T) {
 	check("/readyz?verbose", "", 200, "[+] disk ok\nok\n")
 	s.Checks.Note("clock", func() string { return "an hour ahead" })
 	check("/readyz?verbose", "", 200, "[!] clock: an hour ahead\n[+] disk ok\nok\n")
+	if _, body := get("/readyz", ""); body != "ok\n" {
+		t.Errorf("/readyz of a ready node with a warning: %q", body)
+	}
 	check("/metrics", "", 200, `parley_build_info{version="1.2.3"} 1`)
 	check("/metrics", "", 200, "go_goroutines")
 	check("/debug/pprof/", "", 200, "goroutine")
@@ -52,7 +55,7 @@ func TestPages(t *testing.T) {
 	check("/nowhere", "", 404, "")
 
 	s.Checks.Add("shards", func(context.Context) error { return errors.New("3 closed") })
-	check("/readyz", "", 503, "not ready\n")
+	check("/readyz", "", 503, "[-] shards: 3 closed\nnot ready\n")
 	check("/readyz?verbose", "", 503, "[+] disk ok\n[-] shards: 3 closed\nnot ready\n")
 	check("/readyz", "application/json", 503, `{"name":"shards","error":"3 closed"}`)
 	check("/livez", "", 200, "ok\n") // still alive, because a restart would not help
