@@ -26,8 +26,9 @@ func s3Scripts(t *testing.T, endpoint string) {
 	scripts(t, "s3", seaweedtest.Env(endpoint)...)
 }
 
-func TestBackupInS3(t *testing.T) {
-	t.Parallel()
+// startFakeS3 starts a store with the buckets of s3Scripts, and returns its endpoint.
+func startFakeS3(t *testing.T) string {
+	t.Helper()
 	backend := s3mem.New()
 	do(t, backend.CreateBucket("backups"))
 	do(t, backend.CreateBucket("versioned"))
@@ -41,7 +42,12 @@ func TestBackupInS3(t *testing.T) {
 		store.ServeHTTP(w, r)
 	}))
 	t.Cleanup(server.Close)
-	s3Scripts(t, server.URL)
+	return server.URL
+}
+
+func TestBackupInS3(t *testing.T) {
+	t.Parallel()
+	s3Scripts(t, startFakeS3(t))
 }
 
 func TestBackupInSeaweedFS(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/cmd/parley/internal/seaweedtest"
 	"parley/internal/testlevel"
 )
 
@@ -27,6 +28,7 @@ type backedUpSite struct {
 	t       *testing.T
 	dir     string
 	backups string // backup.to
+	config  string // the file with further settings; empty: none
 	keys    string
 	nodes   []*siteNode
 }
@@ -35,6 +37,7 @@ type siteNode struct {
 	t          *testing.T
 	name, data string
 	ops, peer  string // ports
+	clients    string // the port for clients
 	log        string
 	process    *exec.Cmd
 }
@@ -58,11 +61,18 @@ func newBackedUpSite(t *testing.T, names ...string) *backedUpSite {
 		if len(names) > 1 {
 			n.peer = port()
 		}
-		n.ops = port()
+		n.ops, n.clients = port(), port()
 		s.nodes = append(s.nodes, n)
 	}
 	s.makeKeys("keys")
 	return s
+}
+
+// useS3 makes backup.to a bucket in place of a folder.
+func (s *backedUpSite) useS3() {
+	s.backups = "s3://backups/site/backups"
+	s.config = configFile(s.t, fmt.Sprintf("s3: {endpoint: %q, access_key: %q, secret_key: %q}",
+		startFakeS3(s.t), seaweedtest.AccessKey, seaweedtest.SecretKey))
 }
 
 func (s *backedUpSite) makeKeys(folder string) {
@@ -78,7 +88,7 @@ func (s *backedUpSite) makeKeys(folder string) {
 func (s *backedUpSite) start(n *siteNode, more ...string) {
 	args := []string{
 		"serve", "--name", n.name, "--data", n.data, "--keys", s.keys, "--shards", "2",
-		"--port", "0", "--link-port", "0", "--ops-port", n.ops, "--gossip-port", n.peer,
+		"--port", n.clients, "--link-port", "0", "--ops-port", n.ops, "--gossip-port", n.peer,
 	}
 	var seeds []string
 	if len(s.nodes) > 1 {
@@ -91,8 +101,8 @@ func (s *backedUpSite) start(n *siteNode, more ...string) {
 	do(s.t, err)
 	defer log.Close()
 	process := exec.CommandContext(s.t.Context(), "parley", append(args, more...)...)
-	process.Env = append(os.Environ(),
-		"PARLEY_BACKUP_TO="+s.backups, "PARLEY_OPS_BIND="+siteHost, "PARLEY_PEERS_BIND="+siteHost)
+	process.Env = append(os.Environ(), "PARLEY_CONFIG="+s.config, "PARLEY_BACKUP_TO="+s.backups,
+		"PARLEY_BIND="+siteHost, "PARLEY_OPS_BIND="+siteHost, "PARLEY_PEERS_BIND="+siteHost)
 	process.Stdout, process.Stderr = log, log
 	do(s.t, process.Start())
 	n.process, n.log = process, log.Name()
@@ -128,7 +138,7 @@ func (s *backedUpSite) lose() {
 // restore restores the first node with the command that a waiting node names, and without a pause.
 func (s *backedUpSite) restore() {
 	first := s.nodes[0]
-	runProgram(s.t, "parley", "restore", s.backups, "--until", "latest",
+	runProgram(s.t, "parley", "restore", s.backups, "--until", "latest", "--config", s.config,
 		"--data", first.data, "--name", first.name, "--keys", s.keys, "--resume")
 }
 
@@ -157,6 +167,18 @@ func (n *siteNode) await(path, pattern string) {
 		text, _ := io.ReadAll(answer.Body)
 		return want.Match(text)
 	})
+}
+
+// expectUnreadyForClients checks that the port for clients fails its probe, and gives no reason.
+func (n *siteNode) expectUnreadyForClients() {
+	n.t.Helper()
+	answer, err := http.Get("http://" + siteHost + ":" + n.clients + "/readyz?verbose")
+	do(n.t, err)
+	defer answer.Body.Close()
+	text, err := io.ReadAll(answer.Body)
+	if err != nil || answer.StatusCode != http.StatusServiceUnavailable || string(text) != "not ready\n" {
+		n.t.Errorf("%s answers clients with %s: %q, %v", n.name, answer.Status, text, err)
+	}
 }
 
 func (n *siteNode) awaitLog(text string) {
@@ -188,7 +210,9 @@ func TestALostNodeWaitsForItsRestore(t *testing.T) {
 
 	s.startAll(saysHeld)
 	a.awaitLog("parley restore " + s.backups)
+	a.await("/readyz", saysHeld)
 	a.await("/livez", saysReady)
+	a.expectUnreadyForClients()
 
 	s.makeKeys("new-keys")
 	s.restore()
@@ -203,9 +227,10 @@ func TestALostNodeWaitsForItsRestore(t *testing.T) {
 	a.await("/readyz", saysReady)
 }
 
-func TestALostSiteWaitsForItsRestore(t *testing.T) {
+func TestALostSiteWaitsForItsRestoreFromS3(t *testing.T) {
 	testlevel.CI(t)
 	s := newBackedUpSite(t, "a", "b", "c")
+	s.useS3()
 	a := s.nodes[0]
 	s.startAll(saysReady)
 	a.await("/metrics", `^parley_backup_last_success_timestamp_seconds [1-9]`)
@@ -225,6 +250,7 @@ func TestALostSiteWaitsForItsRestore(t *testing.T) {
 	s.lose()
 	s.startAll(saysHeld)
 	for _, n := range s.nodes {
+		n.awaitLog("parley restore " + s.backups)
 		n.stop()
 	}
 	s.makeKeys("new-keys")
