@@ -46,6 +46,9 @@ func TestMonitoring(t *testing.T) {
 	})
 	asked := string(rules) + strings.Join(expressions, "\n")
 	for _, name := range regexp.MustCompile(`\b(parley|process|go)_[a-z_]+`).FindAllString(asked, -1) {
+		if name == "parley_peer_round_trip_seconds" { // a single node has no peer; TestPrometheus has three nodes
+			continue
+		}
 		if !strings.Contains(string(metrics), "\n"+name+"{") && !strings.Contains(string(metrics), "\n"+name+" ") {
 			t.Errorf("a node has no metric %s", name)
 		}
