@@ -69,6 +69,7 @@ func TestChatsRestore(t *testing.T) {
 		t.Logf("under load, the age of the newest restorable moment was at most %v", s.highestAge(lossLimit))
 
 		before := s.backups()
+		logs := s.logs() // two leaders of a new cluster may each have begun one
 		s.restart(s.leaderOf(0), (*node).stop)
 		earlier := time.Now().Add(time.Second)
 		wait(3 * time.Second)
@@ -77,8 +78,8 @@ func TestChatsRestore(t *testing.T) {
 		s.checkNoGap(before)
 		s.freezeStore() // shard 0 may get another leader meanwhile, and then a full backup follows
 		s.thawStore()
-		if logs, err := store.Backups.Folders(t.Context(), s.folder+"/log"); len(logs) != 1 || err != nil {
-			t.Errorf("the log has not gone on: %v, %v", logs, err)
+		if !slices.Equal(s.logs(), logs) {
+			t.Errorf("the log has not gone on: the logs were %v, and are %v", logs, s.logs())
 		}
 
 		lostAt := s.lose(dice)
@@ -229,6 +230,13 @@ func (s *site) awaitBackup(earlier []string) {
 			!slices.ContainsFunc(s.objects(), func(o objectstore.Object) bool { return path.Ext(o.Key) == ".lock" })
 	}, func() string { return fmt.Sprint(s.backups()) })
 	s.awaitAge()
+}
+
+// logs returns the names of the stored logs.
+func (s *site) logs() []string {
+	names, err := s.store.Backups.Folders(s.t.Context(), s.folder+"/log")
+	must(s.t, err)
+	return names
 }
 
 // checkNoGap checks that no further full backup was needed, and that the log goes on.
