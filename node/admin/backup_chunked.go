@@ -44,11 +44,14 @@ type chunkedRun struct {
 //
 // Errors: ErrNotDue, backup.ErrLocked, and those of the node and the destination.
 func (c Client) CreateChunkedBackup(ctx context.Context, o ChunkedOptions) (made CreatedBackup, err error) {
+	r := &chunkedRun{backupDownload: backupDownload{c, o.BackupOptions}, opts: o}
+	if r.hasNothingToDo(ctx) {
+		return made, ErrNotDue
+	}
 	keysDir, gossip, err := keystore.FindGossip(o.Config)
 	if err != nil {
 		return made, err
 	}
-	r := &chunkedRun{backupDownload: backupDownload{c, o.BackupOptions}, opts: o}
 	if r.lock, err = backup.Acquire(ctx, o.To, o.Now, o.Rand); err != nil {
 		return made, err
 	}
@@ -90,6 +93,17 @@ func (c Client) CreateChunkedBackup(ctx context.Context, o ChunkedOptions) (made
 		made.Warning = errors.Join(made.Warning, fmt.Errorf("%s and older backups stay, because this cluster does not remember them. If it has lost its data, restore one of them; otherwise remove them", unknown[0]))
 	}
 	return made, nil
+}
+
+// hasNothingToDo reports whether the cluster's list shows that no backup is due or unfinished. Each new leader of
+// shard 0 asks, and it must not lock for that: the lock of a node that is killed holds up backups for ten minutes.
+func (r *chunkedRun) hasNothingToDo(ctx context.Context) bool {
+	if r.opts.Due == nil {
+		return false
+	}
+	known, err := r.Backups(ctx)
+	unfinished := func(b BackupRecord) bool { return !b.Finished() && b.In(r.To) }
+	return err == nil && !r.opts.Due(known) && !slices.ContainsFunc(known, unfinished)
 }
 
 // write writes the backup. It returns the cluster as soon as there may be something to remove.
