@@ -26,7 +26,7 @@ const (
 	retryAfter  = 200 * time.Millisecond // also how often a node looks whether it leads shard 0
 	flushWithin = 3 * time.Second        // for the last cut of a node that stops
 	beginWithin = 10 * time.Second       // how long a backup waits for the log that is to continue it
-	checkEvery  = 5 * time.Minute        // how often the log and its backup are looked for, because somebody may have removed them
+	checkEvery  = time.Minute            // how often the log and its backup are looked for, because somebody may have removed them
 )
 
 // ShipperHost is what a Shipper needs of the replicas: replica.Host.
@@ -256,6 +256,9 @@ func (s *Shipper) lacksBase(ctx context.Context) (bool, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !backedUp {
+		if s.mu.backedUp == a.Log {
+			s.opts.Logger.Warn("the destination has lost the continuous backup or its full backup, so a new one is made")
+		}
 		s.mu.backedUp = ""
 		return true, nil
 	}

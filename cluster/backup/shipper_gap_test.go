@@ -110,7 +110,7 @@ func TestShipperNoticesThatItsBackupWasRemoved(t *testing.T) {
 			t.Fatal(all, err)
 		}
 		must(t, s.FS.RemoveAll(backup.Location(s.Folder, all[0].Name)))
-		time.Sleep(5 * time.Minute)
+		time.Sleep(time.Minute)
 		if needed, err := s.shippers[s.leader(0)].NeedsBackup(t.Context()); !needed || err != nil {
 			t.Fatalf("no backup is needed: %v", err)
 		}
@@ -127,7 +127,7 @@ func TestShipperNoticesThatItsLogWasRemoved(t *testing.T) {
 		s.talk(4)
 		time.Sleep(5 * time.Second)
 		must(t, s.FS.RemoveAll(backup.Location(s.Folder, "log")))
-		time.Sleep(5 * time.Minute)
+		time.Sleep(time.Minute)
 		s.backUp() // fails unless a backup is needed
 	})
 }
