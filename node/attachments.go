@@ -11,11 +11,18 @@ import (
 	"parley/cluster/filestore"
 	"parley/cluster/journal"
 	"parley/cluster/replica"
+	"parley/internal/backoff"
 	"parley/node/admin"
 )
 
-// storePoll is how often a node checks the store of attachments, and removes the objects that are not needed.
-const storePoll = time.Minute
+const (
+	// objectSweepEvery is how often a node removes the objects that are not needed.
+	objectSweepEvery = time.Minute
+	// storePoll is how often it checks the store of attachments.
+	storePoll = 30 * time.Second
+	// failingStorePoll replaces it after a failed request, so that the warning ends soon after the fault.
+	failingStorePoll = 5 * time.Second
+)
 
 // openFileStore opens the store that attachments.store names, if there is one.
 func (n *Node) openFileStore(log *journal.Store, r *replica.Options) error {
@@ -55,20 +62,34 @@ func (n *Node) watchFileStore(ctx context.Context, registry prometheus.Registere
 	}
 	n.retention.Go(func() {
 		defer n.fileStore.Close()
-		tick := time.NewTicker(storePoll)
-		defer tick.Stop()
+		var swept time.Time
 		for {
 			if text, err := n.fileStore.Check(ctx); err == nil { // the store logs its failures
 				if was := warning.Swap(text); was == "" && text != "" {
 					n.log.Warn(text)
 				}
-				n.replicas.SweepObjects(n.opts.Now())
+				now := n.opts.Now()
+				if now.Sub(swept).Abs() >= objectSweepEvery {
+					n.replicas.SweepObjects(now)
+					swept = now
+				}
 			}
-			select {
-			case <-tick.C:
-			case <-ctx.Done():
+			if !n.awaitStoreCheck(ctx) {
 				return
 			}
 		}
 	})
+}
+
+// awaitStoreCheck waits until the next check of the store is due. It returns false if ctx ends first.
+func (n *Node) awaitStoreCheck(ctx context.Context) bool {
+	for range storePoll / failingStorePoll {
+		if !backoff.Sleep(ctx, failingStorePoll) {
+			return false
+		}
+		if n.fileStore.Failure() != "" {
+			break
+		}
+	}
+	return true
 }

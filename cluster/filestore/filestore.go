@@ -156,7 +156,7 @@ func (s *Store) Check(ctx context.Context) (warning string, err error) {
 	const consequence = "erased attachments stay in it as old versions, so erasure cannot be complete"
 	err = s.request(ctx, "check", 0, func(ctx context.Context) error {
 		_, err := s.opts.Bucket.Get(ctx, s.writerKey(s.writer))
-		if errors.Is(err, fs.ErrNotExist) {
+		if errors.Is(err, fs.ErrNotExist) || err == nil && s.Failure() != "" { // a store may refuse only writes
 			err = s.register(ctx)
 		}
 		if err != nil {
