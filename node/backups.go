@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -42,6 +43,7 @@ type backupSchedule struct {
 	shipper  *backup.Shipper // nil without backup.continuous
 	done     time.Time       // the latest due time that has its backup
 	savedSeq uint64          // of the register when the list of erasures was last saved
+	failures sync.Map        // the error of each step that fails at present, by the step's message
 
 	begun struct { // the last call of beginLog
 		sync.Mutex
@@ -82,6 +84,7 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 		BackupOptions: admin.BackupOptions{Config: n.conf, To: to, Now: n.opts.Now},
 		Rand:          n.opts.Rand, Recipients: recipients, Incremental: conf.Incremental, Keep: conf.Keep,
 	}}
+	n.checks.Note("schedule", s.note)
 	backups, lists, stopShipper := backupPoll, erasuresPoll, func() {}
 	if conf.Continuous {
 		backups, lists, stopShipper = continuousBackupPoll, continuousErasuresPoll, s.startShipper(r)
@@ -130,15 +133,30 @@ func (s *backupSchedule) repeat(ctx context.Context, poll polling, step func(con
 		switch {
 		case err == nil || ctx.Err() != nil:
 			wait, failures = poll.interval, 0
+			s.failures.Delete(failure)
 		case errors.Is(err, backup.ErrLocked):
 			n.log.Info("the scheduled backup waits", "err", err, "retry_in", wait)
 		default:
 			n.log.Error(failure, "err", err, "retry_in", wait)
+			s.failures.Store(failure, err)
 		}
 		if !backoff.Sleep(ctx, wait) {
 			return
 		}
 	}
+}
+
+// note is the warning about the steps that fail. It ends when another node takes over the schedule.
+func (s *backupSchedule) note() string {
+	if !s.acts() {
+		return ""
+	}
+	var all []string
+	for failure, err := range s.failures.Range {
+		all = append(all, fmt.Sprintf("%s: %v", failure, err))
+	}
+	slices.Sort(all)
+	return strings.Join(all, "; ")
 }
 
 // needsBackup reports whether a continuous backup needs a full one.

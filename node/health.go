@@ -12,13 +12,15 @@ import (
 	"parley/cluster/health"
 	"parley/engine/id"
 	"parley/node/ops/probe"
+	"parley/node/selfcheck"
 )
 
 // questionDelays asks a node for its health.Delays.
 const questionDelays = "delays"
 
-// watchHealth drains this node of a cluster while it is degraded, until peers.stopHealth is called.
-func (n *Node) watchHealth(registry prometheus.Registerer) {
+// watchHealth drains this node of a cluster while it is degraded, and warns when its metrics exceed the
+// thresholds of the alerts, until peers.stopHealth is called.
+func (n *Node) watchHealth(registry *prometheus.Registry) {
 	p, members := n.peers, n.peers.members.Load()
 	cores := time.Duration(runtime.GOMAXPROCS(0))
 	p.health = health.New(health.Options{
@@ -32,6 +34,8 @@ func (n *Node) watchHealth(registry prometheus.Registerer) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() { p.health.Run(ctx) })
+	monitor := selfcheck.New(selfcheck.Options{Metrics: registry, Note: n.checks.Note, Now: n.opts.Now, Logger: n.log})
+	running.Go(func() { monitor.Run(ctx) })
 	p.stopHealth = func() {
 		cancel()
 		running.Wait()

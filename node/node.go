@@ -343,6 +343,7 @@ func LogFailure(log *slog.Logger, err error) {
 
 // startAdmin adds metrics and the pages for operators to the operations port.
 func (n *Node) startAdmin(registry *prometheus.Registry) {
+	problems := prometheus.NewRegistry() // reading these asks the other nodes, which only a scrape may cause
 	o := admin.Options{
 		Core: n.core, Replicas: n.replicas, FileStore: n.fileStore, Erasures: n.core.Eraser.Erasures, Version: n.opts.Version, ClusterVersion: n.clusterVersion,
 		Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log,
@@ -354,11 +355,11 @@ func (n *Node) startAdmin(registry *prometheus.Registry) {
 		n.checks.Note("keys", p.keys.RotationNote)
 		o.Cluster = &admin.Cluster{
 			Self: p.node, Keys: p.keys, Members: p.members.Load(), Requests: p.requests, Rebalancer: p.rebalancer, Leader: p.Calls.Leader, Drain: n.drain,
-			Status: n.status, Registerer: registry,
+			Status: n.status, Registerer: problems,
 		}
 	}
 	n.admin = admin.New(o)
-	n.opsServer.Metrics, n.opsServer.More = registry, n.admin.Pages()
+	n.opsServer.Metrics, n.opsServer.More = prometheus.Gatherers{registry, problems}, n.admin.Pages()
 	for pattern, page := range n.opsServer.More {
 		n.opsServer.More[pattern] = n.gateway.Recovering(page).ServeHTTP
 	}

@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"parley/cluster/member"
+	"parley/cluster/placement"
 	"parley/cluster/rebalancer"
 )
 
@@ -58,11 +59,11 @@ func clusterProblems(c *rebalancer.Status) (all []Problem) {
 			add(kindClock, "the clock of "+n.Name+" is off", []string{n.Name})
 		}
 	}
-	// Whoever runs one node, or one zone, has chosen not to survive its loss.
+	// Whoever runs one node, or fewer than three zones, has chosen not to survive the loss of one.
 	if len(c.Stands) > 0 && nodes > 1 {
 		add(kindRedundancy, "the cluster cannot lose a node", nil, c.Stands...)
 	}
-	if len(c.ZoneReasons) > 0 && len(c.Zones) > 1 {
+	if len(c.ZoneReasons) > 0 && len(c.Zones) >= placement.Copies {
 		add(kindRedundancy, "the cluster cannot lose a zone", nil, c.ZoneReasons...)
 	}
 	for _, d := range c.Detours {

@@ -64,11 +64,11 @@ func TestLastLine(t *testing.T) {
 			c.Nodes[1].State, c.Nodes[2].State = "replaced", "replaced"
 			c.Stands = []string{"10 shards would stop without a"}
 		}, "cannot lose a node", ""},
-		{"a single zone", func(_ *status.Input, c *rebalancer.Status) {
-			c.Zones, c.ZoneReasons = []rebalancer.ZoneStatus{{Name: "x"}}, []string{"10 shards would stop without zone x"}
-		}, "", ""},
 		{"two zones", func(_ *status.Input, c *rebalancer.Status) {
 			c.Zones, c.ZoneReasons = make([]rebalancer.ZoneStatus, 2), []string{"10 shards would stop without zone x"}
+		}, "", ""},
+		{"three zones", func(_ *status.Input, c *rebalancer.Status) {
+			c.Zones, c.ZoneReasons = make([]rebalancer.ZoneStatus, 3), []string{"10 shards would stop without zone x"}
 		}, "", "the cluster cannot lose a zone"},
 		{"a node is gone", func(in *status.Input, c *rebalancer.Status) {
 			c.Nodes[2].State, c.Stands, in.Reports = "gone", []string{"any reason"}, in.Reports[:2]

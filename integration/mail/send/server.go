@@ -22,7 +22,7 @@ import (
 
 const (
 	reportIn  = 5 * time.Second  // for storing whether an account works
-	warnAfter = 90 * time.Second // of brief pauses; a limit for each minute ends before that
+	warnAfter = 65 * time.Second // of brief pauses; a limit for each minute ends before that
 )
 
 // errUnwritable is wrapped by the error of an e-mail that cannot be encoded or signed.
