@@ -1,7 +1,10 @@
 # Alerts for nodes of parley that Prometheus scrapes at their operations port. docs/operate/operations.md has the scrape configuration.
 # The runbooks are in docs/operate/alerts.md, which every node serves: replace https://chat.example.org with your public_url.
+# With a scrape and an evaluation every 15 s, a fault fires its alert within two minutes. A rule with irate needs the fault in
+# every scrape of a minute, so an election or a restart does not fire it. The rules need Prometheus 2.42 or later.
 groups:
   - name: parley
+    interval: 15s
     rules:
       - alert: ParleyNodeDown
         expr: up{job="parley"} == 0
@@ -12,9 +15,9 @@ groups:
           description: With three nodes the others serve all customers. Start it again before another one fails.
           runbook_url: https://chat.example.org/help/operate/alerts#parleynodedown
       - alert: ParleyNodeDegraded
-        # The range bridges the time between two relapses.
-        expr: max_over_time(parley_node_degraded[2m]) == 1
-        for: 3m
+        # This is a minute in all, so it includes a fault that comes and goes.
+        expr: avg_over_time(parley_node_degraded[3m]) > 0.3
+        for: 15s
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is degraded: {{ $labels.reason }}"
@@ -31,7 +34,6 @@ groups:
       - alert: ParleyLeaderChurn
         # Three replicas count each change. A rolling restart causes two or three for each shard.
         expr: sum(increase(parley_replica_term_changes_total[15m])) / (3 * max(parley_cluster_shards)) > 4
-        for: 1m
         labels: {severity: warning}
         annotations:
           summary: "The shards have changed their leaders {{ $value | humanize }} times each in 15 minutes"
@@ -46,16 +48,22 @@ groups:
           description: The shards that it leads refuse messages until there is room.
           runbook_url: https://chat.example.org/help/operate/alerts#parleydiskfull
       - alert: ParleyDiskAlmostFull
-        expr: parley_journal_disk_free_bytes < 5 * 1024 * 1024 * 1024 or predict_linear(parley_journal_disk_free_bytes[6h], 2 * 86400) < 0
-        for: 15m
+        # Uploads are refused below twice the reserve. A trend counts when it has lasted for 15 minutes.
+        expr: >-
+          parley_journal_disk_free_bytes < 5 * 1024 * 1024 * 1024
+          or parley_journal_disk_free_bytes < 2 * parley_journal_disk_reserve_bytes
+          or max_over_time(predict_linear(parley_journal_disk_free_bytes[6h], 2 * 86400)[15m:1m]) < 0
+          and parley_journal_disk_free_bytes offset 15m
+        for: 1m
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} is almost full, or will be in two days"
           description: Uploads are refused first, and then messages.
           runbook_url: https://chat.example.org/help/operate/alerts#parleydiskalmostfull
       - alert: ParleySlowAnswers
-        expr: histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_ack_seconds_bucket[5m]))) > 1
-        for: 5m
+        expr: histogram_quantile(0.99, sum by (instance, le) (irate(parley_session_ack_seconds_bucket[5m]))) > 1
+        for: 1m
+        keep_firing_for: 5m
         labels: {severity: warning}
         annotations:
           summary: "One of 100 commands on {{ $labels.instance }} takes {{ $value | humanizeDuration }}"
@@ -63,11 +71,12 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleyslowanswers
       - alert: ParleySlowRequests
         expr: >-
-          label_replace(histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_hello_seconds_bucket[5m]))), "requests", "hellos", "", "") > 1
-          or label_replace(histogram_quantile(0.99, sum by (instance, le) (rate(parley_admission_accept_wait_seconds_bucket[5m]))), "requests", "connections", "", "") > 1
-          or label_replace(histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_frame_wait_seconds_bucket[5m]))), "requests", "frames", "", "") > 1
-          or label_replace(histogram_quantile(0.99, sum by (instance, le) (rate(parley_rest_write_seconds_bucket[5m]))), "requests", "REST commands", "", "") > 1
-        for: 5m
+          label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_session_hello_seconds_bucket[5m]))), "requests", "hellos", "", "") > 1
+          or label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_admission_accept_wait_seconds_bucket[5m]))), "requests", "connections", "", "") > 1
+          or label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_session_frame_wait_seconds_bucket[5m]))), "requests", "frames", "", "") > 1
+          or label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_rest_write_seconds_bucket[5m]))), "requests", "REST commands", "", "") > 1
+        for: 1m
+        keep_firing_for: 5m
         labels: {severity: warning}
         annotations:
           summary: "One of 100 {{ $labels.requests }} on {{ $labels.instance }} waits {{ $value | humanizeDuration }}"
@@ -83,20 +92,22 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleyshedding
       - alert: ParleyCPUSaturated
         expr: >-
-          avg_over_time(parley_node_cpu_wait_seconds[2m]) > 0.02
-          or rate(process_cpu_seconds_total{job="parley"}[2m]) / go_sched_gomaxprocs_threads > 0.85
-        for: 5m
+          parley_node_cpu_wait_seconds > 0.02
+          or irate(process_cpu_seconds_total{job="parley"}[5m]) / go_sched_gomaxprocs_threads > 0.85
+        for: 1m
+        keep_firing_for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} lacks CPU time"
           description: Everything on this node is slower, also the syncs that it measures.
           runbook_url: https://chat.example.org/help/operate/alerts#parleycpusaturated
       - alert: ParleySlowDisk
-        # The time of a sync includes the wait for a CPU. ALERTS has pending alerts too.
+        # The time of a sync includes the wait for a CPU, so this alert waits a little longer than that one.
         expr: >-
-          histogram_quantile(0.99, sum by (instance, le) (rate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25
-          unless on (instance) max_over_time(ALERTS{alertname="ParleyCPUSaturated"}[5m])
-        for: 5m
+          histogram_quantile(0.99, sum by (instance, le) (irate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25
+          unless on (instance) ALERTS{alertname="ParleyCPUSaturated", alertstate="firing"}
+        for: 75s
+        keep_firing_for: 5m
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }} to sync"
@@ -105,7 +116,7 @@ groups:
       - alert: ParleyMemoryHigh
         # The resident size would include mapped files of the search index, which the system can drop.
         expr: (go_memstats_sys_bytes{job="parley"} - go_memstats_heap_released_bytes) / go_gc_gomemlimit_bytes > 0.9
-        for: 5m
+        for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory limit"
@@ -113,7 +124,7 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleymemoryhigh
       - alert: ParleyReplicaBehind
         expr: parley_replica_lag_entries > 10000
-        for: 10m
+        for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is {{ $value }} log entries behind"
@@ -135,7 +146,7 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleyquarantine
       - alert: ParleyEffectsParked
         expr: parley_effects_parked > 0
-        for: 5m
+        for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} effects on {{ $labels.instance }} were given up"
@@ -143,8 +154,10 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleyeffectsparked
       - alert: ParleyOutgoingLate
         # What waits moves with the leader of its shard, so the alert has no instance, and the range bridges an election.
-        expr: max by (kind) (max_over_time(parley_outgoing_oldest_seconds[1m])) > 300
-        for: 3m
+        # A minute is enough while the status has a problem of that kind, as when the mail server refuses the account.
+        expr: >-
+          max by (kind) (max_over_time(parley_outgoing_oldest_seconds[1m])) > 300
+          or max by (kind) (parley_outgoing_oldest_seconds) > 60 and on (kind) parley_problems > 0
         labels: {severity: warning}
         annotations:
           summary: "The oldest outgoing item of the kind {{ $labels.kind }} has waited for {{ $value | humanizeDuration }}"
@@ -153,7 +166,7 @@ groups:
       - alert: ParleyWebhooksBehind
         # Nodes of the previous release count only deliveries, each of which may have many events.
         expr: (parley_webhook_events_waiting or on (instance) parley_webhook_deliveries_waiting) > 1000
-        for: 5m
+        for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} events on {{ $labels.instance }} wait for their receiver"
@@ -161,34 +174,39 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleywebhooksbehind
       - alert: ParleyMailboxesFail
         expr: parley_mailboxes_failing > 0
-        for: 10m
+        for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot read {{ $value }} mailboxes"
           description: E-mails of customers wait on the mail server.
           runbook_url: https://chat.example.org/help/operate/alerts#parleymailboxesfail
       - alert: ParleyChannelRepliesFail
-        expr: sum by (kind) (increase(parley_channel_replies_total{result!="sent"}[15m])) > 2 + sum by (kind) (increase(parley_channel_replies_total{result="sent"}[15m]))
-        for: 5m
+        # The short range is for a busy channel, and the long one for a quiet one.
+        expr: >-
+          sum by (kind) (increase(parley_channel_replies_total{result!="sent"}[2m]))
+          > 2 + sum by (kind) (increase(parley_channel_replies_total{result="sent"}[2m]))
+          or sum by (kind) (increase(parley_channel_replies_total{result!="sent"}[15m]))
+          > 2 + sum by (kind) (increase(parley_channel_replies_total{result="sent"}[15m]))
         labels: {severity: warning}
         annotations:
           summary: "Most attempts to send a reply in channels of the kind {{ $labels.kind }} fail"
           description: Customers do not get these replies.
           runbook_url: https://chat.example.org/help/operate/alerts#parleychannelrepliesfail
       - alert: ParleyListsBehind
-        expr: max by (instance, consumer) (parley_feed_lag_entries) > 100000
-        for: 15m
+        expr: max by (instance, consumer) (parley_feed_lag_entries) > 10000
+        for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.consumer }} on {{ $labels.instance }} is {{ $value }} log entries behind"
           description: Lists, search and reports are incomplete until it has caught up.
           runbook_url: https://chat.example.org/help/operate/alerts#parleylistsbehind
       - alert: ParleyBackupTooOld
-        # Two intervals of the schedule. Without one, two days, if a backup was ever made.
+        # Two intervals of the schedule. Without one, two days, if a backup was ever made. The first backup may take an hour.
         expr: >-
           time() - max(parley_backup_last_success_timestamp_seconds)
           > 2 * (max(parley_backup_interval_seconds > 0) or 86400 * sgn(max(parley_backup_last_success_timestamp_seconds > 0)))
-        for: 1h
+          and (max(parley_backup_last_success_timestamp_seconds) > 0 or max(parley_backup_interval_seconds offset 1h) > 0)
+        for: 1m
         labels: {severity: warning}
         annotations:
           summary: The last good backup is too old, or there is none
@@ -196,8 +214,11 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleybackuptooold
       - alert: ParleyContinuousBackupBehind
         # Only nodes with backup.continuous have the metric. One that is cut off from the others does not learn what is stored.
-        expr: min(parley_backup_restorable_age_seconds) > 60
-        for: 5m
+        # One that has just started counts from its start, so the status decides if the nodes disagree.
+        expr: >-
+          min(parley_backup_restorable_age_seconds) > 60
+          or max(parley_backup_restorable_age_seconds) > 60 and on () parley_problems{kind="backup"} > 0
+        for: 15s
         labels: {severity: warning}
         annotations:
           summary: "The newest moment that can be restored is {{ $value | humanizeDuration }} old"
@@ -212,9 +233,11 @@ groups:
           description: backup.to has backups from before its creation, or could not be read yet. What is written now is lost by a restore.
           runbook_url: https://chat.example.org/help/operate/alerts#parleyforeignbackups
       - alert: ParleyAttachmentStoreFails
-        # A node checks its store once a minute, so a lasting failure shows without uploads too.
-        expr: sum by (instance) (increase(parley_attachment_store_failures_total[5m])) > 0
-        for: 10m
+        # A node checks its store twice a minute, so a failure shows without uploads too. The last line is for occasional failures.
+        expr: >-
+          sum by (instance) (increase(parley_attachment_store_failures_total[5m])) > 0 and on () parley_problems{kind="attachments"} > 0
+          or min_over_time(sum by (instance) (increase(parley_attachment_store_failures_total[5m]))[10m:1m]) > 0
+        for: 30s
         labels: {severity: warning}
         annotations:
           summary: "Requests of {{ $labels.instance }} to the store of attachments fail"
@@ -227,3 +250,18 @@ groups:
           summary: "The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
           description: After that, the other nodes refuse its new connections.
           runbook_url: https://chat.example.org/help/operate/alerts#parleycertificateends
+      - alert: ParleyNeedsAttention
+        # The problems of parley cluster status, except planned work and the kinds that have an alert above.
+        expr: >-
+          max by (kind) (parley_problems{
+            kind!~"upgrade|keys|node|redundancy|leaders|elections|space|latency|shedding|cpu|sync|memory|replica-lag|comparison",
+            kind!~"quarantine|effects|outgoing|webhooks|mail|channels|index-lag|backup|backups|attachments|certificate"
+          }) > 0
+          or max by (kind) (parley_problems{kind=~"node|redundancy"}) > 0
+          unless on () (up{job="parley"} == 0 or parley_node_degraded == 1 or ALERTS{alertname="ParleyReplicaBehind"})
+        for: 45s
+        labels: {severity: warning}
+        annotations:
+          summary: "The status has a problem of the kind {{ $labels.kind }}"
+          description: The last line of parley cluster status names it.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyneedsattention

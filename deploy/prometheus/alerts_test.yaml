@@ -202,7 +202,7 @@ tests:
       - {series: 'parley_backup_restorable_age_seconds{instance="a"}', values: "2x9 60+60x19 2x10"}
       - {series: 'parley_backup_restorable_age_seconds{instance="cut-off"}', values: "600+60x40"}
     alert_rule_test:
-      - {eval_time: 15m, alertname: ParleyContinuousBackupBehind}
+      - {eval_time: 10m, alertname: ParleyContinuousBackupBehind}
       - eval_time: 19m
         alertname: ParleyContinuousBackupBehind
         exp_alerts:
@@ -212,6 +212,21 @@ tests:
               description: The continuous backup is not written, or waits for a full backup.
               runbook_url: https://chat.example.org/help/operate/alerts#parleycontinuousbackupbehind
       - {eval_time: 32m, alertname: ParleyContinuousBackupBehind}
+  - name: a node is restarted while the continuous backup is behind
+    interval: 1m
+    input_series:
+      - {series: 'parley_backup_restorable_age_seconds{instance="a"}', values: "0+60x10"}
+      - {series: 'parley_backup_restorable_age_seconds{instance="b"}', values: "0+60x4 0+60x5"}
+      - {series: 'parley_problems{instance="a", kind="backup"}', values: "0 0 1x8"}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: ParleyContinuousBackupBehind
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: The newest moment that can be restored is 5m 0s old
+              description: The continuous backup is not written, or waits for a full backup.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleycontinuousbackupbehind
   - name: e-mail waits across a change of the leader, and webhooks are only busy
     interval: 1m
     input_series:
@@ -219,7 +234,7 @@ tests:
       - {series: 'parley_outgoing_oldest_seconds{instance="b", kind="mail"}', values: "0x7 480+60x4 0x7"}
       - {series: 'parley_outgoing_oldest_seconds{instance="a", kind="webhook"}', values: "200x20"}
     alert_rule_test:
-      - {eval_time: 8m, alertname: ParleyOutgoingLate}
+      - {eval_time: 5m, alertname: ParleyOutgoingLate}
       - eval_time: 9m
         alertname: ParleyOutgoingLate
         exp_alerts:
@@ -245,3 +260,28 @@ tests:
               description: backup.to has backups from before its creation, or could not be read yet. What is written now is lost by a restore.
               runbook_url: https://chat.example.org/help/operate/alerts#parleyforeignbackups
       - {eval_time: 7m, alertname: ParleyForeignBackups}
+  - name: an election makes the commands of half a minute slow
+    interval: 15s
+    input_series:
+      - {series: 'parley_session_ack_seconds_bucket{instance="a", le="1"}', values: "0+100x4 400 400+100x30"}
+      - {series: 'parley_session_ack_seconds_bucket{instance="a", le="5"}', values: "0+100x36"}
+      - {series: 'parley_session_ack_seconds_bucket{instance="a", le="+Inf"}', values: "0+100x36"}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: ParleySlowAnswers}
+      - {eval_time: 5m, alertname: ParleySlowAnswers}
+  - name: a node is cut off from the others, later it is down, and an upgrade is under way
+    interval: 1m
+    input_series:
+      - {series: 'parley_problems{instance="a", kind="node"}', values: "1x10"}
+      - {series: 'parley_problems{instance="a", kind="upgrade"}', values: "1x10"}
+      - {series: 'up{job="parley", instance="c"}', values: "1x4 0x5"}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: ParleyNeedsAttention
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: node}
+            exp_annotations:
+              summary: The status has a problem of the kind node
+              description: The last line of parley cluster status names it.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleyneedsattention
+      - {eval_time: 7m, alertname: ParleyNeedsAttention}

@@ -105,7 +105,7 @@ metrics:
   enabled: false
   serviceMonitor:
     enabled: false # implies metrics.enabled
-    interval: 30s
+    interval: 15s
     labels: {}
 
 podDisruptionBudget:
