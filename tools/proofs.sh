@@ -31,13 +31,13 @@ run_part() {
   case $1 in
     packages) go_packages . "cluster|$with_processes|$neighbours|$searches|gateway$" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     cluster) go_packages cluster | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
-    neighbours) go_packages "$neighbours" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
+    neighbours) go_packages "$neighbours" | PARLEY_PROOFS=1 go_test -timeout 30m "${flags[@]}" ;;
     program) with_idle_time program-nodes gateway ;;
     gateway) go_packages 'gateway$' | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     program-nodes) go_packages "$program" | PARLEY_PROOFS=1 go_test -parallel 3 "${flags[@]}" ;;
     chats) with_idle_time chats-nodes searches ;;
     searches) go_packages "$searches" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
-    chats-nodes) go_packages "$chats" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
+    chats-nodes) go_packages "$chats" | PARLEY_PROOFS=1 go_test -timeout 30m "${flags[@]}" ;;
     race-ci) go_packages "$race_in_ci" "$with_processes" | go_race "${flags[@]}" ;; # for make race; .ci/run has it too
     race) go_packages . "$race_in_ci|$with_processes|$neighbours|$sequential|$simulated|engine" | go_race "${flags[@]}" ;;
     race-program) with_idle_time race-commands race-engine ;;

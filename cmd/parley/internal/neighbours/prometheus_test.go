@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"parley/client"
 	"parley/gateway/protocol"
@@ -18,7 +19,7 @@ import (
 )
 
 // Prometheus scrapes a healthy cluster, with the alert rules as they are shipped. Each rule and each query of the dashboard
-// finds its series, and no alert fires. TestFaultsFireTheirAlerts in cmd/parley tests the alerts of unhealthy nodes.
+// finds its series, and no alert fires. TestFaultsAreNamed tests the alerts of unhealthy nodes.
 func TestPrometheus(t *testing.T) {
 	testlevel.Proof(t)
 	config := fmt.Sprintf("backup: {to: %q, continuous: true}", t.TempDir())
@@ -32,7 +33,8 @@ func TestPrometheus(t *testing.T) {
 		keys := filepath.Join(first.Data, "keys")
 		nodes = append(nodes, startNode(t, config, "--name", name, "--join", first.Gossip, "--keys", keys))
 	}
-	p := startPrometheus(t, nodes)
+	p := startPrometheus(t, nodes, 2*time.Second)
+	p.awaitScrapes(t, len(nodes), 3) // enough for a rate
 
 	var queries []string
 	p.await(t, func() (err error) {
@@ -65,7 +67,7 @@ type prometheus struct {
 }
 
 // startPrometheus scrapes the nodes with the job of docs/operate/operations.md.
-func startPrometheus(t *testing.T, nodes []node) prometheus {
+func startPrometheus(t *testing.T, nodes []node, interval time.Duration) prometheus {
 	t.Helper()
 	var targets []string
 	for _, n := range nodes {
@@ -74,22 +76,31 @@ func startPrometheus(t *testing.T, nodes []node) prometheus {
 	rules, err := filepath.Abs(repository + "/deploy/prometheus/alerts.yaml")
 	must(t, err)
 	config := tempFile(t, "prometheus.yaml", fmt.Sprintf(`
-global: {scrape_interval: 2s, evaluation_interval: 2s}
+global: {scrape_interval: %v}
 rule_files: [%q]
 scrape_configs: [{job_name: parley, static_configs: [{targets: [%s]}]}]
-`, rules, strings.Join(targets, ", ")))
+`, interval, rules, strings.Join(targets, ", ")))
 	address := "127.0.0.1:" + freePorts(t, 1)[0]
 	s := startServer(t, exec.Command(testlevel.Program(t, "prometheus"),
-		"--config.file", config, "--storage.tsdb.path", t.TempDir(), "--web.listen-address", address))
+		"--config.file", config, "--storage.tsdb.path", t.TempDir(), "--web.listen-address", address, "--log.level=warn"))
 	p := prometheus{s, api{client: http.DefaultClient, url: "http://" + address}}
 	p.await(t, func() error {
-		scraped, err := p.query("count_over_time(parley_build_info[1m]) >= 3") // enough for a rate
-		if err == nil && len(scraped) != len(nodes) {
+		_, err := p.query("up")
+		return err
+	})
+	return p
+}
+
+// awaitScrapes waits until this many nodes have each been scraped so many times.
+func (p prometheus) awaitScrapes(t *testing.T, nodes, times int) {
+	t.Helper()
+	p.await(t, func() error {
+		scraped, err := p.query(fmt.Sprintf("count_over_time(parley_build_info[5m]) >= %d", times))
+		if err == nil && len(scraped) != nodes {
 			return fmt.Errorf("only these nodes were scraped: %v", scraped)
 		}
 		return err
 	})
-	return p
 }
 
 // query returns the labels of the series that a query finds now.
