@@ -70,12 +70,14 @@ func start(t testing.TB, o link.Options) *link.Links {
 }
 
 func TestConformance(t *testing.T) {
-	linktest.Run(t, func(t *testing.T, test func(*testing.T, linktest.Net)) {
+	play := func(t *testing.T, test func(*testing.T, linktest.Net)) {
 		a := newAuthority(t, cluster)
 		test(t, linktest.Net{Join: func(t *testing.T, node id.ID, o linktest.Options) linktest.Links {
 			opts := options(t, node, issue(t, a, "node-"+node.String()[:2], time.Now(), 0), o.Addr)
 			opts.Handler, opts.Lanes, opts.QueueBytes, opts.Streams = o.Handler, o.Lanes, o.QueueBytes, o.Streams
 			return start(t, opts)
 		}})
-	})
+	}
+	linktest.Run(t, play)
+	linktest.RunRequests(t, play)
 }

@@ -20,13 +20,15 @@ func config(o linktest.Options) memnet.Config {
 }
 
 func TestConformanceInABubble(t *testing.T) {
-	linktest.Run(t, func(t *testing.T, test func(*testing.T, linktest.Net)) {
+	play := func(t *testing.T, test func(*testing.T, linktest.Net)) {
 		synctest.Test(t, func(t *testing.T) {
 			n := memnet.Run(memnet.Options{Seed: 1, Now: time.Now, Shape: memnet.Shape{Delay: time.Millisecond, Jitter: 3 * time.Millisecond}})
 			t.Cleanup(n.Close)
 			test(t, linktest.Net{Join: func(_ *testing.T, node id.ID, o linktest.Options) linktest.Links { return n.Join(node, config(o)) }})
 		})
-	})
+	}
+	linktest.Run(t, play)
+	linktest.RunRequests(t, play)
 }
 
 // clock is a clock that the test controls.

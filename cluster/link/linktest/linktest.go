@@ -52,12 +52,17 @@ const lane2 = link.Command
 
 var both = []link.Lane{link.Raft, lane2}
 
-// Run runs all tests. play runs one test in a new network, either in a synctest bubble or directly.
-func Run(t *testing.T, play func(t *testing.T, test func(t *testing.T, net Net))) {
-	for _, c := range []struct {
-		name string
-		test func(*suite)
-	}{
+// Play runs one test in a new network, either in a synctest bubble or directly.
+type Play func(t *testing.T, test func(t *testing.T, net Net))
+
+type namedTest struct {
+	name string
+	test func(*suite)
+}
+
+// Run runs the tests of messages and streams.
+func Run(t *testing.T, play Play) {
+	run(t, play, []namedTest{
 		{"order", order},
 		{"up and down", upAndDown},
 		{"nobody there yet", nobodyThereYet},
@@ -74,9 +79,16 @@ func Run(t *testing.T, play func(t *testing.T, test func(t *testing.T, net Net))
 		{"stream broken off", streamBrokenOff},
 		{"receiver of a stream dies", streamReceiverDies},
 		{"a stream delays no message", streamDelaysNothing},
-		{"requests", requests},
-		{"requests that hang", requestsHang},
-	} {
+	})
+}
+
+// RunRequests runs the tests of requests. A request waits for its answer, so the network must not need Net.Step.
+func RunRequests(t *testing.T, play Play) {
+	run(t, play, []namedTest{{"requests", requests}, {"requests that hang", requestsHang}})
+}
+
+func run(t *testing.T, play Play, tests []namedTest) {
+	for _, c := range tests {
 		t.Run(c.name, func(t *testing.T) {
 			play(t, func(t *testing.T, net Net) {
 				c.test(&suite{T: t, net: net, changed: make(chan struct{}, 1)})

@@ -12,9 +12,6 @@ import (
 
 // requests checks that a request gets the answer or the error of the handler.
 func requests(s *suite) {
-	if s.net.Step != nil {
-		s.Skip("a request waits for its answer")
-	}
 	a, b := s.pair(Options{Handler: link.Handler{Request: func(from id.ID, kind string, body []byte) ([]byte, error) {
 		if kind != "echo" || from != name(1) {
 			return nil, errors.New("no such thing")
@@ -46,9 +43,6 @@ func requests(s *suite) {
 
 // requestsHang checks that handlers that outlast their requests are bounded, and delay no message.
 func requestsHang(s *suite) {
-	if s.net.Step != nil {
-		s.Skip("a request waits for its answer")
-	}
 	giveUp, release := make(chan context.CancelFunc, 1), make(chan struct{})
 	defer close(release)
 	a, b := s.pair(Options{Handler: link.Handler{Request: func(id.ID, string, []byte) ([]byte, error) {
