@@ -46,8 +46,14 @@ func (d *testCluster) setDelay(delay func(from, to int) time.Duration) {
 // slowDown lets the second node lead a replicated shard, and raises the delays in steps that cause no election.
 func (d *testCluster) slowDown(net slowNetwork) {
 	d.t.Helper()
-	for _, n := range d.nodes {
-		_ = n.host.Transfer(all, d.nodes[1].host.NodeID()) // only the leader can
+	for range 10 { // a transfer does nothing while the node is still a learner
+		for _, n := range d.nodes {
+			_ = n.host.Transfer(all, d.nodes[1].host.NodeID()) // only the leader can
+		}
+		time.Sleep(200 * time.Millisecond)
+	}
+	if d.nodes[1].host.Term(all) == 0 {
+		d.t.Fatal("the second node has not taken over the shard")
 	}
 	for step := range time.Duration(5) {
 		time.Sleep(time.Second)
