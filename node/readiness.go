@@ -69,11 +69,14 @@ func (n *Node) addChecks(started time.Time) {
 	if n.peers != nil {
 		n.answerStatus()
 		n.checks.Add("replicas", n.caughtUp(started))
-		n.checks.Note("leaders", n.leadersNote)
+		n.checks.Note(leadersNote, n.missingLeaders)
 	}
 }
 
-func (n *Node) leadersNote() string {
+// leadersNote is the name of the warning about shards without a leader.
+const leadersNote = "leaders"
+
+func (n *Node) missingLeaders() string {
 	missing := 0
 	for shard := range n.replicas.Shards() {
 		leader, _ := n.replicas.Leader(shard)

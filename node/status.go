@@ -48,6 +48,7 @@ func (n *Node) answerStatus() {
 func (n *Node) report() status.Report {
 	r := status.Report{Node: n.replicas.NodeID(), Warnings: n.checks.Warnings(), Paused: n.Paused(), Unsent: n.actors.Unsent()}
 	delete(r.Warnings, versioningNote)
+	delete(r.Warnings, leadersNote) // the status counts them itself
 	if n.conf.Backup.To != "" {
 		r.Backup.Interval = time.Duration(n.conf.Backup.Every)
 	}

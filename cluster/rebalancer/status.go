@@ -284,7 +284,13 @@ func (s *Status) Text(w io.Writer) error {
 			state += ", " + noAnswer
 			leads = "?"
 		}
-		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%d\t%d\t%s\t%s\t%s\n", n.Name+s.zoneCell(n.Zone), state, time.Duration(n.Seconds)*time.Second, leads, n.Held, n.Lag, n.version(), n.Link, n.Client)
+		holds, lag := strconv.Itoa(n.Held), strconv.FormatUint(n.Lag, 10)
+		if s.Led == 0 { // only leaders report these
+			holds, lag = "?", "?"
+		}
+		since := time.Duration(n.Seconds) * time.Second
+		cells := []string{n.Name + s.zoneCell(n.Zone), state, since.String(), leads, holds, lag, n.version(), n.Link, n.Client}
+		fmt.Fprintln(t, strings.Join(cells, "\t"))
 	}
 	if err := t.Flush(); err != nil {
 		return err
@@ -297,10 +303,10 @@ func (s *Status) Text(w io.Writer) error {
 		fmt.Fprintf(w, "; %d with %d up-to-date replicas", f.Shards, f.Replicas)
 	}
 	fmt.Fprintln(w)
-	if s.Shard0Leader == "" {
-		fmt.Fprintln(w, "the leader of shard 0 is not known")
-	} else {
+	if s.Shard0Leader != "" {
 		fmt.Fprintf(w, "shard 0 is led by %s\n", s.Shard0Leader)
+	} else if s.Led < s.Shards { // otherwise the status is that of an earlier release
+		fmt.Fprintln(w, "the leader of shard 0 is not known")
 	}
 	for i, m := range s.Moves {
 		if i == maxMovesShown {

@@ -69,8 +69,7 @@ func (b *Backup) problem(now time.Time) string {
 	switch {
 	case b.behind > behindAfter:
 		return fmt.Sprintf("the continuous backup is at least %s behind", duration(seconds(b.behind)))
-	case b.Unknown && b.IntervalSeconds > 0:
-		return "the list of backups cannot be read"
+	case b.Unknown: // a shard without a leader is a problem of its own
 	case b.LastFullAt.IsZero() && b.IntervalSeconds > 0:
 		return "the schedule has made no backup yet"
 	case !b.LastFullAt.IsZero() && age > limit:
@@ -82,7 +81,7 @@ func (b *Backup) problem(now time.Time) string {
 func (b *Backup) text() string {
 	switch {
 	case b.RestorableAgeSeconds == nil && b.Unknown:
-		return "unknown, because the list of backups cannot be read"
+		return "unknown, because the shard that lists the backups does not answer"
 	case b.RestorableAgeSeconds == nil:
 		return "none is known, so nothing could be restored"
 	}
