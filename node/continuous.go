@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"sync"
+	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 
@@ -54,6 +55,7 @@ func (s *backupSchedule) startShipper(r prometheus.Registerer) (stop func()) {
 	})
 	n.shipper.Store(s.shipper)
 	s.opts.Anchor = s.shipper.Anchor
+	n.checks.Note("destination", s.destinationNote)
 	r.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "parley_backup_restorable_age_seconds", Help: "Age of the newest moment that the continuous backup can restore. It is missing without backup.continuous.",
 	}, func() float64 { return s.shipper.Age().Seconds() }))
@@ -65,4 +67,17 @@ func (s *backupSchedule) startShipper(r prometheus.Registerer) (stop func()) {
 		running.Wait()
 		n.cutter.Close()
 	}
+}
+
+// lostBackupsNoteFor is how long a node warns that the destination has lost its backups. The new backup does
+// not end the warning, because it may have gone to the empty mount point of a share.
+const lostBackupsNoteFor = time.Hour
+
+func (s *backupSchedule) destinationNote() string {
+	lost := s.shipper.Lost()
+	if lost.IsZero() || s.node.opts.Now().Sub(lost) > lostBackupsNoteFor {
+		return ""
+	}
+	return "backups have disappeared from backup.to. A new one was begun at " + lost.UTC().Format(time.RFC3339) +
+		". Check that it is mounted, and that nothing else removes files there. This warning ends after an hour"
 }

@@ -18,8 +18,8 @@ import (
 // questionDelays asks a node for its health.Delays.
 const questionDelays = "delays"
 
-// watchHealth drains this node of a cluster while it is degraded, and warns when its metrics exceed the
-// thresholds of the alerts, until peers.stopHealth is called.
+// watchHealth drains this node of a cluster while it is degraded, and warns about its metrics and its data
+// folder, until peers.stopHealth is called.
 func (n *Node) watchHealth(registry *prometheus.Registry) {
 	p, members := n.peers, n.peers.members.Load()
 	cores := time.Duration(runtime.GOMAXPROCS(0))
@@ -36,6 +36,7 @@ func (n *Node) watchHealth(registry *prometheus.Registry) {
 	running.Go(func() { p.health.Run(ctx) })
 	monitor := selfcheck.New(selfcheck.Options{Metrics: registry, Note: n.checks.Note, Now: n.opts.Now, Logger: n.log})
 	running.Go(func() { monitor.Run(ctx) })
+	running.Go(func() { n.watchDataFolder(ctx) })
 	p.stopHealth = func() {
 		cancel()
 		running.Wait()

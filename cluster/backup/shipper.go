@@ -26,7 +26,7 @@ const (
 	retryAfter  = 200 * time.Millisecond // also how often a node looks whether it leads shard 0
 	flushWithin = 3 * time.Second        // for the last cut of a node that stops
 	beginWithin = 10 * time.Second       // how long a backup waits for the log that is to continue it
-	checkEvery  = time.Minute            // how often the log and its backup are looked for, because somebody may have removed them
+	checkEvery  = 30 * time.Second       // how often the log and its backup are looked for, because somebody may have removed them
 )
 
 // ShipperHost is what a Shipper needs of the replicas: replica.Host.
@@ -75,6 +75,7 @@ type Shipper struct {
 		next       Anchor    // the segment that this node writes next; zero while it has no log
 		backedUp   LogName   // a log that is known to continue a finished backup
 		checked    time.Time // when that backup was last seen
+		lost       time.Time // when such a backup was last found to be gone; zero: never
 		wanted     Anchor    // the earliest anchor of the backup that has to follow a gap; zero: none has to
 		gapBackup  time.Time // when such a backup was last finished
 		note       cut.Note  // what is stored, as this node or the last leader knew it
@@ -121,7 +122,7 @@ func (s *Shipper) Run(ctx context.Context) {
 func (s *Shipper) report(err error) {
 	if err != nil && !errors.Is(err, context.Canceled) {
 		s.logStoreFailure.Do(func() {
-			s.opts.Logger.Error("the continuous backup cannot be written; check the destination", "err", err)
+			s.opts.Logger.Error("the continuous backup cannot be written; check the destination, and that all shards have a leader", "err", err)
 		})
 	}
 }
@@ -214,6 +215,13 @@ func (s *Shipper) Age() time.Duration {
 	return max(0, s.opts.Now().Sub(s.mu.restorable))
 }
 
+// Lost returns when this node last found that the destination had lost the log or its backup, or zero.
+func (s *Shipper) Lost() time.Time {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.mu.lost
+}
+
 // Anchor returns the anchor, without its time, for a backup that begins after this call. It is nil while this node has no log.
 func (s *Shipper) Anchor() *Anchor {
 	s.mu.Lock()
@@ -257,6 +265,7 @@ func (s *Shipper) lacksBase(ctx context.Context) (bool, error) {
 	defer s.mu.Unlock()
 	if !backedUp {
 		if s.mu.backedUp == a.Log {
+			s.mu.lost = s.opts.Now()
 			s.opts.Logger.Warn("the destination has lost the continuous backup or its full backup, so a new one is made")
 		}
 		s.mu.backedUp = ""

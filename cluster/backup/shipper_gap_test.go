@@ -114,6 +114,9 @@ func TestShipperNoticesThatItsBackupWasRemoved(t *testing.T) {
 		if needed, err := s.shippers[s.leader(0)].NeedsBackup(t.Context()); !needed || err != nil {
 			t.Fatalf("no backup is needed: %v", err)
 		}
+		if s.shippers[s.leader(0)].Lost().IsZero() {
+			t.Error("the loss is not reported")
+		}
 		time.Sleep(20 * time.Second)
 		s.wantAge(20*time.Second, 30*time.Second)
 	})

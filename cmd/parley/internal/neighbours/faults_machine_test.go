@@ -61,6 +61,18 @@ func loseDiskAndKeys(i *incident) {
 	})
 }
 
+func removeFolder(i *incident) {
+	i.start(i.add())
+	i.cause(func() { must(i.t, os.RemoveAll(i.path("a"))) })
+}
+
+// removeBackups is like the loss of a mount.
+func removeBackups(i *incident) {
+	i.start(i.add(), "PARLEY_BACKUP_TO="+i.path("backups"), "PARLEY_BACKUP_CONTINUOUS=true")
+	i.settle()
+	i.cause(func() { must(i.t, os.Rename(i.path("backups"), i.path("elsewhere"))) })
+}
+
 // restartWith is a fault that a single node gets from a setting.
 func (i *incident) restartWith(setting string) {
 	a := i.start(i.add())

@@ -16,6 +16,8 @@ var faults = []fault{
 	},
 	{name: "the site", run: loseSite, status: "parley restore", alerts: "NodeDown"},
 	{name: "the disk with the keys", run: loseDiskAndKeys, status: `\(backups on a\)`, alerts: "ForeignBackups"},
+	{name: "the folder of a running node", run: removeFolder, status: "folder was removed", alerts: "NeedsAttention"},
+	{name: "the backups", run: removeBackups, status: "backups have disappeared", alerts: "NeedsAttention"},
 
 	// The machine.
 	{name: "full disk", run: fillDisk, status: "a is degraded.*disk", alerts: "DiskFull NodeDegraded"},
