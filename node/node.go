@@ -343,7 +343,7 @@ func LogFailure(log *slog.Logger, err error) {
 
 // startAdmin adds metrics and the pages for operators to the operations port.
 func (n *Node) startAdmin(registry *prometheus.Registry) {
-	problems := prometheus.NewRegistry() // reading these asks the other nodes, which only a scrape may cause
+	problems := prometheus.NewRegistry() // reading these asks all nodes, so selfcheck must not
 	o := admin.Options{
 		Core: n.core, Replicas: n.replicas, FileStore: n.fileStore, Erasures: n.core.Eraser.Erasures, Version: n.opts.Version, ClusterVersion: n.clusterVersion,
 		Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log,

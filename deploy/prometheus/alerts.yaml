@@ -1,7 +1,8 @@
 # Alerts for nodes of parley that Prometheus scrapes at their operations port. docs/operate/operations.md has the scrape configuration.
 # The runbooks are in docs/operate/alerts.md, which every node serves: replace https://chat.example.org with your public_url.
 # With a scrape and an evaluation every 15 s, a fault fires its alert within two minutes. A rule with irate needs the fault in
-# every scrape of a minute, so an election or a restart does not fire it. The rules need Prometheus 2.42 or later.
+# every scrape of a minute, so an election or a restart does not fire it. It checks up, because irate repeats the last samples
+# of a node that has stopped. The rules need Prometheus 2.42 or later.
 groups:
   - name: parley
     interval: 15s
@@ -61,7 +62,11 @@ groups:
           description: Uploads are refused first, and then messages.
           runbook_url: https://chat.example.org/help/operate/alerts#parleydiskalmostfull
       - alert: ParleySlowAnswers
-        expr: histogram_quantile(0.99, sum by (instance, le) (irate(parley_session_ack_seconds_bucket[5m]))) > 1
+        # The second condition is for a quiet node, which has no command in some scrapes.
+        expr: >-
+          histogram_quantile(0.99, sum by (instance, le) (irate(parley_session_ack_seconds_bucket[5m]))) > 1 and on (instance) up == 1
+          or histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_ack_seconds_bucket[5m]))) > 1
+          and histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_ack_seconds_bucket[5m] offset 6m))) > 1
         for: 1m
         keep_firing_for: 5m
         labels: {severity: warning}
@@ -71,10 +76,11 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleyslowanswers
       - alert: ParleySlowRequests
         expr: >-
-          label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_session_hello_seconds_bucket[5m]))), "requests", "hellos", "", "") > 1
+          (label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_session_hello_seconds_bucket[5m]))), "requests", "hellos", "", "") > 1
           or label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_admission_accept_wait_seconds_bucket[5m]))), "requests", "connections", "", "") > 1
           or label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_session_frame_wait_seconds_bucket[5m]))), "requests", "frames", "", "") > 1
-          or label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_rest_write_seconds_bucket[5m]))), "requests", "REST commands", "", "") > 1
+          or label_replace(histogram_quantile(0.99, sum by (instance, le) (irate(parley_rest_write_seconds_bucket[5m]))), "requests", "REST commands", "", "") > 1)
+          and on (instance) up == 1
         for: 1m
         keep_firing_for: 5m
         labels: {severity: warning}
@@ -104,7 +110,9 @@ groups:
       - alert: ParleySlowDisk
         # The time of a sync includes the wait for a CPU, so this alert waits a little longer than that one.
         expr: >-
-          histogram_quantile(0.99, sum by (instance, le) (irate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25
+          (histogram_quantile(0.99, sum by (instance, le) (irate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25 and on (instance) up == 1
+          or histogram_quantile(0.99, sum by (instance, le) (rate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25
+          and histogram_quantile(0.99, sum by (instance, le) (rate(parley_journal_fsync_seconds_bucket[5m] offset 6m))) > 0.25)
           unless on (instance) ALERTS{alertname="ParleyCPUSaturated", alertstate="firing"}
         for: 75s
         keep_firing_for: 5m
@@ -154,10 +162,10 @@ groups:
           runbook_url: https://chat.example.org/help/operate/alerts#parleyeffectsparked
       - alert: ParleyOutgoingLate
         # What waits moves with the leader of its shard, so the alert has no instance, and the range bridges an election.
-        # A minute is enough while the status has a problem of that kind, as when the mail server refuses the account.
+        # A minute is enough while the status has the warning mail, as when the mail server refuses the account.
         expr: >-
           max by (kind) (max_over_time(parley_outgoing_oldest_seconds[1m])) > 300
-          or max by (kind) (parley_outgoing_oldest_seconds) > 60 and on (kind) parley_problems > 0
+          or max by (kind) (parley_outgoing_oldest_seconds) > 60 and on (kind) parley_problems{kind="mail"} > 0
         labels: {severity: warning}
         annotations:
           summary: "The oldest outgoing item of the kind {{ $labels.kind }} has waited for {{ $value | humanizeDuration }}"
@@ -236,7 +244,7 @@ groups:
         # A node checks its store twice a minute, so a failure shows without uploads too. The last line is for occasional failures.
         expr: >-
           sum by (instance) (increase(parley_attachment_store_failures_total[5m])) > 0 and on () parley_problems{kind="attachments"} > 0
-          or min_over_time(sum by (instance) (increase(parley_attachment_store_failures_total[5m]))[10m:1m]) > 0
+          or count_over_time((sum by (instance) (increase(parley_attachment_store_failures_total[5m])) > 0)[10m:1m]) >= 10
         for: 30s
         labels: {severity: warning}
         annotations:

@@ -62,6 +62,7 @@ tests:
   - name: a rush of visitors, in which hellos are slow
     interval: 1m
     input_series:
+      - {series: 'up{job="parley", instance="a"}', values: "1x30"}
       - {series: 'parley_admission_refused_total{instance="a", class="visit"}', values: "0+6000x20 120000x10"}
       - {series: 'parley_session_hello_seconds_bucket{instance="a", le="0.5"}', values: "0+90x30"}
       - {series: 'parley_session_hello_seconds_bucket{instance="a", le="2"}', values: "0+100x30"}
@@ -260,15 +261,28 @@ tests:
               description: backup.to has backups from before its creation, or could not be read yet. What is written now is lost by a restore.
               runbook_url: https://chat.example.org/help/operate/alerts#parleyforeignbackups
       - {eval_time: 7m, alertname: ParleyForeignBackups}
-  - name: an election makes the commands of half a minute slow
+  - name: an election makes the commands of half a minute slow, and another node stops after a slow scrape
     interval: 15s
     input_series:
+      - {series: 'up{job="parley", instance="a"}', values: "1x36"}
+      - {series: 'up{job="parley", instance="b"}', values: "1x5 0x30"}
+      - {series: 'parley_session_ack_seconds_bucket{instance="b", le="1"}', values: "0+100x4 400 stale"}
+      - {series: 'parley_session_ack_seconds_bucket{instance="b", le="5"}', values: "0+100x5 stale"}
+      - {series: 'parley_session_ack_seconds_bucket{instance="b", le="+Inf"}', values: "0+100x5 stale"}
       - {series: 'parley_session_ack_seconds_bucket{instance="a", le="1"}', values: "0+100x4 400 400+100x30"}
       - {series: 'parley_session_ack_seconds_bucket{instance="a", le="5"}', values: "0+100x36"}
       - {series: 'parley_session_ack_seconds_bucket{instance="a", le="+Inf"}', values: "0+100x36"}
     alert_rule_test:
       - {eval_time: 3m, alertname: ParleySlowAnswers}
       - {eval_time: 5m, alertname: ParleySlowAnswers}
+      - {eval_time: 9m, alertname: ParleySlowAnswers}
+  - name: one request to the store of attachments fails on a new node
+    interval: 1m
+    input_series:
+      - {series: 'parley_attachment_store_failures_total{instance="a", op="check"}', values: "0 1x15"}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: ParleyAttachmentStoreFails}
+      - {eval_time: 12m, alertname: ParleyAttachmentStoreFails}
   - name: a node is cut off from the others, later it is down, and an upgrade is under way
     interval: 1m
     input_series:

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"parley/cluster/placement"
 )
 
 // rule is the condition of one alert in deploy/prometheus/alerts.yaml, with the same thresholds.
@@ -40,6 +42,7 @@ func input(name string) metric {
 
 var (
 	shards         = input("parley_cluster_shards")
+	peers          = input("parley_link_peers_up")
 	termChanges    = input("parley_replica_term_changes_total")
 	replicaLag     = input("parley_replica_lag_entries")
 	feedLag        = input("parley_feed_lag_entries")
@@ -76,7 +79,9 @@ func warnIf(condition bool, text, alert string) string {
 
 func leaderChurn(h history) string {
 	changes := h.newest().sum(termChanges) - h.before(15*time.Minute).sum(termChanges)
-	return warnIf(changes > 4*h.newest().sum(shards),
+	nodes := 1 + h.newest().sum(peers)
+	held := h.newest().sum(shards) * min(1, placement.Copies/nodes)
+	return warnIf(changes > 4*held,
 		"the shards have changed their leaders more than four times each in 15 minutes", "ParleyLeaderChurn")
 }
 
@@ -87,11 +92,11 @@ func diskAlmostFull(h history) string {
 }
 
 func slowAnswers(h history) string {
-	if h.slow(commandTime, time.Second) {
+	if h.slowNowOrOften(commandTime, time.Second) {
 		return warnIf(true, "one of 100 commands takes more than a second", "ParleySlowAnswers")
 	}
-	slow := func(name metric) bool { return h.slow(name, time.Second) }
-	return warnIf(slices.ContainsFunc([]metric{helloTime, acceptWait, frameWait, restTime}, slow),
+	waits := func(name metric) bool { return h.slowNow(name, time.Second) }
+	return warnIf(slices.ContainsFunc([]metric{helloTime, acceptWait, frameWait, restTime}, waits),
 		"one of 100 requests waits more than a second", "ParleySlowRequests")
 }
 
@@ -108,7 +113,7 @@ func cpuSaturated(h history) string {
 
 func slowDisk(h history) string {
 	// The time of a sync includes the wait for a CPU.
-	return warnIf(h.slow(syncTime, 250*time.Millisecond) && cpuSaturated(h) == "",
+	return warnIf(h.slowNowOrOften(syncTime, 250*time.Millisecond) && cpuSaturated(h) == "",
 		"the disk takes more than 0.25 s to sync", "ParleySlowDisk")
 }
 

@@ -80,9 +80,21 @@ func (h history) rate(name metric) float64 {
 	return (to.sum(name) - from.sum(name)) / max(1, to.at.Sub(from.at).Seconds())
 }
 
-// slow reports whether more than one of 100 observations between the last two samples exceeds a limit.
-func (h history) slow(name metric, limit time.Duration) bool {
-	aboveBefore, allBefore := h.before(sampleEvery).above(name, limit)
-	above, all := h.newest().above(name, limit)
+// slow reports whether more than one of 100 observations between two samples exceeds a limit.
+func slow(from, to sample, name metric, limit time.Duration) bool {
+	aboveBefore, allBefore := from.above(name, limit)
+	above, all := to.above(name, limit)
 	return all > allBefore && above-aboveBefore > (all-allBefore)/100
+}
+
+// slowNow is slow for the last two samples.
+func (h history) slowNow(name metric, limit time.Duration) bool {
+	return slow(h.before(sampleEvery), h.newest(), name, limit)
+}
+
+// slowNowOrOften also covers a quiet node, which has no observation between some samples.
+func (h history) slowNowOrOften(name metric, limit time.Duration) bool {
+	return h.slowNow(name, limit) ||
+		slow(h.before(5*time.Minute), h.newest(), name, limit) &&
+			slow(h.before(11*time.Minute), h.before(6*time.Minute), name, limit)
 }

@@ -118,7 +118,11 @@ func TestWarnings(t *testing.T) {
 	}{
 		{"all at their thresholds", (*node).healthy, ""},
 		{"elections", add("parley_replica_term_changes_total", 2), "elections: "},
-		{"few elections", add("parley_replica_term_changes_total", 0.5), ""},
+		{"few elections", add("parley_replica_term_changes_total", 0.6), ""},
+		{
+			"as many elections in a third of the shards",
+			both(add("parley_replica_term_changes_total", 0.6), set("parley_link_peers_up", 8)), "elections: ",
+		},
 		{"little space", set("parley_journal_disk_free_bytes", 4<<30), "space: "},
 		{"no space for uploads", set("parley_journal_disk_reserve_bytes", 3<<30), "space: "},
 		{"a full disk has its own problem", set("parley_journal_disk_free_bytes", 1<<20), ""},
@@ -184,6 +188,20 @@ func TestABusyChannelThatBeginsToFail(t *testing.T) {
 		n.run(15*time.Minute, add("parley_channel_replies_total", 10, "api", "sent"))
 		got := n.run(90*time.Second, add("parley_channel_replies_total", 10, "api", "deferred"))
 		if !strings.HasPrefix(got, "channels: ") {
+			t.Errorf("the warnings are %q", got)
+		}
+	})
+}
+
+func TestAQuietNodeWhoseAnswersAreSlow(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t)
+		var got string
+		for range 8 {
+			n.observe("parley_session_ack_seconds", 200, 2)
+			got = n.run(time.Minute, (*node).healthy)
+		}
+		if !strings.HasPrefix(got, "latency: ") {
 			t.Errorf("the warnings are %q", got)
 		}
 	})

@@ -60,7 +60,7 @@ func combineBackup(in Input) Backup {
 
 // problem returns what is wrong with the backups, or "". Having none is a choice, and no problem. The
 // limits for full backups are those of the alert ParleyBackupTooOld.
-func (b *Backup) problem(now time.Time) string {
+func (b *Backup) problem(now time.Time, allLed bool) string {
 	limit := 2 * duration(b.IntervalSeconds)
 	if limit == 0 {
 		limit = 48 * time.Hour
@@ -69,6 +69,8 @@ func (b *Backup) problem(now time.Time) string {
 	switch {
 	case b.behind > behindAfter:
 		return fmt.Sprintf("the continuous backup is at least %s behind", duration(seconds(b.behind)))
+	case b.Unknown && allLed && b.IntervalSeconds > 0:
+		return "the shard that lists the backups does not answer"
 	case b.Unknown: // a shard without a leader is a problem of its own
 	case b.LastFullAt.IsZero() && b.IntervalSeconds > 0:
 		return "the schedule has made no backup yet"

@@ -102,13 +102,17 @@ func nodeFault(n rebalancer.NodeStatus) string {
 }
 
 // nodeProblems returns the warnings of the nodes. Those with the same name and text are one problem.
-func nodeProblems(nodes []rebalancer.NodeStatus, reports []Report) (all []Problem) {
-	for _, n := range nodes {
+func nodeProblems(c *rebalancer.Status, reports []Report) (all []Problem) {
+	unreported := kindNode
+	if c.Upgrade != "" { // planned work, which fires no alert
+		unreported = kindUpgrade
+	}
+	for _, n := range c.Nodes {
 		at := slices.IndexFunc(reports, func(r Report) bool { return r.Node == n.ID })
 		if at < 0 {
 			if n.State != "replaced" && nodeFault(n) == "" {
 				all = append(all, Problem{
-					Kind: kindNode, Summary: n.Name + " has not reported its warnings", Nodes: []string{n.Name},
+					Kind: unreported, Summary: n.Name + " has not reported its warnings", Nodes: []string{n.Name},
 					Details: []string{"it is starting, or runs an earlier release: see its /readyz?verbose"},
 				})
 			}

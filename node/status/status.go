@@ -66,10 +66,10 @@ func Combine(in Input) Status {
 		s.Outgoing = append(s.Outgoing, o)
 	}
 	s.Problems = clusterProblems(&s.Status)
-	if why := s.Backup.problem(in.Now); why != "" && !s.Paused { // a paused centre makes no backups
+	if why := s.Backup.problem(in.Now, s.Led == s.Shards); why != "" && !s.Paused { // a paused centre makes no backups
 		s.Problems = append(s.Problems, Problem{Kind: kindBackup, Summary: why})
 	}
-	s.Problems = append(s.Problems, nodeProblems(s.Nodes, in.Reports)...)
+	s.Problems = append(s.Problems, nodeProblems(&s.Status, in.Reports)...)
 	s.NeedsAttention = new(len(s.Problems) > 0)
 	return s
 }

@@ -115,7 +115,7 @@ func TestLastLine(t *testing.T) {
 		}, "", "the last full backup is 3h0m0s old"},
 		{"unknown backups", func(in *status.Input, _ *rebalancer.Status) {
 			in.Reports[0].Backup.Interval, in.LastBackupKnown = time.Hour, false
-		}, "backup: unknown, because the shard", ""},
+		}, "backup: unknown, because the shard", "the shard that lists the backups does not answer"},
 		{"e-mail waits on two nodes", func(in *status.Input, _ *rebalancer.Status) {
 			mail, hook := id.Ref{Kind: id.Mail, ID: id.ID{1}}, id.Ref{Kind: id.Webhook, ID: id.ID{2}}
 			in.Reports[0].Unsent = []actors.Unsent{
