@@ -116,11 +116,13 @@ func (c *centre) embedWithSyncDelay() *atomic.Int64 {
 	return &delay
 }
 
-func slowDownDisk(i *incident) {
-	delay := i.embedWithSyncDelay()
-	i.open()
-	i.customersWrite(2 * time.Second)
-	i.cause(func() { delay.Store(int64(300 * time.Millisecond)) })
+func slowDownDisk(by time.Duration) func(*incident) {
+	return func(i *incident) {
+		delay := i.embedWithSyncDelay()
+		i.open()
+		i.customersWrite(2 * time.Second)
+		i.cause(func() { delay.Store(int64(by)) })
+	}
 }
 
 // overload lets more customers arrive than a node with a very slow disk can take.

@@ -2,6 +2,8 @@
 
 package neighbours_test
 
+import "time"
+
 // faults has each loss that a node can notice, and a cause for each alert. No node can notice that a key
 // has leaked, or that ca.key or the private key of the backups is lost, because it has none of these.
 var faults = []fault{
@@ -22,7 +24,11 @@ var faults = []fault{
 	// The machine.
 	{name: "full disk", run: fillDisk, status: "a is degraded.*disk", alerts: "DiskFull NodeDegraded"},
 	{name: "little space", run: almostFillDisk, status: "the disk is almost full", alerts: "DiskAlmostFull"},
-	{name: "slow disk", run: slowDownDisk, status: "to sync", alerts: "SlowDisk", also: "SlowRequests"},
+	{name: "slow disk", run: slowDownDisk(300 * time.Millisecond), status: "to sync", alerts: "SlowDisk", also: "SlowRequests"},
+	{
+		name: "very slow disk", run: slowDownDisk(1200 * time.Millisecond), status: "one of 100 requests",
+		alerts: "SlowRequests", also: "SlowDisk Shedding",
+	},
 	{name: "no CPU time", run: starve, status: "lacks CPU time", alerts: "CPUSaturated", also: "SlowRequests"},
 	{name: "little memory", run: limitMemory, status: "memory limit", alerts: "MemoryHigh"},
 	{
@@ -31,7 +37,7 @@ var faults = []fault{
 	},
 	{
 		name: "overload", run: overload, heavy: true, status: "one of 100 commands.*told to wait",
-		alerts: "SlowAnswers SlowRequests Shedding", also: "SlowDisk",
+		alerts: "SlowAnswers Shedding", also: "SlowDisk SlowRequests", // most requests are refused at once
 	},
 	{name: "old certificate", run: ageCertificate, status: "certificate of a expires", alerts: "CertificateEnds"},
 
