@@ -62,9 +62,9 @@ func TestAnAgentsReplyOvertakesABulkReply(t *testing.T) {
 
 				pass(time.Until(began.Add(tt.all)))
 				last := r.accepted[len(r.accepted)-1].at
-				t.Logf("the last e-mail has left after %v; %d sign-ins, %d refusals", last.Sub(began), len(r.signIns), r.refusals)
-				if len(r.accepted) != bulk+2 || len(r.signIns) > 30 {
-					t.Errorf("%d e-mails, %d sign-ins", len(r.accepted), len(r.signIns))
+				t.Logf("the last e-mail has left after %v; %d sign-ins, %d refusals", last.Sub(began), r.count().signIns, r.count().refusals)
+				if len(r.accepted) != bulk+2 || r.count().signIns > 30 {
+					t.Errorf("%d e-mails, %d sign-ins", len(r.accepted), r.count().signIns)
 				}
 				for _, c := range tickets {
 					if got := r.states(c); c != waiting && !slices.Equal(got, sentAtOnce) {

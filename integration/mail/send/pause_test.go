@@ -81,8 +81,8 @@ func TestEmailsLeaveAtTheAllowedRate(t *testing.T) {
 						t.Fatal(told)
 					}
 				}
-				if len(r.mails()) != mails || len(r.signIns) > tt.signIns || r.refusals > mails/2 {
-					t.Errorf("%d e-mails, %d sign-ins, %d refusals", len(r.mails()), len(r.signIns), r.refusals)
+				if len(r.mails()) != mails || r.count().signIns > tt.signIns || r.count().refusals > mails/2 {
+					t.Errorf("%d e-mails, %d sign-ins, %d refusals", len(r.mails()), r.count().signIns, r.count().refusals)
 				}
 				for _, c := range tickets {
 					if got := r.states(c); !slices.Equal(got, sentAtOnce) {
@@ -115,8 +115,8 @@ func TestAServerAsksToWaitForTwelveMinutes(t *testing.T) {
 			t.Errorf("administrators are told %q", r.trouble())
 		}
 		pass(6*time.Minute + 12*time.Minute/4)
-		if len(r.mails()) != 115 || r.refusals > 50 || r.status()+r.trouble() != "" {
-			t.Errorf("%d e-mails after %d refusals; status %q, trouble %q", len(r.mails()), r.refusals, r.status(), r.trouble())
+		if len(r.mails()) != 115 || r.count().refusals > 50 || r.status()+r.trouble() != "" {
+			t.Errorf("%d e-mails after %d refusals; status %q, trouble %q", len(r.mails()), r.count().refusals, r.status(), r.trouble())
 		}
 	})
 }
@@ -137,8 +137,8 @@ func TestTooManySignInsPauseTheAccount(t *testing.T) {
 		r.transcript(gatewaytest.Inbox)
 		r.bulkReply(20)
 		pass(pauseAccount - time.Minute)
-		if len(r.signIns) != 1 || !strings.Contains(r.trouble(), "Too many login") || !strings.Contains(r.status(), "454") {
-			t.Errorf("%d sign-ins, trouble %q, status %q", len(r.signIns), r.trouble(), r.status())
+		if r.count().signIns != 1 || !strings.Contains(r.trouble(), "Too many login") || !strings.Contains(r.status(), "454") {
+			t.Errorf("%d sign-ins, trouble %q, status %q", r.count().signIns, r.trouble(), r.status())
 		}
 		pass(time.Minute)
 		if len(r.mails()) != 21 {
@@ -172,8 +172,8 @@ func TestAServerAllowsOnlyOneConnection(t *testing.T) {
 	inRig(t, p, func(t *testing.T, r *rig) {
 		r.bulkReply(150)
 		pass(5*time.Minute + 30*time.Second)
-		if len(r.mails()) != 150 || len(r.signIns) > 30 {
-			t.Errorf("%d e-mails, %d sign-ins", len(r.mails()), len(r.signIns))
+		if len(r.mails()) != 150 || r.count().signIns > 30 {
+			t.Errorf("%d e-mails, %d sign-ins", len(r.mails()), r.count().signIns)
 		}
 	})
 }
@@ -198,8 +198,8 @@ func TestOneEmailDoesNotPauseTheOthersForLong(t *testing.T) {
 				t.Fatalf("%d of %d e-mails", len(r.mails()), r.tickets-1)
 			}
 		}
-		if r.refusals > 150 {
-			t.Errorf("it was tried %d times", r.refusals)
+		if r.count().refusals > 150 {
+			t.Errorf("it was tried %d times", r.count().refusals)
 		}
 	})
 }

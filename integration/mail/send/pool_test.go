@@ -18,17 +18,17 @@ func TestAConnectionIsKeptForAWhile(t *testing.T) {
 			r.transcript(gatewaytest.Inbox)
 			pass(10 * time.Second)
 		}
-		if len(r.mails()) != r.tickets || len(r.signIns) != 2 || r.open != 1 {
-			t.Errorf("%d of %d e-mails, %d sign-ins, %d connections", len(r.mails()), r.tickets, len(r.signIns), r.open)
+		if len(r.mails()) != r.tickets || r.count().signIns != 2 || r.count().open != 1 {
+			t.Errorf("%d of %d e-mails, %d sign-ins, %d connections", len(r.mails()), r.tickets, r.count().signIns, r.count().open)
 		}
 		pass(idleFor)
-		if r.open != 0 {
+		if r.count().open != 0 {
 			t.Error("an idle connection stays open")
 		}
 		r.transcript(gatewaytest.Inbox)
 		r.sender.CloseIdleConnections()
 		pass(0)
-		if r.open != 0 {
+		if r.count().open != 0 {
 			t.Error("a connection stays open after the node has stopped")
 		}
 	})
@@ -67,8 +67,8 @@ func TestAKeptConnectionIsStale(t *testing.T) {
 					}
 				}
 				pass(time.Hour)
-				if len(r.mails()) != 3 || len(r.signIns) != 3 {
-					t.Errorf("%d e-mails, %d sign-ins", len(r.mails()), len(r.signIns))
+				if len(r.mails()) != 3 || r.count().signIns != 3 {
+					t.Errorf("%d e-mails, %d sign-ins", len(r.mails()), r.count().signIns)
 				}
 			})
 		})
@@ -87,7 +87,7 @@ func TestAnUnansweredEmailIsAFailedAttempt(t *testing.T) {
 		r.transcript(gatewaytest.Inbox)
 		r.transcript(gatewaytest.Inbox)
 		pass(59 * time.Second)
-		if len(r.signIns) != 1 {
+		if r.count().signIns != 1 {
 			t.Error("it was repeated at once")
 		}
 		pass(2 * time.Second)
@@ -108,8 +108,8 @@ func TestAnUnknownRecipientCostsNoSignIn(t *testing.T) {
 		r.transcript(gatewaytest.Inbox)
 		refused := r.transcript(gatewaytest.Inbox)
 		r.transcript(gatewaytest.Inbox)
-		if got := r.states(refused); !slices.Contains(got, conv.MailState_MAIL_FAILED) || len(r.mails()) != 2 || len(r.signIns) != 1 {
-			t.Errorf("%v, %d e-mails, %d sign-ins", got, len(r.mails()), len(r.signIns))
+		if got := r.states(refused); !slices.Contains(got, conv.MailState_MAIL_FAILED) || len(r.mails()) != 2 || r.count().signIns != 1 {
+			t.Errorf("%v, %d e-mails, %d sign-ins", got, len(r.mails()), r.count().signIns)
 		}
 	})
 }
@@ -128,8 +128,8 @@ func TestOtherCredentialsGetAnotherConnection(t *testing.T) {
 		}
 		r.setAccount(gatewaytest.Other, "help", "fifth")
 		r.transcript(gatewaytest.Other)
-		if len(r.mails()) != 6 || len(r.signIns) != 5 || r.open > connections {
-			t.Errorf("%d e-mails, %d sign-ins, %d connections", len(r.mails()), len(r.signIns), r.open)
+		if len(r.mails()) != 6 || r.count().signIns != 5 || r.count().open > connections {
+			t.Errorf("%d e-mails, %d sign-ins, %d connections", len(r.mails()), r.count().signIns, r.count().open)
 		}
 	})
 }

@@ -142,6 +142,15 @@ func (p *provider) answer(c *client, line string) (answer string, wait time.Dura
 	return cmp.Or(usual[verb], "250 ok"), wait
 }
 
+// counts are the numbers of a provider at one moment.
+type counts struct{ signIns, open, mostOpen, refusals int }
+
+func (p *provider) count() counts {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return counts{len(p.signIns), p.open, p.mostOpen, p.refusals}
+}
+
 // mails returns the accepted e-mails, and fails the test if a recipient has got two.
 func (p *provider) mails() []acceptedMail {
 	p.t.Helper()
