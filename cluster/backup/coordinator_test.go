@@ -160,6 +160,7 @@ func (d *testCluster) write(shard uint16, version uint64) {
 
 func (d *testCluster) writeText(shard uint16, version uint64, text []byte) {
 	d.t.Helper()
+	inDoubt := false // an election has ended an attempt, which may have been applied
 	for range 1000 {
 		for _, n := range d.nodes {
 			term := n.host.Term(shard)
@@ -169,7 +170,13 @@ func (d *testCluster) writeText(shard uint16, version uint64, text []byte) {
 			b := &journal.Batch{Shard: shard, Entity: conv, Epoch: term, Version: version,
 				Events: []journal.Event{{Seq: version + 1, Pub: version + 1, Data: text}}}
 			got := make(chan journal.Outcome, 1)
-			if n.host.Propose(journal.Proposal{Batch: b, Done: func(r journal.Result) { got <- r.Outcome }}) == nil && <-got == journal.Applied {
+			if n.host.Propose(journal.Proposal{Batch: b, Done: func(r journal.Result) { got <- r.Outcome }}) != nil {
+				continue
+			}
+			outcome := <-got
+			inDoubt = inDoubt || outcome == journal.Unknown
+			stored, _ := n.host.Events(shard, conv, version+1, 1)
+			if outcome == journal.Applied || inDoubt && len(stored) > 0 {
 				return
 			}
 		}
