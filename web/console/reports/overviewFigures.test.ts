@@ -1,19 +1,30 @@
 import { expect, test } from 'vitest';
-import { changeOf, COLUMNS, groupsOf, heatDays, heatOf, previousOf } from './overviewFigures';
+import { changeOf, COLUMNS, daysBefore, groupsOf, heatDays, heatOf, previousOf } from './overviewFigures';
 
 const at = Date.parse;
 
 test('a period is compared with as many days before it, and one that is not over with the same part of them', () => {
-  const week = { first: '2026-03-30', last: '2026-04-05' };
+  const week = { period: 'days' as const, first: '2026-03-30', last: '2026-04-05' };
   expect(previousOf(week, at('2026-05-01T00:00Z'), 'Europe/Berlin')).toEqual({
     since: at('2026-03-22T23:00Z'),
     until: at('2026-03-29T22:00Z'),
   });
-  expect(previousOf({ first: '2026-05-05', last: '2026-05-05' }, at('2026-05-05T09:30Z'), 'UTC')).toEqual({
+  expect(
+    previousOf({ period: 'today', first: '2026-05-05', last: '2026-05-05' }, at('2026-05-05T09:30Z'), 'UTC'),
+  ).toEqual({
     since: at('2026-05-04T00:00Z'),
     until: at('2026-05-04T09:30Z'),
   });
 });
+
+test.each([
+  ['last_month', '2026-02-01', '2026-02-28', '2026-01-01', '2026-01-31'],
+  ['last_month', '2026-03-01', '2026-03-31', '2026-02-01', '2026-02-28'],
+  ['this_month', '2026-01-01', '2026-01-10', '2025-12-01', '2025-12-10'],
+  ['this_month', '2026-03-01', '2026-03-30', '2026-02-01', '2026-02-28'],
+] as const)('%s from %s to %s is compared with the month before', (period, first, last, ...want) =>
+  expect(Object.values(daysBefore({ period, first, last }))).toEqual(want),
+);
 
 test('shares change by points, other figures by a share, and nothing is compared with nothing', () => {
   expect([changeOf(0.8, 0.75, 'share'), changeOf(30, 40, 'count'), changeOf(3, 0, 'count')]).toEqual([

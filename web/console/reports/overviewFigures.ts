@@ -1,5 +1,5 @@
 import { wallTime } from '../format/snooze';
-import { type Choice, heightOf, type Metric, momentsOf, plus, type ReportRow } from './report';
+import { type Choice, heightOf, type Metric, momentsOf, monthBegins, plus, type ReportRow } from './report';
 import type { Unit } from './valueText';
 
 export interface MainFigure {
@@ -40,15 +40,21 @@ export const HEAT = main('volume', 'abandoned', 'occupancy');
 
 type Days = Pick<Choice, 'first' | 'last'>;
 
+type Period = Pick<Choice, 'period' | 'first' | 'last'>;
+
 const DAY = 86_400_000;
 
-/** The days before a period, as many as it has. */
-export function daysBefore({ first, last }: Days): Days {
-  return { first: plus(first, (Date.parse(first) - Date.parse(last)) / DAY - 1), last: plus(first, -1) };
+/** Returns the days with which a period is compared: as many days before it, or those of the month before. */
+export function daysBefore({ period, first, last }: Period): Days {
+  const span = (Date.parse(last) - Date.parse(first)) / DAY;
+  const eve = plus(first, -1);
+  if (period !== 'this_month' && period !== 'last_month') return { first: plus(eve, -span), last: eve };
+  const begin = monthBegins(first, -1);
+  return { first: begin, last: period === 'last_month' ? eve : [plus(begin, span), eve].toSorted()[0]! };
 }
 
 /** Returns the time with which a period is compared. It is only as long as the part of the period that has passed. */
-export function previousOf(days: Days, now: number, zone: string): { since: number; until: number } {
+export function previousOf(days: Period, now: number, zone: string): { since: number; until: number } {
   const [period, before] = [momentsOf(days, zone), momentsOf(daysBefore(days), zone)];
   if (now >= period.until) return before;
   return { since: before.since, until: Math.min(before.until, before.since + Math.max(1, now - period.since)) };

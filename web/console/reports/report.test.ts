@@ -1,5 +1,17 @@
 import { expect, test } from 'vitest';
-import { begins, behind, choiceOf, heightOf, newestFirst, openedOf, queryOf, rowId, todayOf, wholeOf } from './report';
+import {
+  begins,
+  behind,
+  choiceOf,
+  heightOf,
+  newestFirst,
+  openedOf,
+  periodOf,
+  queryOf,
+  rowId,
+  todayOf,
+  wholeOf,
+} from './report';
 
 const iso = (at: number) => new Date(at).toISOString();
 const at = Date.parse('2026-12-20T23:30:00Z');
@@ -46,6 +58,18 @@ test('periods are those of the centre’s clocks', () => {
     last: '2026-12-20',
   });
 });
+
+test.each([
+  ['last_week', '2026-12-20T23:30Z', 'UTC', '2026-12-07', '2026-12-13'], // a Sunday
+  ['last_week', '2026-12-20T23:30Z', 'Europe/Berlin', '2026-12-14', '2026-12-20'], // already Monday there
+  ['last_week', '2027-01-01T12:00Z', 'UTC', '2026-12-21', '2026-12-27'],
+  ['this_month', '2026-12-31T23:30Z', 'UTC', '2026-12-01', '2026-12-31'],
+  ['this_month', '2026-12-31T23:30Z', 'Europe/Berlin', '2027-01-01', '2027-01-01'],
+  ['last_month', '2027-01-31T12:00Z', 'UTC', '2026-12-01', '2026-12-31'],
+  ['last_month', '2028-03-31T12:00Z', 'UTC', '2028-02-01', '2028-02-29'],
+])('%s at %s in %s is from %s to %s', (period, now, zone, first, last) =>
+  expect(periodOf(new URLSearchParams({ period }), Date.parse(now), zone)).toEqual({ period, first, last }),
+);
 
 test('what no agent has is not grouped by agent', () =>
   expect(choice('figure=volume&by=agent&agent=a')).toMatchObject({ by: 'day', agent: '' }));

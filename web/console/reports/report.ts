@@ -40,7 +40,17 @@ export const METRICS = [
   'rule_runs',
   'states',
 ] as const;
-export const PERIODS = ['today', 'yesterday', 'week', 'month', 'year', 'days'] as const;
+export const PERIODS = [
+  'today',
+  'yesterday',
+  'week',
+  'last_week',
+  'month',
+  'this_month',
+  'last_month',
+  'year',
+  'days',
+] as const;
 const INTERVALS = ['15m', 'hour', 'day', 'week', 'month'] as const;
 /** `hours` is the hour of the day. */
 export const GROUPS = [
@@ -105,6 +115,10 @@ export const dateOf = (at: number, zone: string): string => wallTime(at, zone).s
 export const plus = (day: string, n: number) =>
   new Date(Date.parse(`${day}T00:00Z`) + n * DAY).toISOString().slice(0, 10);
 
+/** The first day of the month that is n months after that of a day. */
+export const monthBegins = (day: string, n = 0): string =>
+  new Date(Date.UTC(Number(day.slice(0, 4)), Number(day.slice(5, 7)) - 1 + n, 1)).toISOString().slice(0, 10);
+
 /** The moment at which a day begins in a time zone. The clocks may skip its midnight. */
 export function begins(day: string, zone: string): number {
   const midnight = Date.parse(`${day}T00:00Z`);
@@ -123,13 +137,18 @@ function daysOf(period: Period, today: string): [first: string, last: string] {
       return [today, today];
     case 'yesterday':
       return [plus(today, -1), plus(today, -1)];
+    case 'last_week': {
+      const sunday = plus(today, -(new Date(today).getUTCDay() || 7));
+      return [plus(sunday, -6), sunday];
+    }
+    case 'this_month':
+      return [monthBegins(today), today];
+    case 'last_month':
+      return [monthBegins(today, -1), plus(monthBegins(today), -1)];
     case 'month':
       return [plus(today, -29), today];
     case 'year':
-      return [
-        new Date(Date.UTC(Number(today.slice(0, 4)), Number(today.slice(5, 7)) - 12, 1)).toISOString().slice(0, 10),
-        today,
-      ];
+      return [monthBegins(today, -11), today];
     default:
       return [plus(today, -6), today];
   }
