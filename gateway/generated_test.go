@@ -47,6 +47,7 @@ var firstBodies = [][2]string{
 		"started_at":$since,"events":[{"type":"message","at":$since,"by":"customer","text":"Hello"}]}]}`},
 	{"what_if", `{"since":$since,"until":$until}`},
 	{"report", `{"metric":"volume","since":$since,"until":$until}`},
+	{"reports", `{"metrics":["volume"],"since":$since,"until":$until}`},
 	{"states", `{"since":$since,"until":$until}`},
 	{"events", `{}`},
 	{"export_conversations", `{}`},

@@ -1,7 +1,9 @@
 package report
 
 import (
-	"maps"
+	"cmp"
+	"encoding/binary"
+	"iter"
 	"math"
 	"math/bits"
 	"slices"
@@ -15,6 +17,8 @@ const (
 	// maxBuckets is the number of buckets in all rows above which a table gives up extra bits. So the precision of a report depends only on its
 	// values, and not on the nodes that count them.
 	maxBuckets = 200_000
+	// maxPending is the number of values at which a table sorts them into buckets.
+	maxPending = 1 << 19
 )
 
 // bucketOf returns the number of the bucket that contains a value.
@@ -31,47 +35,171 @@ func rangeOf(n, extra uint32) (low, width int64) {
 	return int64(n-shift<<sub) << shift, 1 << shift
 }
 
-// addValues adds a value to the histogram of a row, count times.
-func (t *Table) addValues(r *row, value int64, count uint64) {
-	n := bucketOf(value, t.extraBits)
-	if r.histogram[n] == 0 {
-		t.buckets++
+// bucket is a Bucket without the weight of a message.
+type bucket struct {
+	n     uint32
+	count uint64
+}
+
+// addValues adds values to a row. They wait for countPending, which is much cheaper than a search for each.
+func (t *Table) addValues(r *row, values ...int64) {
+	for _, value := range values {
+		r.Sum += value
+		r.Longest = max(r.Longest, value)
 	}
-	r.histogram[n] += count
-	for t.buckets > maxBuckets && t.extraBits > 0 {
+	r.pending = append(r.pending, values...)
+	t.pending += len(values)
+	if t.pending >= maxPending {
+		t.countPending()
+	}
+}
+
+// countPending moves the pending values into the histograms, and gives up precision until these are small enough.
+func (t *Table) countPending() {
+	var counter *bucketCounter
+	for _, r := range t.rows {
+		if len(r.pending) == 0 {
+			continue
+		}
+		if counter == nil {
+			counter = new(bucketCounter)
+		}
+		r.histogram = counter.add(r.histogram, r.pending, t.extraBits)
+		r.pending = r.pending[:0]
+	}
+	t.pending = 0
+	for t.extraBits > 0 && t.countBuckets() > maxBuckets {
 		t.coarsen(t.extraBits - 1)
 	}
 }
 
+func (t *Table) countBuckets() (n int) {
+	for _, r := range t.rows {
+		n += len(r.histogram)
+	}
+	return n
+}
+
+// bucketCounter sorts values into buckets. All counts are zero between calls.
+type bucketCounter struct {
+	counts []uint64 // by the number of the bucket
+	used   []uint64 // a bit for each count that is not zero
+}
+
+// add returns a histogram with more values. It reuses the memory of the old one.
+func (c *bucketCounter) add(histogram []bucket, values []int64, extra uint32) []bucket {
+	for _, b := range histogram {
+		c.count(b.n, b.count)
+	}
+	for _, value := range values {
+		c.count(bucketOf(value, extra), 1)
+	}
+	size := 0
+	for _, word := range c.used {
+		size += bits.OnesCount64(word)
+	}
+	histogram = slices.Grow(histogram[:0], size)
+	for i, word := range c.used {
+		for ; word != 0; word &= word - 1 {
+			n := i*64 + bits.TrailingZeros64(word)
+			histogram = append(histogram, bucket{uint32(n), c.counts[n]})
+			c.counts[n] = 0
+		}
+	}
+	clear(c.used)
+	return histogram
+}
+
+func (c *bucketCounter) count(n uint32, count uint64) {
+	if int(n) >= len(c.counts) {
+		c.grow(int(n/64) + 1)
+	}
+	c.counts[n] += count
+	c.used[n/64] |= 1 << (n % 64)
+}
+
+func (c *bucketCounter) grow(words int) {
+	c.used = append(c.used, make([]uint64, words-len(c.used))...)
+	c.counts = append(c.counts, make([]uint64, words*64-len(c.counts))...)
+}
+
 // addHistogram adds the histogram of another table's row.
 func (t *Table) addHistogram(to *row, from *Row) {
-	if len(from.Histogram) > 0 && from.ExtraBits < t.extraBits {
+	added := slices.Collect(from.buckets())
+	if len(added) == 0 {
+		return
+	}
+	if from.ExtraBits < t.extraBits {
 		t.coarsen(from.ExtraBits)
 	}
-	for _, b := range from.Histogram {
-		low, _ := rangeOf(b.N, from.ExtraBits)
-		t.addValues(to, low, b.Count)
+	if len(to.histogram) == 0 {
+		to.histogram = coarsened(added, from.ExtraBits, t.extraBits)
+		return
 	}
+	all := append(to.histogram, coarsened(added, from.ExtraBits, t.extraBits)...)
+	slices.SortFunc(all, func(a, b bucket) int { return cmp.Compare(a.n, b.n) })
+	to.histogram = coarsened(all, t.extraBits, t.extraBits)
 }
 
 // coarsen joins the buckets of all rows to those of a lower precision.
 func (t *Table) coarsen(extra uint32) {
-	t.buckets = 0
 	for _, r := range t.rows {
-		joined := map[uint32]uint64{}
-		for n, count := range r.histogram {
-			low, _ := rangeOf(n, t.extraBits)
-			joined[bucketOf(low, extra)] += count
-		}
-		r.histogram, t.buckets = joined, t.buckets+len(joined)
+		r.histogram = coarsened(r.histogram, t.extraBits, extra)
 	}
 	t.extraBits = extra
 }
 
+// coarsened joins ascending buckets in place to those of a precision that is not higher.
+func coarsened(histogram []bucket, from, to uint32) []bucket {
+	joined := histogram[:0]
+	for _, b := range histogram {
+		low, _ := rangeOf(b.n, from)
+		n, last := bucketOf(low, to), len(joined)-1
+		if last >= 0 && joined[last].n == n {
+			joined[last].count += b.count
+		} else {
+			joined = append(joined, bucket{n, b.count})
+		}
+	}
+	return joined
+}
+
 // putHistogram copies the histogram into the exported row.
-func (r *row) putHistogram(extra uint32) {
-	for _, n := range slices.Sorted(maps.Keys(r.histogram)) {
-		r.Histogram, r.ExtraBits = append(r.Histogram, &Bucket{N: n, Count: r.histogram[n]}), extra
+func (r *row) putHistogram(extra uint32, packed bool) {
+	if len(r.histogram) == 0 {
+		return
+	}
+	r.ExtraBits, r.Histogram, r.PackedHistogram = extra, nil, nil
+	if !packed {
+		for _, b := range r.histogram {
+			r.Histogram = append(r.Histogram, &Bucket{N: b.n, Count: b.count})
+		}
+		return
+	}
+	data, before := make([]byte, 0, 2*len(r.histogram)+8), uint32(0)
+	for _, b := range r.histogram {
+		data = binary.AppendUvarint(data, uint64(b.n-before))
+		data = binary.AppendUvarint(data, b.count)
+		before = b.n
+	}
+	r.PackedHistogram = data
+}
+
+// buckets iterates over the histogram in either form.
+func (x *Row) buckets() iter.Seq[bucket] {
+	return func(yield func(bucket) bool) {
+		for _, b := range x.Histogram {
+			if !yield(bucket{b.N, b.Count}) {
+				return
+			}
+		}
+		data, n := varints(x.PackedHistogram), uint32(0)
+		for len(data) > 0 {
+			n += uint32(data.next())
+			if !yield(bucket{n, data.next()}) {
+				return
+			}
+		}
 	}
 }
 
@@ -102,15 +230,15 @@ func (x *Row) at(rank uint64) int64 {
 	if rank+1 >= x.Count {
 		return x.Longest
 	}
-	for _, b := range x.Histogram {
-		if rank >= b.Count {
-			rank -= b.Count
+	for b := range x.buckets() {
+		if rank >= b.count {
+			rank -= b.count
 			continue
 		}
-		low, width := rangeOf(b.N, x.ExtraBits)
+		low, width := rangeOf(b.n, x.ExtraBits)
 		position := 0.5
 		if x.ExtraBits > 0 {
-			position = (float64(rank) + 0.5) / float64(b.Count)
+			position = (float64(rank) + 0.5) / float64(b.count)
 		}
 		return min(low+int64(math.Round(position*float64(width-1))), x.Longest)
 	}

@@ -8,12 +8,22 @@ import (
 // MaxRows is the largest number of rows in a report, so that the answer fits into the buffer of a session.
 const MaxRows = 1_000
 
+// MaxGroups is the largest number of rows in a report that is paged.
+const MaxGroups = 20_000
+
+// PagedSince is the cluster version from which all nodes count up to MaxGroups rows.
+const PagedSince = 6
+
+// RowLimit returns the number of rows above which nobody needs the answer to the query.
+func (x *Query) RowLimit() int { return min(max(int(x.MaxRows), MaxRows), MaxGroups) }
+
 // maxHours bounds the intervals of a report by hour of the day, which has few rows: ten years, and some days.
 const maxHours = 88_000
 
 // intervalEnds return the end of the interval that contains t in a time zone: the start of the next one.
 var intervalEnds = map[string]func(t time.Time, zone *time.Location) time.Time{
 	"15m":  func(t time.Time, zone *time.Location) time.Time { return nextClock(t, zone, 15*time.Minute) },
+	"30m":  func(t time.Time, zone *time.Location) time.Time { return nextClock(t, zone, 30*time.Minute) },
 	"hour": func(t time.Time, zone *time.Location) time.Time { return nextClock(t, zone, time.Hour) },
 	"day": func(t time.Time, zone *time.Location) time.Time {
 		y, m, d := t.In(zone).Date()

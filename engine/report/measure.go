@@ -53,15 +53,16 @@ func (p *Progress) hasWritten(agent id.ID) bool {
 // WithoutConversation measures an event of the knowledge base, by article or by rule. It needs no state, so the recount uses it too.
 func WithoutConversation(e *event.Event) (out []Recounted) {
 	body, _ := e.Body.(*art.Event)
-	for _, c := range body.GetArticlesCounted().GetCounts() {
+	// One event has several counts, and measurements with the same time and seq would replace each other.
+	seq := func(n int) uint64 { return e.Seq<<24 | uint64(n) }
+	for n, c := range body.GetArticlesCounted().GetCounts() {
 		if c.Solved > 0 {
-			m := &Measurement{Kind: Kind_SOLVED, At: e.At.UnixMilli(), Seq: e.Seq, Value: int64(c.Solved), Queue: c.Queue}
+			m := &Measurement{Kind: Kind_SOLVED, At: e.At.UnixMilli(), Seq: seq(n), Value: int64(c.Solved), Queue: c.Queue}
 			out = append(out, Recounted{Conversation: id.FromBytes(c.Id), Measured: []*Measurement{m}})
 		}
 	}
 	for n, c := range body.GetImpressionsCounted().GetCounts() {
-		// One event can count a rule in several queues, and measurements with the same key would replace each other.
-		m := &Measurement{Kind: Kind_PROACTIVE_SHOWN, At: e.At.UnixMilli(), Seq: e.Seq<<24 | uint64(n), Value: int64(c.Count), Queue: c.Queue, Agent: c.Rule}
+		m := &Measurement{Kind: Kind_PROACTIVE_SHOWN, At: e.At.UnixMilli(), Seq: seq(n), Value: int64(c.Count), Queue: c.Queue, Agent: c.Rule}
 		out = append(out, Recounted{Conversation: id.FromBytes(c.Rule), Measured: []*Measurement{m}})
 	}
 	return out
@@ -129,6 +130,11 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		}
 	case *conv.Event_Labelled:
 		m.Labels = id.ListBytes(b.Labelled.Apply(id.ListFromBytes(m.Labels)))
+	case *conv.Event_AttributesSet:
+		m.Attributes = b.AttributesSet.Apply(m.Attributes)
+		return len(b.AttributesSet.Values) > 0
+	case *conv.Event_Erased:
+		m.Attributes = nil
 	case *conv.Event_Queued:
 		if b.Queued.Assigning {
 			return false // the wait ends in the queue in which it was; Assigned follows and names the new one

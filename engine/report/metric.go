@@ -76,6 +76,7 @@ var Metrics = []*Metric{
 		Means: "targets that were met, as a share of these and the breached ones, in conversations with an SLA policy. Each first reply, next reply and resolution counts by itself, when it is met or breached"},
 	{Name: "rule_runs", Unit: Count, counts: Kind_RULE_ACTED,
 		Means: "how often rules have acted. By agent: the rule"},
+	RepeatContacts,
 }
 
 // ProactiveShown is how often proactive messages were shown; by agent: the rule. It is in the list of rules, and is no report of its own.
@@ -105,6 +106,9 @@ func (m *Metric) Groups(by By) bool {
 	if m.counts == Kind_SOLVED {
 		return by == By_NOTHING || by == By_QUEUE || by == By_HOUR
 	}
+	if m.counts == Kind_CONTACTED {
+		return by == By_NOTHING || by == By_QUEUE || by == By_HOUR || by == By_INBOX
+	}
 	return !m.NoAgent || by != By_AGENT && by != By_TEAM
 }
 
@@ -113,6 +117,9 @@ func (m *Metric) HasThreshold() bool { return m.within }
 
 // Since returns the cluster version from which on all nodes understand the query.
 func (x *Query) Since() uint32 {
+	if x.By == By_ATTRIBUTE || len(x.Attributes) > 0 || x.Metric == RepeatContacts.Name {
+		return 6
+	}
 	if len(x.Inbox) > 0 || x.By >= By_INBOX || Find(x.Metric).policy || Find(x.Metric).counts == Kind_DEMANDED {
 		return 5
 	}
@@ -123,7 +130,7 @@ func (x *Query) Since() uint32 {
 func (m *Metric) isCounted(k Kind) bool { return k == m.counts || k == Kind_ENTERED || m.policy }
 
 // HasTarget reports whether the figure is the share of conversations that meet a target, which the others miss.
-func (m *Metric) HasTarget() bool { return m.within || m.good > 0 }
+func (m *Metric) HasTarget() bool { return m.within || m.good > 0 && m != RepeatContacts }
 
 // Kinds returns the measurements that the figure needs.
 func (m *Metric) Kinds() []Kind {

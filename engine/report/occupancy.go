@@ -2,7 +2,6 @@ package report
 
 import (
 	"bytes"
-	"fmt"
 	"slices"
 
 	"parley/engine/event"
@@ -137,7 +136,7 @@ func (t *Table) groupsOf(agent id.ID) (keys []string) {
 func (t *Table) addTime(interval int, keys []string, busy, working int64) {
 	q, from := t.query, t.query.Bounds[interval]
 	if q.By == By_HOUR {
-		from, keys = q.Bounds[0], []string{fmt.Sprintf("%02d", q.Hours[interval])}
+		from, keys = q.Bounds[0], []string{hourKey(q.Hours[interval])}
 	}
 	for _, key := range keys {
 		if q.Key == nil || *q.Key == key {

@@ -120,15 +120,31 @@ type Recounted struct {
 	Conversation id.ID
 	Measured     []*Measurement
 	Labels       []id.ID
+	Attributes   []*centre.Value
 }
 
-// CountRecounted answers a query with the recount of all conversations. Reports contain the same figures. It sets the labels of the scope.
+// RecountConversation is Recount with the present attributes.
+func RecountConversation(conversation id.ID, events []event.Event) Recounted {
+	r := Recounted{Conversation: conversation}
+	r.Measured, r.Labels = Recount(events)
+	h := history(events)
+	erased := h.last(len(h), func(n int) bool { return h.body(n).GetErased() != nil })
+	for i := erased + 1; i < len(h); i++ {
+		change := h.body(i).GetAttributesSet()
+		if change != nil {
+			r.Attributes = change.Apply(r.Attributes)
+		}
+	}
+	return r
+}
+
+// CountRecounted answers a query with the recount of all conversations. Reports contain the same figures.
 func CountRecounted(q *Query, s Scope, all []Recounted) *Answer {
-	var labels []id.ID
-	s.Labels = func(id.ID) []id.ID { return labels }
+	var present Recounted
+	s.Tags = func(id.ID) Tags { return TagsOf(present.Labels, present.Attributes) }
 	table := NewTable(q, s)
 	for _, one := range all {
-		labels = one.Labels
+		present = one
 		for _, m := range one.Measured {
 			table.Add(one.Conversation, m)
 		}

@@ -43,6 +43,7 @@ const (
 	Kind_PROGRAM_REPLIED    Kind = 11  // agent: the API key of the program
 	Kind_ENTERED            Kind = 12  // it has come into a queue in which it has not been before, after its start
 	Kind_DEMANDED           Kind = 13  // it has begun to need an agent; queue: where that ended, or where it still waits; value: see demand.go
+	Kind_CONTACTED          Kind = 14  // a customer has begun it; queue: its inbox; value: see repeat.go
 	Kind_BOT_RESOLVED       Kind = 100 // it has ended while a bot had it; agent: the bot; value: conv.CloseReason
 	Kind_BOT_HANDED_OVER    Kind = 101 // agent: the bot; value: conv.Handover
 	Kind_BOT_RATED          Kind = 102 // only a bot has written; agent: the bot; value: the score
@@ -72,6 +73,7 @@ var (
 		11:  "PROGRAM_REPLIED",
 		12:  "ENTERED",
 		13:  "DEMANDED",
+		14:  "CONTACTED",
 		100: "BOT_RESOLVED",
 		101: "BOT_HANDED_OVER",
 		102: "BOT_RATED",
@@ -98,6 +100,7 @@ var (
 		"PROGRAM_REPLIED":    11,
 		"ENTERED":            12,
 		"DEMANDED":           13,
+		"CONTACTED":          14,
 		"BOT_RESOLVED":       100,
 		"BOT_HANDED_OVER":    101,
 		"BOT_RATED":          102,
@@ -192,19 +195,20 @@ func (Activity) EnumDescriptor() ([]byte, []int) {
 type By int32
 
 const (
-	By_NOTHING  By = 0
-	By_QUEUE    By = 1
-	By_AGENT    By = 2
-	By_TOPIC    By = 3
-	By_LABEL    By = 4
-	By_STYLE    By = 5
-	By_HOUR     By = 6 // of the day
-	By_REASON   By = 7 // why a bot has lost the conversation
-	By_TEAM     By = 8 // of the agent, at present
-	By_INBOX    By = 9 // this and the following ones since cluster version 5
-	By_CHANNEL  By = 10
-	By_PRIORITY By = 11
-	By_POLICY   By = 12
+	By_NOTHING   By = 0
+	By_QUEUE     By = 1
+	By_AGENT     By = 2
+	By_TOPIC     By = 3
+	By_LABEL     By = 4
+	By_STYLE     By = 5
+	By_HOUR      By = 6 // of the day
+	By_REASON    By = 7 // why a bot has lost the conversation
+	By_TEAM      By = 8 // of the agent, at present
+	By_INBOX     By = 9 // this and the following ones since cluster version 5
+	By_CHANNEL   By = 10
+	By_PRIORITY  By = 11
+	By_POLICY    By = 12
+	By_ATTRIBUTE By = 13 // since cluster version 6
 )
 
 // Enum value maps for By.
@@ -223,21 +227,23 @@ var (
 		10: "CHANNEL",
 		11: "PRIORITY",
 		12: "POLICY",
+		13: "ATTRIBUTE",
 	}
 	By_value = map[string]int32{
-		"NOTHING":  0,
-		"QUEUE":    1,
-		"AGENT":    2,
-		"TOPIC":    3,
-		"LABEL":    4,
-		"STYLE":    5,
-		"HOUR":     6,
-		"REASON":   7,
-		"TEAM":     8,
-		"INBOX":    9,
-		"CHANNEL":  10,
-		"PRIORITY": 11,
-		"POLICY":   12,
+		"NOTHING":   0,
+		"QUEUE":     1,
+		"AGENT":     2,
+		"TOPIC":     3,
+		"LABEL":     4,
+		"STYLE":     5,
+		"HOUR":      6,
+		"REASON":    7,
+		"TEAM":      8,
+		"INBOX":     9,
+		"CHANNEL":   10,
+		"PRIORITY":  11,
+		"POLICY":    12,
+		"ATTRIBUTE": 13,
 	}
 )
 
@@ -482,6 +488,7 @@ type Progress struct {
 	DemandedAt     int64                  `protobuf:"varint,24,opt,name=demanded_at,json=demandedAt,proto3" json:"demanded_at,omitempty"`         // since when it needs an agent
 	DemandedSeq    uint64                 `protobuf:"varint,25,opt,name=demanded_seq,json=demandedSeq,proto3" json:"demanded_seq,omitempty"`      // of the event at that time; 0 = it needs none
 	ServedIn       [][]byte               `protobuf:"bytes,26,rep,name=served_in,json=servedIn,proto3" json:"served_in,omitempty"`                // queues whose agents have had it since it last became a chat or a ticket
+	Attributes     []*centre.Value        `protobuf:"bytes,27,rep,name=attributes,proto3" json:"attributes,omitempty"`                            // the present ones, sorted by key
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -726,6 +733,151 @@ func (x *Progress) GetServedIn() [][]byte {
 	return nil
 }
 
+func (x *Progress) GetAttributes() []*centre.Value {
+	if x != nil {
+		return x.Attributes
+	}
+	return nil
+}
+
+// Customer is what is known of a contact to measure its next event.
+type Customer struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`      // of the last event that changed it
+	Visits        []*Visit               `protobuf:"bytes,2,rep,name=visits,proto3" json:"visits,omitempty"` // the latest ones, in the order of their events
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Customer) Reset() {
+	*x = Customer{}
+	mi := &file_engine_report_report_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Customer) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Customer) ProtoMessage() {}
+
+func (x *Customer) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_report_report_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Customer.ProtoReflect.Descriptor instead.
+func (*Customer) Descriptor() ([]byte, []int) {
+	return file_engine_report_report_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Customer) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Customer) GetVisits() []*Visit {
+	if x != nil {
+		return x.Visits
+	}
+	return nil
+}
+
+// Visit is the start of a conversation in the log of its contact.
+type Visit struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Inbox         []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"`
+	At            int64                  `protobuf:"varint,3,opt,name=at,proto3" json:"at,omitempty"`
+	Seq           uint64                 `protobuf:"varint,4,opt,name=seq,proto3" json:"seq,omitempty"`
+	Value         int64                  `protobuf:"varint,5,opt,name=value,proto3" json:"value,omitempty"`     // as it was measured last
+	Ordinal       uint32                 `protobuf:"varint,6,opt,name=ordinal,proto3" json:"ordinal,omitempty"` // by which an index refers to the conversation
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Visit) Reset() {
+	*x = Visit{}
+	mi := &file_engine_report_report_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Visit) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Visit) ProtoMessage() {}
+
+func (x *Visit) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_report_report_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Visit.ProtoReflect.Descriptor instead.
+func (*Visit) Descriptor() ([]byte, []int) {
+	return file_engine_report_report_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Visit) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *Visit) GetInbox() []byte {
+	if x != nil {
+		return x.Inbox
+	}
+	return nil
+}
+
+func (x *Visit) GetAt() int64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
+func (x *Visit) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Visit) GetValue() int64 {
+	if x != nil {
+		return x.Value
+	}
+	return 0
+}
+
+func (x *Visit) GetOrdinal() uint32 {
+	if x != nil {
+		return x.Ordinal
+	}
+	return 0
+}
+
 // Timeline has the changes of an agent's activity. The agent is away before the first one.
 type Timeline struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -737,7 +889,7 @@ type Timeline struct {
 
 func (x *Timeline) Reset() {
 	*x = Timeline{}
-	mi := &file_engine_report_report_proto_msgTypes[2]
+	mi := &file_engine_report_report_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -749,7 +901,7 @@ func (x *Timeline) String() string {
 func (*Timeline) ProtoMessage() {}
 
 func (x *Timeline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[2]
+	mi := &file_engine_report_report_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -762,7 +914,7 @@ func (x *Timeline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timeline.ProtoReflect.Descriptor instead.
 func (*Timeline) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{2}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Timeline) GetTimes() []int64 {
@@ -793,7 +945,7 @@ type Workload struct {
 
 func (x *Workload) Reset() {
 	*x = Workload{}
-	mi := &file_engine_report_report_proto_msgTypes[3]
+	mi := &file_engine_report_report_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -805,7 +957,7 @@ func (x *Workload) String() string {
 func (*Workload) ProtoMessage() {}
 
 func (x *Workload) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[3]
+	mi := &file_engine_report_report_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -818,7 +970,7 @@ func (x *Workload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Workload.ProtoReflect.Descriptor instead.
 func (*Workload) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{3}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Workload) GetSeq() uint64 {
@@ -879,13 +1031,17 @@ type Query struct {
 	Entered        bool                   `protobuf:"varint,17,opt,name=entered,proto3" json:"entered,omitempty"`                                    // volume also counts conversations that came from another queue; an older node does not
 	PastThresholds []*PastThreshold       `protobuf:"bytes,18,rep,name=past_thresholds,json=pastThresholds,proto3" json:"past_thresholds,omitempty"` // those that were replaced since the first bound, oldest first; an older node ignores them
 	ExtraBits      uint32                 `protobuf:"varint,19,opt,name=extra_bits,json=extraBits,proto3" json:"extra_bits,omitempty"`               // the highest precision that histograms may have, see bucketOf; an older node answers with 0
+	Attribute      string                 `protobuf:"bytes,20,opt,name=attribute,proto3" json:"attribute,omitempty"`                                 // by ATTRIBUTE: its key. This and the next two since cluster version 6
+	Attributes     []*AttributeFilter     `protobuf:"bytes,21,rep,name=attributes,proto3" json:"attributes,omitempty"`                               // only conversations that pass all
+	MaxRows        uint32                 `protobuf:"varint,22,opt,name=max_rows,json=maxRows,proto3" json:"max_rows,omitempty"`                     // a node stops counting when it has more; 0 = MaxRows
+	Packed         bool                   `protobuf:"varint,23,opt,name=packed,proto3" json:"packed,omitempty"`                                      // rows may have packed_histogram; an older node ignores it
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Query) Reset() {
 	*x = Query{}
-	mi := &file_engine_report_report_proto_msgTypes[4]
+	mi := &file_engine_report_report_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -897,7 +1053,7 @@ func (x *Query) String() string {
 func (*Query) ProtoMessage() {}
 
 func (x *Query) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[4]
+	mi := &file_engine_report_report_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -910,7 +1066,7 @@ func (x *Query) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Query.ProtoReflect.Descriptor instead.
 func (*Query) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{4}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Query) GetMetric() string {
@@ -1053,6 +1209,87 @@ func (x *Query) GetExtraBits() uint32 {
 	return 0
 }
 
+func (x *Query) GetAttribute() string {
+	if x != nil {
+		return x.Attribute
+	}
+	return ""
+}
+
+func (x *Query) GetAttributes() []*AttributeFilter {
+	if x != nil {
+		return x.Attributes
+	}
+	return nil
+}
+
+func (x *Query) GetMaxRows() uint32 {
+	if x != nil {
+		return x.MaxRows
+	}
+	return 0
+}
+
+func (x *Query) GetPacked() bool {
+	if x != nil {
+		return x.Packed
+	}
+	return false
+}
+
+// AttributeFilter selects the conversations whose attribute has one of some values at present.
+type AttributeFilter struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Key           string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
+	Values        []string               `protobuf:"bytes,2,rep,name=values,proto3" json:"values,omitempty"` // as from Choice
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AttributeFilter) Reset() {
+	*x = AttributeFilter{}
+	mi := &file_engine_report_report_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AttributeFilter) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AttributeFilter) ProtoMessage() {}
+
+func (x *AttributeFilter) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_report_report_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AttributeFilter.ProtoReflect.Descriptor instead.
+func (*AttributeFilter) Descriptor() ([]byte, []int) {
+	return file_engine_report_report_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *AttributeFilter) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *AttributeFilter) GetValues() []string {
+	if x != nil {
+		return x.Values
+	}
+	return nil
+}
+
 // PastThreshold is a threshold of the service level that a queue had before the present one.
 type PastThreshold struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1065,7 +1302,7 @@ type PastThreshold struct {
 
 func (x *PastThreshold) Reset() {
 	*x = PastThreshold{}
-	mi := &file_engine_report_report_proto_msgTypes[5]
+	mi := &file_engine_report_report_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1077,7 +1314,7 @@ func (x *PastThreshold) String() string {
 func (*PastThreshold) ProtoMessage() {}
 
 func (x *PastThreshold) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[5]
+	mi := &file_engine_report_report_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1090,7 +1327,7 @@ func (x *PastThreshold) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PastThreshold.ProtoReflect.Descriptor instead.
 func (*PastThreshold) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{5}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *PastThreshold) GetQueue() []byte {
@@ -1116,23 +1353,24 @@ func (x *PastThreshold) GetMs() int64 {
 
 // Row is the figure of one interval and group.
 type Row struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	From          int64                  `protobuf:"varint,1,opt,name=from,proto3" json:"from,omitempty"` // start of the interval
-	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`    // id, topic, word or hour of the group; empty = none
-	Count         uint64                 `protobuf:"varint,3,opt,name=count,proto3" json:"count,omitempty"`
-	Of            uint64                 `protobuf:"varint,4,opt,name=of,proto3" json:"of,omitempty"`   // the count that it is compared with
-	Sum           int64                  `protobuf:"varint,5,opt,name=sum,proto3" json:"sum,omitempty"` // of the values
-	Longest       int64                  `protobuf:"varint,6,opt,name=longest,proto3" json:"longest,omitempty"`
-	Histogram     []*Bucket              `protobuf:"bytes,7,rep,name=histogram,proto3" json:"histogram,omitempty"`                   // of the values, ascending
-	ExtraBits     uint32                 `protobuf:"varint,8,opt,name=extra_bits,json=extraBits,proto3" json:"extra_bits,omitempty"` // precision of the histogram
-	Threshold     int64                  `protobuf:"varint,9,opt,name=threshold,proto3" json:"threshold,omitempty"`                  // of the service level: against which the chats were counted, in ms; -1 = several
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	From            int64                  `protobuf:"varint,1,opt,name=from,proto3" json:"from,omitempty"` // start of the interval
+	Key             string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`    // id, topic, word or hour of the group; empty = none
+	Count           uint64                 `protobuf:"varint,3,opt,name=count,proto3" json:"count,omitempty"`
+	Of              uint64                 `protobuf:"varint,4,opt,name=of,proto3" json:"of,omitempty"`   // the count that it is compared with
+	Sum             int64                  `protobuf:"varint,5,opt,name=sum,proto3" json:"sum,omitempty"` // of the values
+	Longest         int64                  `protobuf:"varint,6,opt,name=longest,proto3" json:"longest,omitempty"`
+	Histogram       []*Bucket              `protobuf:"bytes,7,rep,name=histogram,proto3" json:"histogram,omitempty"`                                     // of the values, ascending
+	ExtraBits       uint32                 `protobuf:"varint,8,opt,name=extra_bits,json=extraBits,proto3" json:"extra_bits,omitempty"`                   // precision of the histogram
+	Threshold       int64                  `protobuf:"varint,9,opt,name=threshold,proto3" json:"threshold,omitempty"`                                    // of the service level: against which the chats were counted, in ms; -1 = several
+	PackedHistogram []byte                 `protobuf:"bytes,10,opt,name=packed_histogram,json=packedHistogram,proto3" json:"packed_histogram,omitempty"` // instead of histogram: for each bucket the distance from the one before and the count, as varints
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Row) Reset() {
 	*x = Row{}
-	mi := &file_engine_report_report_proto_msgTypes[6]
+	mi := &file_engine_report_report_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1144,7 +1382,7 @@ func (x *Row) String() string {
 func (*Row) ProtoMessage() {}
 
 func (x *Row) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[6]
+	mi := &file_engine_report_report_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1157,7 +1395,7 @@ func (x *Row) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Row.ProtoReflect.Descriptor instead.
 func (*Row) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{6}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Row) GetFrom() int64 {
@@ -1223,6 +1461,13 @@ func (x *Row) GetThreshold() int64 {
 	return 0
 }
 
+func (x *Row) GetPackedHistogram() []byte {
+	if x != nil {
+		return x.PackedHistogram
+	}
+	return nil
+}
+
 type Bucket struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	N             uint32                 `protobuf:"varint,1,opt,name=n,proto3" json:"n,omitempty"` // see bucketOf
@@ -1233,7 +1478,7 @@ type Bucket struct {
 
 func (x *Bucket) Reset() {
 	*x = Bucket{}
-	mi := &file_engine_report_report_proto_msgTypes[7]
+	mi := &file_engine_report_report_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1245,7 +1490,7 @@ func (x *Bucket) String() string {
 func (*Bucket) ProtoMessage() {}
 
 func (x *Bucket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[7]
+	mi := &file_engine_report_report_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1258,7 +1503,7 @@ func (x *Bucket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bucket.ProtoReflect.Descriptor instead.
 func (*Bucket) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{7}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Bucket) GetN() uint32 {
@@ -1287,7 +1532,7 @@ type Answer struct {
 
 func (x *Answer) Reset() {
 	*x = Answer{}
-	mi := &file_engine_report_report_proto_msgTypes[8]
+	mi := &file_engine_report_report_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1299,7 +1544,7 @@ func (x *Answer) String() string {
 func (*Answer) ProtoMessage() {}
 
 func (x *Answer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[8]
+	mi := &file_engine_report_report_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1312,7 +1557,7 @@ func (x *Answer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Answer.ProtoReflect.Descriptor instead.
 func (*Answer) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{8}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Answer) GetRows() []*Row {
@@ -1349,7 +1594,7 @@ type Counted struct {
 
 func (x *Counted) Reset() {
 	*x = Counted{}
-	mi := &file_engine_report_report_proto_msgTypes[9]
+	mi := &file_engine_report_report_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1361,7 +1606,7 @@ func (x *Counted) String() string {
 func (*Counted) ProtoMessage() {}
 
 func (x *Counted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[9]
+	mi := &file_engine_report_report_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1374,7 +1619,7 @@ func (x *Counted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counted.ProtoReflect.Descriptor instead.
 func (*Counted) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{9}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Counted) GetConversation() []byte {
@@ -1430,7 +1675,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x06policy\x18\x0f \x01(\fR\x06policy\x12%\n" +
 	"\x0eearlier_queues\x18\x10 \x03(\fR\rearlierQueues\x12\x1f\n" +
 	"\vimported_at\x18\x11 \x01(\x03R\n" +
-	"importedAt\"\xea\x06\n" +
+	"importedAt\"\xa0\a\n" +
 	"\bProgress\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
@@ -1463,7 +1708,20 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\vdemanded_at\x18\x18 \x01(\x03R\n" +
 	"demandedAt\x12!\n" +
 	"\fdemanded_seq\x18\x19 \x01(\x04R\vdemandedSeq\x12\x1b\n" +
-	"\tserved_in\x18\x1a \x03(\fR\bservedIn\"Y\n" +
+	"\tserved_in\x18\x1a \x03(\fR\bservedIn\x124\n" +
+	"\n" +
+	"attributes\x18\x1b \x03(\v2\x14.parley.centre.ValueR\n" +
+	"attributes\"J\n" +
+	"\bCustomer\x12\x10\n" +
+	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12,\n" +
+	"\x06visits\x18\x02 \x03(\v2\x14.parley.report.VisitR\x06visits\"\x93\x01\n" +
+	"\x05Visit\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x14\n" +
+	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x0e\n" +
+	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x10\n" +
+	"\x03seq\x18\x04 \x01(\x04R\x03seq\x12\x14\n" +
+	"\x05value\x18\x05 \x01(\x03R\x05value\x12\x18\n" +
+	"\aordinal\x18\x06 \x01(\rR\aordinal\"Y\n" +
 	"\bTimeline\x12\x14\n" +
 	"\x05times\x18\x01 \x03(\x03R\x05times\x127\n" +
 	"\n" +
@@ -1474,7 +1732,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x18\n" +
 	"\aoffered\x18\x03 \x03(\fR\aoffered\x12\x12\n" +
 	"\x04held\x18\x04 \x03(\fR\x04held\x123\n" +
-	"\btimeline\x18\x05 \x01(\v2\x17.parley.report.TimelineR\btimeline\"\xe3\x04\n" +
+	"\btimeline\x18\x05 \x01(\v2\x17.parley.report.TimelineR\btimeline\"\xfa\x05\n" +
 	"\x05Query\x12\x1c\n" +
 	"\x06metric\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x06metric\x12!\n" +
 	"\x02by\x18\x02 \x01(\x0e2\x11.parley.report.ByR\x02by\x12\x16\n" +
@@ -1498,12 +1756,21 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\aentered\x18\x11 \x01(\bR\aentered\x12E\n" +
 	"\x0fpast_thresholds\x18\x12 \x03(\v2\x1c.parley.report.PastThresholdR\x0epastThresholds\x12\x1d\n" +
 	"\n" +
-	"extra_bits\x18\x13 \x01(\rR\textraBitsB\x06\n" +
-	"\x04_key\"K\n" +
+	"extra_bits\x18\x13 \x01(\rR\textraBits\x12\"\n" +
+	"\tattribute\x18\x14 \x01(\tB\x04\x80\xb5\x18\x01R\tattribute\x12>\n" +
+	"\n" +
+	"attributes\x18\x15 \x03(\v2\x1e.parley.report.AttributeFilterR\n" +
+	"attributes\x12\x19\n" +
+	"\bmax_rows\x18\x16 \x01(\rR\amaxRows\x12\x16\n" +
+	"\x06packed\x18\x17 \x01(\bR\x06packedB\x06\n" +
+	"\x04_key\"G\n" +
+	"\x0fAttributeFilter\x12\x16\n" +
+	"\x03key\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x03key\x12\x1c\n" +
+	"\x06values\x18\x02 \x03(\tB\x04\x80\xb5\x18\x01R\x06values\"K\n" +
 	"\rPastThreshold\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\x12\x0e\n" +
-	"\x02ms\x18\x03 \x01(\x03R\x02ms\"\xf5\x01\n" +
+	"\x02ms\x18\x03 \x01(\x03R\x02ms\"\xa0\x02\n" +
 	"\x03Row\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\x03R\x04from\x12\x16\n" +
 	"\x03key\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x03key\x12\x14\n" +
@@ -1514,7 +1781,9 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\thistogram\x18\a \x03(\v2\x15.parley.report.BucketR\thistogram\x12\x1d\n" +
 	"\n" +
 	"extra_bits\x18\b \x01(\rR\textraBits\x12\x1c\n" +
-	"\tthreshold\x18\t \x01(\x03R\tthreshold\",\n" +
+	"\tthreshold\x18\t \x01(\x03R\tthreshold\x12)\n" +
+	"\x10packed_histogram\x18\n" +
+	" \x01(\fR\x0fpackedHistogram\",\n" +
 	"\x06Bucket\x12\f\n" +
 	"\x01n\x18\x01 \x01(\rR\x01n\x12\x14\n" +
 	"\x05count\x18\x02 \x01(\x04R\x05count\"\x86\x01\n" +
@@ -1526,7 +1795,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05value\x18\x03 \x01(\x03R\x05value\x12\x1c\n" +
-	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\x92\x03\n" +
+	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xa1\x03\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -1544,7 +1813,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x12\x13\n" +
 	"\x0fPROGRAM_REPLIED\x10\v\x12\v\n" +
 	"\aENTERED\x10\f\x12\f\n" +
-	"\bDEMANDED\x10\r\x12\x10\n" +
+	"\bDEMANDED\x10\r\x12\r\n" +
+	"\tCONTACTED\x10\x0e\x12\x10\n" +
 	"\fBOT_RESOLVED\x10d\x12\x13\n" +
 	"\x0fBOT_HANDED_OVER\x10e\x12\r\n" +
 	"\tBOT_RATED\x10f\x12\x12\n" +
@@ -1559,7 +1829,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\bActivity\x12\b\n" +
 	"\x04AWAY\x10\x00\x12\b\n" +
 	"\x04IDLE\x10\x01\x12\b\n" +
-	"\x04BUSY\x10\x02*\x9a\x01\n" +
+	"\x04BUSY\x10\x02*\xa9\x01\n" +
 	"\x02By\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\t\n" +
 	"\x05QUEUE\x10\x01\x12\t\n" +
@@ -1576,7 +1846,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x12\f\n" +
 	"\bPRIORITY\x10\v\x12\n" +
 	"\n" +
-	"\x06POLICY\x10\fB\x16Z\x14parley/engine/reportb\x06proto3"
+	"\x06POLICY\x10\f\x12\r\n" +
+	"\tATTRIBUTE\x10\rB\x16Z\x14parley/engine/reportb\x06proto3"
 
 var (
 	file_engine_report_report_proto_rawDescOnce sync.Once
@@ -1591,46 +1862,53 @@ func file_engine_report_report_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_report_report_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_engine_report_report_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_engine_report_report_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_engine_report_report_proto_goTypes = []any{
-	(Kind)(0),             // 0: parley.report.Kind
-	(Activity)(0),         // 1: parley.report.Activity
-	(By)(0),               // 2: parley.report.By
-	(*Measurement)(nil),   // 3: parley.report.Measurement
-	(*Progress)(nil),      // 4: parley.report.Progress
-	(*Timeline)(nil),      // 5: parley.report.Timeline
-	(*Workload)(nil),      // 6: parley.report.Workload
-	(*Query)(nil),         // 7: parley.report.Query
-	(*PastThreshold)(nil), // 8: parley.report.PastThreshold
-	(*Row)(nil),           // 9: parley.report.Row
-	(*Bucket)(nil),        // 10: parley.report.Bucket
-	(*Answer)(nil),        // 11: parley.report.Answer
-	(*Counted)(nil),       // 12: parley.report.Counted
-	(centre.Style)(0),     // 13: parley.centre.Style
-	(conv.Channel)(0),     // 14: parley.conv.Channel
-	(agt.Presence)(0),     // 15: parley.agt.Presence
+	(Kind)(0),               // 0: parley.report.Kind
+	(Activity)(0),           // 1: parley.report.Activity
+	(By)(0),                 // 2: parley.report.By
+	(*Measurement)(nil),     // 3: parley.report.Measurement
+	(*Progress)(nil),        // 4: parley.report.Progress
+	(*Customer)(nil),        // 5: parley.report.Customer
+	(*Visit)(nil),           // 6: parley.report.Visit
+	(*Timeline)(nil),        // 7: parley.report.Timeline
+	(*Workload)(nil),        // 8: parley.report.Workload
+	(*Query)(nil),           // 9: parley.report.Query
+	(*AttributeFilter)(nil), // 10: parley.report.AttributeFilter
+	(*PastThreshold)(nil),   // 11: parley.report.PastThreshold
+	(*Row)(nil),             // 12: parley.report.Row
+	(*Bucket)(nil),          // 13: parley.report.Bucket
+	(*Answer)(nil),          // 14: parley.report.Answer
+	(*Counted)(nil),         // 15: parley.report.Counted
+	(centre.Style)(0),       // 16: parley.centre.Style
+	(conv.Channel)(0),       // 17: parley.conv.Channel
+	(*centre.Value)(nil),    // 18: parley.centre.Value
+	(agt.Presence)(0),       // 19: parley.agt.Presence
 }
 var file_engine_report_report_proto_depIdxs = []int32{
 	0,  // 0: parley.report.Measurement.kind:type_name -> parley.report.Kind
-	13, // 1: parley.report.Measurement.style:type_name -> parley.centre.Style
-	14, // 2: parley.report.Measurement.channel:type_name -> parley.conv.Channel
-	13, // 3: parley.report.Progress.style:type_name -> parley.centre.Style
-	14, // 4: parley.report.Progress.channel:type_name -> parley.conv.Channel
+	16, // 1: parley.report.Measurement.style:type_name -> parley.centre.Style
+	17, // 2: parley.report.Measurement.channel:type_name -> parley.conv.Channel
+	16, // 3: parley.report.Progress.style:type_name -> parley.centre.Style
+	17, // 4: parley.report.Progress.channel:type_name -> parley.conv.Channel
 	3,  // 5: parley.report.Progress.arrivals:type_name -> parley.report.Measurement
-	1,  // 6: parley.report.Timeline.activities:type_name -> parley.report.Activity
-	15, // 7: parley.report.Workload.presence:type_name -> parley.agt.Presence
-	5,  // 8: parley.report.Workload.timeline:type_name -> parley.report.Timeline
-	2,  // 9: parley.report.Query.by:type_name -> parley.report.By
-	12, // 10: parley.report.Query.after:type_name -> parley.report.Counted
-	8,  // 11: parley.report.Query.past_thresholds:type_name -> parley.report.PastThreshold
-	10, // 12: parley.report.Row.histogram:type_name -> parley.report.Bucket
-	9,  // 13: parley.report.Answer.rows:type_name -> parley.report.Row
-	12, // 14: parley.report.Answer.conversations:type_name -> parley.report.Counted
-	15, // [15:15] is the sub-list for method output_type
-	15, // [15:15] is the sub-list for method input_type
-	15, // [15:15] is the sub-list for extension type_name
-	15, // [15:15] is the sub-list for extension extendee
-	0,  // [0:15] is the sub-list for field type_name
+	18, // 6: parley.report.Progress.attributes:type_name -> parley.centre.Value
+	6,  // 7: parley.report.Customer.visits:type_name -> parley.report.Visit
+	1,  // 8: parley.report.Timeline.activities:type_name -> parley.report.Activity
+	19, // 9: parley.report.Workload.presence:type_name -> parley.agt.Presence
+	7,  // 10: parley.report.Workload.timeline:type_name -> parley.report.Timeline
+	2,  // 11: parley.report.Query.by:type_name -> parley.report.By
+	15, // 12: parley.report.Query.after:type_name -> parley.report.Counted
+	11, // 13: parley.report.Query.past_thresholds:type_name -> parley.report.PastThreshold
+	10, // 14: parley.report.Query.attributes:type_name -> parley.report.AttributeFilter
+	13, // 15: parley.report.Row.histogram:type_name -> parley.report.Bucket
+	12, // 16: parley.report.Answer.rows:type_name -> parley.report.Row
+	15, // 17: parley.report.Answer.conversations:type_name -> parley.report.Counted
+	18, // [18:18] is the sub-list for method output_type
+	18, // [18:18] is the sub-list for method input_type
+	18, // [18:18] is the sub-list for extension type_name
+	18, // [18:18] is the sub-list for extension extendee
+	0,  // [0:18] is the sub-list for field type_name
 }
 
 func init() { file_engine_report_report_proto_init() }
@@ -1638,14 +1916,14 @@ func file_engine_report_report_proto_init() {
 	if File_engine_report_report_proto != nil {
 		return
 	}
-	file_engine_report_report_proto_msgTypes[4].OneofWrappers = []any{}
+	file_engine_report_report_proto_msgTypes[6].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_report_report_proto_rawDesc), len(file_engine_report_report_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   10,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -3,7 +3,6 @@ package report
 import (
 	"bytes"
 	"cmp"
-	"fmt"
 	"slices"
 	"sort"
 	"time"
@@ -17,7 +16,8 @@ import (
 func (x *Query) CloneFor(shards []uint32) *Query {
 	return &Query{Metric: x.Metric, By: x.By, Bounds: x.Bounds, Queue: x.Queue, Agent: x.Agent, Team: x.Team, Within: x.Within, Viewer: x.Viewer, Hours: x.Hours, Shards: shards, Key: x.Key, Conversations: x.Conversations,
 		Short: x.Short, BusinessHours: x.BusinessHours, Missed: x.Missed, After: x.After,
-		Inbox: x.Inbox, Entered: x.Entered, PastThresholds: x.PastThresholds, ExtraBits: x.ExtraBits}
+		Inbox: x.Inbox, Entered: x.Entered, PastThresholds: x.PastThresholds, ExtraBits: x.ExtraBits,
+		Attribute: x.Attribute, Attributes: x.Attributes, MaxRows: x.MaxRows, Packed: x.Packed}
 }
 
 // Scope is what counts measurements beside the query. Sees may be nil: then all queues are counted.
@@ -26,8 +26,8 @@ type Scope struct {
 	Sees   func(queue id.ID) bool
 	// Zone finds a time zone by its name. It is called only for reports in business hours.
 	Zone func(name string) *time.Location
-	// Labels returns the present labels of a conversation. It is called only for reports by label.
-	Labels func(conversation id.ID) []id.ID
+	// Tags returns the present tags of a conversation. Add calls it if the query needs them.
+	Tags func(conversation id.ID) Tags
 }
 
 // Table counts measurements.
@@ -44,7 +44,7 @@ type Table struct {
 
 	thresholds Thresholds
 	extraBits  uint32 // precision of the histograms
-	buckets    int    // in all histograms
+	pending    int    // values of all rows that are not in their histograms yet
 }
 
 type rowKey struct {
@@ -54,7 +54,8 @@ type rowKey struct {
 
 type row struct {
 	Row
-	histogram map[uint32]uint64
+	histogram []bucket // ascending
+	pending   []int64  // values that are not in the histogram yet
 }
 
 // NewTable returns an empty table for a query with a known metric.
@@ -72,8 +73,18 @@ func NewTable(q *Query, s Scope) *Table {
 
 // Add counts a measurement if it belongs to the report.
 func (t *Table) Add(conversation id.ID, m *Measurement) {
+	if m.Kind == Kind_CONTACTED {
+		m = &Measurement{Kind: m.Kind, At: m.At, Value: m.Value, Inbox: m.Inbox, Queue: t.queueOfInbox(id.FromBytes(m.Inbox)).Bytes()}
+	}
 	n, in := interval(t.query.Bounds, m.At)
 	if !in || !t.includes(m) {
+		return
+	}
+	var tags Tags
+	if t.query.needsTags() {
+		tags = t.scope.Tags(conversation)
+	}
+	if !tags.pass(t.query.Attributes) {
 		return
 	}
 	agents := make([]id.ID, 0, 4)
@@ -88,7 +99,7 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 	from := t.query.Bounds[n]
 	switch t.query.By {
 	case By_HOUR:
-		t.count(conversation, t.query.Bounds[0], fmt.Sprintf("%02d", t.query.Hours[n]), m)
+		t.count(conversation, t.query.Bounds[0], hourKey(t.query.Hours[n]), m)
 		return
 	case By_AGENT:
 		for _, agent := range agents {
@@ -109,17 +120,12 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 			}
 		}
 		return
-	case By_LABEL:
+	case By_LABEL, By_ATTRIBUTE:
+		for _, key := range tags.keys(t.query) {
+			t.count(conversation, from, key, m)
+		}
 	default:
 		t.count(conversation, from, t.group(m), m)
-		return
-	}
-	labels := t.scope.Labels(conversation)
-	for _, l := range labels {
-		t.count(conversation, from, id.Format(id.Label, l), m)
-	}
-	if len(labels) == 0 {
-		t.count(conversation, from, "", m)
 	}
 }
 
@@ -127,7 +133,7 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 func (t *Table) includes(m *Measurement) bool {
 	q := t.query
 	switch {
-	case !slices.Contains(t.kinds, m.Kind), t.metric.policy && len(m.Policy) == 0:
+	case !slices.Contains(t.kinds, m.Kind), t.metric.policy && len(m.Policy) == 0, m.Kind == Kind_CONTACTED && m.Value == refused:
 		return false
 	case len(q.Queue) > 0 && !bytes.Equal(q.Queue, m.Queue), len(q.Inbox) > 0 && !bytes.Equal(q.Inbox, m.Inbox):
 		return false
@@ -157,6 +163,9 @@ func (t *Table) seen(queue id.ID) bool {
 	}
 	return sees
 }
+
+// hourKey returns the group of an hour of the day.
+func hourKey(hour uint32) string { return string([]byte{'0' + byte(hour/10), '0' + byte(hour%10)}) }
 
 // styles are the groups of a report by style.
 var styles = map[centre.Style]string{centre.Style_LIVE: "live", centre.Style_LIVE_RETURN: "live_return", centre.Style_MESSAGING: "messaging"}
@@ -240,9 +249,7 @@ func (t *Table) count(conversation id.ID, from int64, key string, m *Measurement
 	}
 	value := t.value(m)
 	t.find(&Counted{Conversation: conversation.Bytes(), At: m.At, Value: value})
-	r.Sum += value
-	r.Longest = max(r.Longest, value)
-	t.addValues(r, value, 1)
+	t.addValues(r, value)
 }
 
 // value returns the duration or the length that a measurement adds to the figure.
@@ -262,19 +269,23 @@ func (t *Table) lasted(m *Measurement, ms int64) int64 {
 	if !t.query.BusinessHours {
 		return ms
 	}
-	queue := id.FromBytes(m.Queue)
+	return t.openFor(id.FromBytes(m.Queue), m.At, ms)
+}
+
+// openFor returns how much of a duration that ends at a time is within the business hours of a queue.
+func (t *Table) openFor(queue id.ID, at, ms int64) int64 {
 	hours, known := t.hours[queue]
 	if !known {
 		hours = t.scope.Config.Hours(queue, t.scope.Zone).Regular()
 		t.hours[queue] = hours
 	}
-	return hours.Between(time.UnixMilli(m.At-ms), time.UnixMilli(m.At)).Milliseconds()
+	return hours.Between(time.UnixMilli(at-ms), time.UnixMilli(at)).Milliseconds()
 }
 
 func (t *Table) row(from int64, key string) *row {
 	at := rowKey{from, key}
 	if t.rows[at] == nil {
-		t.rows[at] = &row{Row: Row{From: from, Key: key}, histogram: map[uint32]uint64{}}
+		t.rows[at] = &row{Row: Row{From: from, Key: key}}
 	}
 	return t.rows[at]
 }
@@ -319,9 +330,10 @@ func (t *Table) Answer() *Answer {
 
 // Rows returns what was counted.
 func (t *Table) Rows() []*Row {
+	t.countPending()
 	rows := make([]*Row, 0, len(t.rows))
 	for _, r := range t.rows {
-		r.putHistogram(t.extraBits)
+		r.putHistogram(t.extraBits, t.query.Packed)
 		rows = append(rows, &r.Row)
 	}
 	slices.SortFunc(rows, compareRows)
@@ -334,7 +346,7 @@ func compareRows(a, b *Row) int {
 
 // Merge adds up the answers of several nodes to a query.
 func Merge(q *Query, answers ...*Answer) *Answer {
-	all, t := &Answer{}, &Table{rows: map[rowKey]*row{}, extraBits: min(q.ExtraBits, MaxExtraBits)}
+	all, t := &Answer{}, &Table{query: q, rows: map[rowKey]*row{}, extraBits: min(q.ExtraBits, MaxExtraBits)}
 	for _, a := range answers {
 		all.Shards, all.Conversations = append(all.Shards, a.Shards...), append(all.Conversations, a.Conversations...)
 		for _, r := range a.Rows {

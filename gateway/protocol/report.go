@@ -2,16 +2,19 @@ package protocol
 
 // Report asks for one figure. docs/reference/reports.md defines the figures.
 type Report struct {
-	Metric   string `json:"metric" enum:"volume,waiting,service_level,abandoned,first_response,handling,resolution,messages,reopened,transfers,overflow_out,overflow_in,satisfaction,deflected,program_replies,bot_resolved,bot_handovers,bot_satisfaction,first_reply_target,next_reply_target,resolution_target,sla_attainment,rule_runs,occupancy"`
-	By       string `json:"by,omitempty" enum:"queue,agent,team,topic,label,style,hour,reason,inbox,channel,priority,policy" doc:"one row for each; policy is the SLA policy, hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent and no team, deflected only queue and hour, and occupancy only these, agent and team"`
+	Metric   string `json:"metric" enum:"volume,waiting,service_level,abandoned,first_response,handling,resolution,messages,reopened,transfers,overflow_out,overflow_in,satisfaction,deflected,program_replies,bot_resolved,bot_handovers,bot_satisfaction,first_reply_target,next_reply_target,resolution_target,sla_attainment,rule_runs,repeat_contacts,occupancy"`
+	By       string `json:"by,omitempty" enum:"queue,agent,team,topic,label,style,hour,reason,inbox,channel,priority,policy,attribute" doc:"one row for each; policy is the SLA policy, hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent and no team, deflected only queue and hour, repeat_contacts only these and inbox, and occupancy only queue, hour, agent and team"`
 	Since    int64  `json:"since" doc:"what happened at that time or later"`
 	Until    int64  `json:"until" doc:"what happened before that time"`
-	Interval string `json:"interval,omitempty" enum:"15m,hour,day,week,month" doc:"one row for each, by the clocks of the centre's time zone; left out: the whole time"`
+	Interval string `json:"interval,omitempty" enum:"15m,30m,hour,day,week,month" doc:"one row for each, by the clocks of the centre's time zone; left out: the whole time"`
 	Queue    string `json:"queue,omitempty" doc:"left out: all queues whose conversations one sees"`
 	Inbox    string `json:"inbox,omitempty" doc:"only its conversations; not with deflected and occupancy"`
 	Agent    string `json:"agent,omitempty"`
 	Team     string `json:"team,omitempty" doc:"only what counts for its present members"`
 	WithinMS int64  `json:"within_ms,omitempty" doc:"threshold of service_level; left out: the one that the queue of each chat had at the time"`
+
+	Attribute  string              `json:"attribute,omitempty" doc:"with by attribute: the key of a choice or checkbox attribute of conversations; the present value counts"`
+	Attributes map[string][]string `json:"attributes,omitempty" doc:"by the key of such an attribute: only conversations that have one of these values now; a checkbox has true and false, and an empty text means not set. Not with deflected, repeat_contacts and occupancy"`
 
 	ShortMS       int64 `json:"short_ms,omitempty" doc:"of service_level and abandoned: chats that were abandoned sooner do not count"`
 	BusinessHours bool  `json:"business_hours,omitempty" doc:"of durations and service_level: only the time within the present business hours of the queue counts"`
@@ -32,6 +35,52 @@ type ReportOK struct {
 	Next          string               `json:"next,omitempty" class:"plain" doc:"left out: no conversations follow"`
 }
 
+// Reports is the body of reports.
+type Reports struct {
+	Metrics  []string `json:"metrics" doc:"1 to 10 values of metric in report"`
+	By       string   `json:"by,omitempty" enum:"queue,agent,team,topic,label,style,hour,reason,inbox,channel,priority,policy,attribute" doc:"this field and those up to business_hours are as in report, and must fit each metric"`
+	Since    int64    `json:"since"`
+	Until    int64    `json:"until"`
+	Interval string   `json:"interval,omitempty" enum:"15m,30m,hour,day,week,month"`
+	Queue    string   `json:"queue,omitempty"`
+	Inbox    string   `json:"inbox,omitempty"`
+	Agent    string   `json:"agent,omitempty"`
+	Team     string   `json:"team,omitempty"`
+	WithinMS int64    `json:"within_ms,omitempty"`
+
+	Attribute     string              `json:"attribute,omitempty"`
+	Attributes    map[string][]string `json:"attributes,omitempty"`
+	ShortMS       int64               `json:"short_ms,omitempty"`
+	BusinessHours bool                `json:"business_hours,omitempty"`
+
+	Previous *ReportPeriod `json:"previous,omitempty" doc:"a second time that is counted in the same way"`
+
+	Limit     int    `json:"limit,omitempty" doc:"with by and without interval: the number of groups on a page; left out: all. An answer has at most 1,000 rows, counting all metrics and both times"`
+	Offset    int    `json:"offset,omitempty" doc:"the number of groups before the page"`
+	Sort      string `json:"sort,omitempty" doc:"name, or one of the metrics: by its count, share or median, with groups that have none last; left out: by the count of the first metric"`
+	Ascending bool   `json:"ascending,omitempty" doc:"the lowest value or the first name comes first"`
+}
+
+// ReportPeriod is the time of a report.
+type ReportPeriod struct {
+	Since int64 `json:"since"`
+	Until int64 `json:"until"`
+}
+
+// ReportsOK is the answer to reports.
+type ReportsOK struct {
+	Reports  []ReportOK    `json:"reports" doc:"one for each metric, with the rows of the page's groups"`
+	Previous []ReportOK    `json:"previous,omitempty" doc:"the same for the previous time"`
+	Groups   []ReportGroup `json:"groups,omitempty" doc:"with by and without interval: those of the page, in order"`
+	Total    int           `json:"total,omitempty" doc:"the number of groups on all pages"`
+}
+
+// ReportGroup is a group that has a row for one of the metrics, in one of the times.
+type ReportGroup struct {
+	Key  string `json:"key,omitempty" class:"plain" doc:"as in a row"`
+	Name string `json:"name,omitempty" class:"mixed"`
+}
+
 // ReportConversation is a conversation that a report counts.
 type ReportConversation struct {
 	Conv   string `json:"conv" class:"plain"`
@@ -43,6 +92,9 @@ type ReportConversation struct {
 
 	Messages  int64 `json:"messages,omitempty" doc:"of the figure messages"`
 	Abandoned bool  `json:"abandoned,omitempty" doc:"it missed the service level because it ended without an agent"`
+
+	Score   int32  `json:"score,omitempty" doc:"its present rating"`
+	Comment string `json:"comment,omitempty" class:"plain" doc:"of the rating, shortened to 200 characters"`
 }
 
 // ReportDefinition says what the rows count.
@@ -60,7 +112,7 @@ type ReportDefinition struct {
 type ReportRow struct {
 	From       int64   `json:"from"`
 	Incomplete bool    `json:"incomplete,omitempty" doc:"the interval is not over"`
-	Key        string  `json:"key,omitempty" class:"plain" doc:"id of the queue, agent, team, label, inbox or policy; the topic, channel, priority or hour; or the style or ticket; left out: none"`
+	Key        string  `json:"key,omitempty" class:"plain" doc:"id of the queue, agent, team, label, inbox or policy; the topic, channel, priority or hour; the style or ticket; or the value of the attribute; left out: none"`
 	Name       string  `json:"name,omitempty" class:"mixed" doc:"of what has that id"`
 	Count      uint64  `json:"count" doc:"for occupancy, this field and the next are milliseconds"`
 	Of         *uint64 `json:"of,omitempty" doc:"of a share: what the count is compared with"`

@@ -105,7 +105,7 @@ func (w *writer) putWorkloads(b *store.Batch) {
 func (x *Index) countAgents(held *store.Query, shard uint16, q *report.Query, table *report.Table) error {
 	config, viewer, now := x.opts.Config(), id.FromBytes(q.Viewer), x.opts.Now().UnixMilli()
 	for e, err := range held.Prefix(store.Key(keyWorkload, shard)) {
-		if err != nil || table.Len() > report.MaxRows {
+		if err != nil || table.Len() > q.RowLimit() {
 			return err
 		}
 		agent := id.FromBytes(e.Key[len(e.Key)-16:])

@@ -28,7 +28,7 @@ func (x *Index) report(ctx context.Context, q *report.Query, held *store.Query, 
 	config, viewer := x.opts.Config(), id.FromBytes(q.Viewer)
 	labels := map[id.ID][]id.ID{} // of the shard that is being counted
 	table := report.NewTable(q, report.Scope{Config: config, Zone: zone.OrUTC, Sees: func(queue id.ID) bool { return config.Sees(viewer, queue) },
-		Labels: func(conversation id.ID) []id.ID { return labels[conversation] }})
+		Tags: func(conversation id.ID) report.Tags { return report.TagsOf(labels[conversation], nil) }})
 	shards := slices.DeleteFunc(slices.Clone(q.Shards), func(n uint32) bool { return !held.Has(n) })
 	now, kinds := x.opts.Now().UnixMilli(), report.Find(q.Metric).Kinds()
 	summed, rest, err := x.sumRecent(ctx, held, q.CloneFor(shards), config, now)
@@ -53,7 +53,7 @@ func (x *Index) report(ctx context.Context, q *report.Query, held *store.Query, 
 				}
 			}
 		}
-		if table.Len() > report.MaxRows {
+		if table.Len() > q.RowLimit() {
 			break
 		}
 		if held.Complete(n) {
@@ -65,7 +65,7 @@ func (x *Index) report(ctx context.Context, q *report.Query, held *store.Query, 
 		counted = report.Merge(q, counted, &report.Answer{Rows: summed})
 	}
 	a.Conversations = counted.Conversations
-	a.Rows = counted.Rows[:min(len(counted.Rows), report.MaxRows+1)] // one more shows that there are too many
+	a.Rows = counted.Rows[:min(len(counted.Rows), q.RowLimit()+1)] // one more shows that there are too many
 	return ctx.Err()
 }
 

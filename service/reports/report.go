@@ -24,6 +24,7 @@ import (
 var Groups = map[string]report.By{
 	"": report.By_NOTHING, "queue": report.By_QUEUE, "agent": report.By_AGENT, "topic": report.By_TOPIC, "label": report.By_LABEL, "style": report.By_STYLE, "hour": report.By_HOUR,
 	"reason": report.By_REASON, "team": report.By_TEAM, "inbox": report.By_INBOX, "channel": report.By_CHANNEL, "priority": report.By_PRIORITY, "policy": report.By_POLICY,
+	"attribute": report.By_ATTRIBUTE,
 }
 
 var units = map[report.Unit]string{report.Count: "count", report.Duration: "duration", report.Share: "share", report.Messages: "messages"}
@@ -61,7 +62,7 @@ func reportOn(ctx context.Context, x *service.Exec, b *protocol.Report) (*protoc
 		conv := id.FromBytes(c.Conversation)
 		if v, err := x.View(ctx, conv); err == nil && v.DeletedAt == 0 {
 			one := protocol.ReportConversation{Conv: id.Format(id.Conversation, conv), Number: v.Number, Name: conversation.Customer(v).Name,
-				Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), At: c.At, Abandoned: c.Abandoned}
+				Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), At: c.At, Abandoned: c.Abandoned, Score: v.Score, Comment: conversation.Shorten(v.Comment)}
 			if report.Find(b.Metric).Unit == report.Messages {
 				one.Messages = c.Value
 			} else {
@@ -100,16 +101,21 @@ func Count(b *protocol.Report, config *centre.Config, now time.Time, count func(
 	if len(a.Rows) > report.MaxRows {
 		return nil, tooManyRows(len(a.Rows)).Say("This report has more than %d rows. Choose a shorter time or longer intervals.", report.MaxRows)
 	}
-	metric := report.Find(q.Metric)
+	return reportOf(q, a.Rows, partial, config, now), nil
+}
+
+// reportOf returns the answer that has the rows of a query.
+func reportOf(q *report.Query, rows []*report.Row, partial bool, config *centre.Config, now time.Time) *protocol.ReportOK {
+	metric, at := report.Find(q.Metric), zone.OrUTC(config.Settings.GetZone())
 	ok := &protocol.ReportOK{Partial: partial, Rows: []protocol.ReportRow{},
 		Definition: protocol.ReportDefinition{Metric: metric.Name, Unit: units[metric.Unit], Text: metric.Means, Zone: at.String()}}
 	if metric.HasThreshold() {
 		ok.Definition.Goal, ok.Definition.WithinMS = commonTarget(q, config)
 	}
-	for _, r := range filled(q, a.Rows, now.UnixMilli()) {
+	for _, r := range filled(q, rows, now.UnixMilli()) {
 		ok.Rows = append(ok.Rows, reportRow(q, metric, r, config, now.UnixMilli()))
 	}
-	return ok, nil
+	return ok
 }
 
 // commonTarget returns the present goal and threshold of the service level. Each is zero unless all queues of the query have the same.
@@ -154,7 +160,7 @@ func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (
 	r := service.Reader{}
 	q := &report.Query{Metric: b.Metric, By: service.Word(&r, "by", b.By, Groups), Queue: r.OptionalID(id.Queue, "queue", b.Queue), Agent: r.Principal("agent", b.Agent), Within: b.WithinMS,
 		Team: r.Team(b.Team, config).GetId(), Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed,
-		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Entered: b.Metric == "volume", ExtraBits: report.MaxExtraBits}
+		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Entered: b.Metric == "volume", ExtraBits: report.MaxExtraBits, Packed: true}
 	metric := report.Find(b.Metric)
 	switch {
 	case metric != report.Occupancy && !slices.Contains(report.Metrics, metric):
@@ -190,6 +196,10 @@ func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (
 	}
 	if r.Err != nil {
 		return nil, r.Explained()
+	}
+	bad := setAttributes(q, b, config)
+	if bad != nil {
+		return nil, bad
 	}
 	since, until := time.UnixMilli(b.Since), time.UnixMilli(b.Until)
 	if q.By == report.By_HOUR {

@@ -2567,7 +2567,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Count a figure over time, or by queue, inbox, channel, priority, policy, agent, team, topic, label or style.
+         * Count a figure over time, or by queue, inbox, channel, priority, policy, agent, team, topic, label, attribute or style.
          * @description Who: supervisor (report.read).
          */
         post: operations["report"];
@@ -2591,6 +2591,26 @@ export interface paths {
          * @description Who: administrator (channel.use).
          */
         post: operations["report_delivery"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/reports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Count several figures as report does, also for a previous time, and page their groups.
+         * @description Who: supervisor (report.read).
+         */
+        post: operations["reports"];
         delete?: never;
         options?: never;
         head?: never;
@@ -12156,13 +12176,19 @@ export interface components {
             /** @description next of the answer before: name the conversations that follow */
             after?: string;
             agent?: string;
+            /** @description with by attribute: the key of a choice or checkbox attribute of conversations; the present value counts */
+            attribute?: string;
+            /** @description by the key of such an attribute: only conversations that have one of these values now; a checkbox has true and false, and an empty text means not set. Not with deflected, repeat_contacts and occupancy */
+            attributes?: {
+                [key: string]: string[];
+            };
             /** @description of durations and service_level: only the time within the present business hours of the queue counts */
             business_hours?: boolean;
             /**
-             * @description one row for each; policy is the SLA policy, hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent and no team, deflected only queue and hour, and occupancy only these, agent and team
+             * @description one row for each; policy is the SLA policy, hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent and no team, deflected only queue and hour, repeat_contacts only these and inbox, and occupancy only queue, hour, agent and team
              * @enum {string}
              */
-            by?: "queue" | "agent" | "team" | "topic" | "label" | "style" | "hour" | "reason" | "inbox" | "channel" | "priority" | "policy";
+            by?: "queue" | "agent" | "team" | "topic" | "label" | "style" | "hour" | "reason" | "inbox" | "channel" | "priority" | "policy" | "attribute";
             /**
              * Format: int64
              * @description 0 to 50: name so many of the counted conversations too
@@ -12174,11 +12200,11 @@ export interface components {
              * @description one row for each, by the clocks of the centre's time zone; left out: the whole time
              * @enum {string}
              */
-            interval?: "15m" | "hour" | "day" | "week" | "month";
+            interval?: "15m" | "30m" | "hour" | "day" | "week" | "month";
             /** @description with by: only this group; empty: what belongs to none */
             key?: string;
             /** @enum {string} */
-            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "deflected" | "program_replies" | "bot_resolved" | "bot_handovers" | "bot_satisfaction" | "first_reply_target" | "next_reply_target" | "resolution_target" | "sla_attainment" | "rule_runs" | "occupancy";
+            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "deflected" | "program_replies" | "bot_resolved" | "bot_handovers" | "bot_satisfaction" | "first_reply_target" | "next_reply_target" | "resolution_target" | "sla_attainment" | "rule_runs" | "repeat_contacts" | "occupancy";
             /** @description of service_level, satisfaction, sla_attainment and the targets: name the conversations that are in of and not in count instead */
             missed?: boolean;
             /** @description left out: all queues whose conversations one sees */
@@ -12214,6 +12240,8 @@ export interface components {
              * @description when it was counted
              */
             at: number;
+            /** @description of the rating, shortened to 200 characters */
+            comment?: string;
             conv: string;
             inbox?: string;
             /**
@@ -12225,6 +12253,11 @@ export interface components {
             name: string;
             /** Format: int64 */
             number: number;
+            /**
+             * Format: int32
+             * @description its present rating
+             */
+            score?: number;
             /**
              * Format: int64
              * @description of a duration; the wait of a chat that missed the service level
@@ -12258,6 +12291,11 @@ export interface components {
             /** @enum {string} */
             status: "sent" | "delivered" | "read" | "failed";
         };
+        ReportGroup: {
+            /** @description as in a row */
+            key?: string;
+            name?: string;
+        };
         ReportOK: {
             /** @description longest durations first, then newest; once for each time that one is counted; without those that were deleted or that one may not read any more */
             conversations?: components["schemas"]["ReportConversation"][];
@@ -12268,6 +12306,12 @@ export interface components {
             partial?: boolean;
             /** @description by time; with by, only groups that have something to count */
             rows: components["schemas"]["ReportRow"][];
+        };
+        ReportPeriod: {
+            /** Format: int64 */
+            since: number;
+            /** Format: int64 */
+            until: number;
         };
         ReportRow: {
             /**
@@ -12284,7 +12328,7 @@ export interface components {
             goal?: number;
             /** @description the interval is not over */
             incomplete?: boolean;
-            /** @description id of the queue, agent, team, label, inbox or policy; the topic, channel, priority or hour; or the style or ticket; left out: none */
+            /** @description id of the queue, agent, team, label, inbox or policy; the topic, channel, priority or hour; the style or ticket; or the value of the attribute; left out: none */
             key?: string;
             /** Format: int64 */
             longest_ms?: number;
@@ -12317,6 +12361,63 @@ export interface components {
              * @description of service_level: the threshold against which the chats of the row were counted; left out if there are none, or several thresholds
              */
             within_ms?: number;
+        };
+        Reports: {
+            agent?: string;
+            /** @description the lowest value or the first name comes first */
+            ascending?: boolean;
+            attribute?: string;
+            attributes?: {
+                [key: string]: string[];
+            };
+            business_hours?: boolean;
+            /**
+             * @description this field and those up to business_hours are as in report, and must fit each metric
+             * @enum {string}
+             */
+            by?: "queue" | "agent" | "team" | "topic" | "label" | "style" | "hour" | "reason" | "inbox" | "channel" | "priority" | "policy" | "attribute";
+            inbox?: string;
+            /** @enum {string} */
+            interval?: "15m" | "30m" | "hour" | "day" | "week" | "month";
+            /**
+             * Format: int64
+             * @description with by and without interval: the number of groups on a page; left out: all. An answer has at most 1,000 rows, counting all metrics and both times
+             */
+            limit?: number;
+            /** @description 1 to 10 values of metric in report */
+            metrics: string[];
+            /**
+             * Format: int64
+             * @description the number of groups before the page
+             */
+            offset?: number;
+            /** @description a second time that is counted in the same way */
+            previous?: components["schemas"]["ReportPeriod"];
+            queue?: string;
+            /** Format: int64 */
+            short_ms?: number;
+            /** Format: int64 */
+            since: number;
+            /** @description name, or one of the metrics: by its count, share or median, with groups that have none last; left out: by the count of the first metric */
+            sort?: string;
+            team?: string;
+            /** Format: int64 */
+            until: number;
+            /** Format: int64 */
+            within_ms?: number;
+        };
+        ReportsOK: {
+            /** @description with by and without interval: those of the page, in order */
+            groups?: components["schemas"]["ReportGroup"][];
+            /** @description the same for the previous time */
+            previous?: components["schemas"]["ReportOK"][];
+            /** @description one for each metric, with the rows of the page's groups */
+            reports: components["schemas"]["ReportOK"][];
+            /**
+             * Format: int64
+             * @description the number of groups on all pages
+             */
+            total?: number;
         };
         Requirement: {
             /**
@@ -18002,6 +18103,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    reports: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Reports"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportsOK"];
                 };
             };
             default: components["responses"]["Failure"];

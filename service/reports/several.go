@@ -1,0 +1,184 @@
+package reports
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/report"
+	"parley/gateway/protocol"
+	"parley/internal/zone"
+	"parley/service"
+)
+
+// maxMetrics is the number of figures in one request.
+const maxMetrics = 10
+
+// sortByName is the value of sort that is no metric.
+const sortByName = "name"
+
+// figure is one metric of a request in one of its times.
+type figure struct {
+	query   *report.Query
+	rows    []*report.Row
+	partial bool
+}
+
+// reportsOn returns several figures with the same groups and filters.
+func reportsOn(ctx context.Context, x *service.Exec, b *protocol.Reports) (*protocol.ReportsOK, *protocol.Error) {
+	config := x.Backend.Config()
+	figures, bad := figuresOf(b, config)
+	if bad != nil {
+		return nil, bad
+	}
+	for _, f := range figures {
+		if f.query.Since() > x.Backend.ClusterVersion() {
+			return nil, service.Fault(entity.ErrClusterVersion)
+		}
+	}
+	for _, f := range figures {
+		f.query.Viewer = x.Caller.ID.Bytes()
+		if b.Limit > 0 && x.Backend.ClusterVersion() >= report.PagedSince {
+			f.query.MaxRows = report.MaxGroups
+		}
+		answer, partial := ask(ctx, x.Env, f.query)
+		if len(answer.Rows) > f.query.RowLimit() {
+			return nil, tooManyRows(len(answer.Rows)).Say("This report has more than %d rows. Choose a shorter time or longer intervals.", f.query.RowLimit())
+		}
+		f.rows, f.partial = answer.Rows, partial
+	}
+	ok := &protocol.ReportsOK{}
+	if b.By != "" && b.Interval == "" {
+		groups := sortedGroups(b, figures, config)
+		ok.Total = len(groups)
+		ok.Groups = keepPage(b, groups, figures)
+	}
+	rows := 0
+	for n, f := range figures {
+		one := reportOf(f.query, f.rows, f.partial, config, x.Now())
+		rows += len(one.Rows)
+		if n < len(b.Metrics) {
+			ok.Reports = append(ok.Reports, *one)
+		} else {
+			ok.Previous = append(ok.Previous, *one)
+		}
+	}
+	if rows > report.MaxRows {
+		return nil, tooManyRows(rows).Say("These reports have %d rows, and at most %d are possible. Ask for fewer metrics, groups or intervals.", rows, report.MaxRows)
+	}
+	return ok, nil
+}
+
+// figuresOf checks a request, and returns its metrics, followed by those of the previous time.
+func figuresOf(b *protocol.Reports, config *centre.Config) (figures []*figure, _ *protocol.Error) {
+	isPaged := b.Limit != 0 || b.Offset != 0 || b.Sort != ""
+	switch {
+	case len(b.Metrics) == 0 || len(b.Metrics) > maxMetrics:
+		return nil, service.Invalid("metrics").Say("Name 1 to %d metrics.", maxMetrics)
+	case isPaged && (b.By == "" || b.Interval != ""):
+		return nil, service.Invalid("limit").Say("Only groups can be sorted and paged: name by, and leave out interval.")
+	case b.Limit < 0 || b.Limit > report.MaxRows:
+		return nil, service.Invalid("limit").Say("A page has 1 to %d groups.", report.MaxRows)
+	case b.Offset < 0:
+		return nil, service.Invalid("offset").Say("The offset cannot be negative.")
+	case b.Sort != "" && b.Sort != sortByName && !slices.Contains(b.Metrics, b.Sort):
+		return nil, service.Invalid("sort").Say("Sort by name, or by one of the metrics of the request.")
+	}
+	periods := []protocol.ReportPeriod{{Since: b.Since, Until: b.Until}}
+	if b.Previous != nil {
+		periods = append(periods, *b.Previous)
+	}
+	for _, period := range periods {
+		for _, metric := range b.Metrics {
+			q, bad := reportQuery(&protocol.Report{
+				Metric: metric, By: b.By, Since: period.Since, Until: period.Until, Interval: b.Interval,
+				Queue: b.Queue, Inbox: b.Inbox, Agent: b.Agent, Team: b.Team, Attribute: b.Attribute, Attributes: b.Attributes,
+				WithinMS: b.WithinMS, ShortMS: b.ShortMS, BusinessHours: b.BusinessHours,
+			}, config, zone.OrUTC(config.Settings.GetZone()))
+			if bad != nil {
+				return nil, bad
+			}
+			figures = append(figures, &figure{query: q})
+		}
+	}
+	return figures, nil
+}
+
+// rankedGroup is a group with what it is sorted by.
+type rankedGroup struct {
+	protocol.ReportGroup
+	sortName string
+	value    float64
+	hasValue bool
+}
+
+// sortedGroups returns the groups that have a row in any figure, in the order that the request asks for.
+func sortedGroups(b *protocol.Reports, figures []*figure, config *centre.Config) []*rankedGroup {
+	groups := map[string]*rankedGroup{}
+	for _, f := range figures {
+		for _, r := range f.rows {
+			if groups[r.Key] == nil {
+				name := groupName(f.query.By, r.Key, config)
+				groups[r.Key] = &rankedGroup{
+					ReportGroup: protocol.ReportGroup{Key: r.Key, Name: name},
+					sortName:    strings.ToLower(cmp.Or(name, r.Key)),
+				}
+			}
+		}
+	}
+	sortedBy, unit := figures[0], report.Count
+	if n := slices.Index(b.Metrics, b.Sort); n >= 0 {
+		sortedBy, unit = figures[n], report.Find(b.Sort).Unit
+	}
+	for _, r := range sortedBy.rows {
+		groups[r.Key].value, groups[r.Key].hasValue = shownValue(r, unit)
+	}
+	direction := -1
+	if b.Ascending {
+		direction = 1
+	}
+	return slices.SortedFunc(maps.Values(groups), func(g, h *rankedGroup) int {
+		byName := cmp.Or(cmp.Compare(g.sortName, h.sortName), cmp.Compare(g.Key, h.Key))
+		switch {
+		case b.Sort == sortByName:
+			return direction * byName
+		case unit == report.Count, g.hasValue == h.hasValue:
+			return cmp.Or(direction*cmp.Compare(g.value, h.value), byName)
+		case g.hasValue:
+			return -1
+		}
+		return 1
+	})
+}
+
+// shownValue returns the count, the share or the median of a row, and whether it has one.
+func shownValue(r *report.Row, unit report.Unit) (float64, bool) {
+	switch unit {
+	case report.Count:
+		return float64(r.Count), true
+	case report.Share:
+		return float64(r.Count) / float64(max(r.Of, 1)), r.Of > 0
+	}
+	return float64(r.Median()), r.Count > 0
+}
+
+// keepPage returns the groups of the page, and removes the rows of other groups from the figures.
+func keepPage(b *protocol.Reports, groups []*rankedGroup, figures []*figure) (page []protocol.ReportGroup) {
+	groups = groups[min(b.Offset, len(groups)):]
+	if b.Limit > 0 {
+		groups = groups[:min(b.Limit, len(groups))]
+	}
+	onPage := map[string]bool{}
+	for _, g := range groups {
+		page = append(page, g.ReportGroup)
+		onPage[g.Key] = true
+	}
+	for _, f := range figures {
+		f.rows = slices.DeleteFunc(f.rows, func(r *report.Row) bool { return !onPage[r.Key] })
+	}
+	return page
+}
