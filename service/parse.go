@@ -149,7 +149,7 @@ const (
 
 // actionWords are the actions as clients write them.
 var actionWords = map[string]act.Do{"add_label": act.Do_ADD_LABEL, "remove_label": act.Do_REMOVE_LABEL, "assign": act.Do_ASSIGN, "set_status": act.Do_SET_STATUS,
-	"transfer": act.Do_TRANSFER, "set_priority": act.Do_SET_PRIORITY}
+	"transfer": act.Do_TRANSFER, "set_priority": act.Do_SET_PRIORITY, "set_attribute": act.Do_SET_ATTRIBUTE}
 
 // Action reads an element of the field actions.
 func (r *Reader) Action(a protocol.Action) *act.Action {
@@ -159,6 +159,8 @@ func (r *Reader) Action(a protocol.Action) *act.Action {
 		does.Status = a.Value
 	case act.Do_SET_PRIORITY:
 		does.Priority = a.Value
+	case act.Do_SET_ATTRIBUTE:
+		does.Text = a.Value
 	case act.Do_TRANSFER:
 		does.Id = r.IDBytes(id.Queue, "actions", a.Value)
 	case act.Do_ASSIGN:

@@ -39,6 +39,11 @@ func config() *centre.Config {
 	}
 	return (&centre.Config{
 		Queues: map[id.ID]*centre.Queue{sales: {Id: sales.Bytes(), Name: "Sales"}, support: {Id: support.Bytes(), Name: "Support"}},
+		Attributes: map[id.ID]*centre.Attribute{
+			stage.ID(21): {Key: "reason", Type: centre.AttributeType_CHOICE, Subject: centre.Subject_CONVERSATION, Choices: []string{"Late"}},
+			stage.ID(22): {Key: "parcel", Type: centre.AttributeType_NUMBER, Subject: centre.Subject_CONVERSATION},
+			stage.ID(23): {Key: "plan", Type: centre.AttributeType_TEXT, Subject: centre.Subject_CONTACT},
+		},
 		Agents: map[id.ID]*centre.Agent{
 			ana: person(ana, centre.Role_AGENT, "", sales), bo: person(bo, centre.Role_AGENT, "", support),
 			sofia: person(sofia, centre.Role_SUPERVISOR, "own_queues", sales), susi: person(susi, centre.Role_SUPERVISOR, "", sales),
@@ -369,4 +374,30 @@ func TestGolden(t *testing.T) {
 	columns := own.Log[0]
 	columns.Seq = s.Log[len(s.Log)-1].Seq + 1
 	stage.Golden(t, answers.Type(), append(s.Log, columns), "answers")
+}
+
+func TestAResponseSetsAttributes(t *testing.T) {
+	for _, tt := range []struct {
+		text    string
+		version uint32
+		want    error
+	}{
+		{"reason=Late", 6, nil},
+		{"reason=", 6, nil},
+		{"parcel=7", 6, nil},
+		{"reason=Late", 5, entity.ErrClusterVersion},
+		{"reason=late", 6, entity.ErrInvalid},
+		{"reason", 6, entity.ErrInvalid},
+		{"parcel=00340434161094042557", 6, entity.ErrInvalid},
+		{"plan=gold", 6, entity.ErrInvalid},
+		{"unknown=1", 6, entity.ErrInvalid},
+	} {
+		s := newStage(answers.Shared)
+		s.Version = tt.version
+		actions := []*act.Action{{Do: act.Do_SET_ATTRIBUTE, Text: tt.text}}
+		_, err := s.Command(event.Agent(adam), put(&ans.Answer{Short: "x", Text: "x", Actions: actions}))
+		if !errors.Is(err, tt.want) {
+			t.Errorf("%s in cluster version %d: %v, want %v", tt.text, tt.version, err, tt.want)
+		}
+	}
 }

@@ -2,7 +2,6 @@ package answers
 
 import (
 	"bytes"
-	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -132,7 +131,26 @@ func check(a *ans.Answer, env *entity.Env) error {
 		return entity.Invalid("text")
 	case len(a.Queue) > 0 && (env.Self != Shared || env.Config.Queue(id.FromBytes(a.Queue)) == nil):
 		return entity.Invalid("queue")
-	case len(a.Actions) > maxActions || slices.ContainsFunc(a.Actions, func(a *act.Action) bool { return !env.Config.Can(a) }):
+	case len(a.Actions) > maxActions:
+		return entity.Invalid("actions")
+	}
+	for _, action := range a.Actions {
+		if err := checkAction(action, env); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func checkAction(a *act.Action, env *entity.Env) error {
+	valid := env.Config.Can(a)
+	if a.GetDo() == act.Do_SET_ATTRIBUTE {
+		if env.ClusterVersion < 6 { // older nodes would refuse each message with the action
+			return entity.ErrClusterVersion
+		}
+		valid = env.Config.ParseValue(a.Text) != nil && !env.Config.LosesDigits(a)
+	}
+	if !valid {
 		return entity.Invalid("actions")
 	}
 	return nil

@@ -25,6 +25,8 @@ func (d *draft) postWithActions(who *centre.Agent, c *conv.PostWithActions) erro
 	switch {
 	case d.env.ClusterVersion < 4:
 		return entity.ErrClusterVersion
+	case d.env.ClusterVersion < 6 && slices.ContainsFunc(c.Actions, setsAttribute):
+		return entity.ErrClusterVersion
 	case len(c.Actions) > MaxActions:
 		return entity.Invalid("actions")
 	}
@@ -55,10 +57,16 @@ func (d *draft) postWithActions(who *centre.Agent, c *conv.PostWithActions) erro
 }
 
 // wellFormed reports whether an action is complete and names something that exists. An agent who is deactivated exists: a canned response
-// that assigns to that agent can still be sent.
+// that assigns to that agent can still be sent. So can one that sets a choice which was removed later.
 func (d *draft) wellFormed(a *act.Action) bool {
+	if setsAttribute(a) {
+		key, _, found := strings.Cut(a.Text, "=")
+		return found && d.env.Config.Attribute(key).GetSubject() == centre.Subject_CONVERSATION
+	}
 	return d.env.Config.Can(a) || a.GetDo() == act.Do_ASSIGN && d.env.Config.Agent(idOf(a.Id)) != nil
 }
+
+func setsAttribute(a *act.Action) bool { return a.GetDo() == act.Do_SET_ATTRIBUTE }
 
 // handsOver reports whether an action gives the conversation to an agent or a queue.
 func handsOver(a *act.Action) bool {
@@ -72,9 +80,9 @@ func statusOf(a *act.Action) conv.Status {
 	return conv.Status(conv.Status_value[strings.ToUpper(a.Status)])
 }
 
-// inOrder returns actions in the order in which they run: labels, priority and messages, then the status, then those that hand the conversation
-// over, each group as given. The later groups can take the conversation from the sender, and an assignment takes effect only when the agent
-// has answered.
+// inOrder returns actions in the order in which they run: labels, attributes, priority and messages, then the status, then those that hand the
+// conversation over, each group as given. The later groups can take the conversation from the sender, and an assignment takes effect
+// only when the agent has answered.
 func inOrder(actions []*act.Action) []*act.Action {
 	group := func(a *act.Action) int {
 		switch {
@@ -114,6 +122,12 @@ func (d *draft) decideAction(who *centre.Agent, a *act.Action, undoMs int64) err
 		return d.label(&centre.LabelChange{Add: [][]byte{a.Id}})
 	case act.Do_REMOVE_LABEL:
 		return d.label(&centre.LabelChange{Remove: [][]byte{a.Id}})
+	case act.Do_SET_ATTRIBUTE:
+		v := d.env.Config.ParseValue(a.Text)
+		if v == nil || d.env.Config.LosesDigits(a) {
+			return entity.ErrInvalid
+		}
+		return d.setAttributes(&centre.ValueChange{Values: []*centre.Value{v}})
 	case act.Do_SET_PRIORITY:
 		return d.setPriority(who, &conv.SetPriority{Priority: actionPriorities[a.Priority]})
 	case act.Do_SET_STATUS:

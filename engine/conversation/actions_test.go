@@ -30,6 +30,8 @@ func moveTo(q id.ID) *act.Action        { return &act.Action{Do: act.Do_TRANSFER
 func withStatus(s string) *act.Action   { return &act.Action{Do: act.Do_SET_STATUS, Status: s} }
 func withPriority(p string) *act.Action { return &act.Action{Do: act.Do_SET_PRIORITY, Priority: p} }
 
+func withValue(text string) *act.Action { return &act.Action{Do: act.Do_SET_ATTRIBUTE, Text: text} }
+
 // refusedActions returns the actions that the last step has recorded as refused, with their codes.
 func (k *talk) refusedActions() (all []string) {
 	for _, e := range k.shown {
@@ -54,6 +56,8 @@ func TestF42ActionsFollowTheirMessage(t *testing.T) {
 		{"a transfer after the label", []*act.Action{moveTo(sales), addLabel(vip)}, "Labelled Transferred Unassigned Queued", nil, conv.Status_NEW},
 		{"parked with another agent", []*act.Action{assignTo(bo), withStatus("pending")}, "StatusSet Assigned", nil, conv.Status_PENDING},
 		{"an archived label", []*act.Action{addLabel(outdated), addLabel(vip)}, "ActionRefused Labelled", []string{"ADD_LABEL invalid"}, conv.Status_OPEN},
+		{"an attribute set and removed", []*act.Action{withValue("plan=gold"), withValue("plan=")}, "AttributesSet AttributesSet", nil, conv.Status_OPEN},
+		{"a removed choice", []*act.Action{withValue("plan=silver"), addLabel(vip)}, "ActionRefused Labelled", []string{"SET_ATTRIBUTE invalid"}, conv.Status_OPEN},
 		{"an agent of another queue", []*act.Action{assignTo(stranger)}, "ActionRefused", []string{"ASSIGN not_member"}, conv.Status_OPEN},
 		{"a deactivated agent", []*act.Action{assignTo(gone)}, "ActionRefused", []string{"ASSIGN unknown_agent"}, conv.Status_OPEN},
 	} {
@@ -82,6 +86,10 @@ func TestF42AnActionOfTheWrongSenderRefusesTheMessage(t *testing.T) {
 		{bo, moveTo(sales), conversation.ErrNotOwner},
 		{stranger, addLabel(vip), conversation.ErrNotMember},
 		{stranger, withPriority("low"), conversation.ErrNotMember},
+		{stranger, withValue("plan=gold"), conversation.ErrNotMember},
+		{ana, withValue("plan"), entity.ErrInvalid},
+		{ana, withValue("none=gold"), entity.ErrInvalid},
+		{ana, withValue("since=2026-12-31"), entity.ErrInvalid},
 		{ana, withStatus("closed"), entity.ErrInvalid},
 		{ana, addLabel(name("none")), entity.ErrInvalid},
 	} {
@@ -138,6 +146,21 @@ func TestF42AResolutionCanBeUndoneUnlessTheConversationIsHandedOver(t *testing.T
 		if got := strings.Join(k.wrote(), " "); got != want {
 			t.Errorf("wrote %s, want %s", got, want)
 		}
+	}
+}
+
+func TestF42ARequiredAttributeIsSetBeforeTheResolution(t *testing.T) {
+	k := opened(t, centre.Style_LIVE_RETURN)
+	k.cfg.Queues[support].RequiredAttributes = []string{"plan"}
+	cmd := acting(say("Done"), withStatus("resolved"), withValue("plan=gold"))
+	k.version = 5
+	if _, err := k.try(event.Agent(ana), cmd); !errors.Is(err, entity.ErrClusterVersion) {
+		t.Errorf("in cluster version 5: %v", err)
+	}
+	k.version = 6
+	k.do(event.Agent(ana), cmd)
+	if got := strings.Join(k.wrote(), " "); got != "Posted AttributesSet Resolved" {
+		t.Errorf("wrote %s", got)
 	}
 }
 

@@ -33,10 +33,6 @@ func (d *draft) decideRuleAction(a *act.Action) error {
 			d.starting.Style = d.style
 		}
 		return nil
-	case act.Do_SET_ATTRIBUTE:
-		if v := d.env.Config.ParseValue(a.Text); v != nil && !d.env.Config.LosesDigits(a) {
-			return d.setAttributes(&centre.ValueChange{Values: []*centre.Value{v}})
-		}
 	case act.Do_REPLY:
 		return d.replyByRule(d.render(centre.CustomerReader, a.Text))
 	case act.Do_NOTE:

@@ -55,6 +55,8 @@ func commandOf(t *service.Table, a *act.Action) *service.Command {
 	switch {
 	case a.Do == act.Do_ADD_LABEL, a.Do == act.Do_REMOVE_LABEL:
 		return t.Find("label")
+	case a.Do == act.Do_SET_ATTRIBUTE:
+		return t.Find("set_attributes")
 	case a.Do == act.Do_SET_STATUS && a.Status == "resolved":
 		return t.Find("resolve")
 	}

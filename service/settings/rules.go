@@ -168,7 +168,7 @@ func listPolicies(_ context.Context, x *service.Exec, _ *protocol.Empty) (*proto
 }
 
 // ruleActionWords are the actions that only rules have.
-var ruleActionWords = map[string]act.Do{"require_skill": act.Do_REQUIRE_SKILL, "set_style": act.Do_SET_STYLE, "set_attribute": act.Do_SET_ATTRIBUTE,
+var ruleActionWords = map[string]act.Do{"require_skill": act.Do_REQUIRE_SKILL, "set_style": act.Do_SET_STYLE,
 	"reply": act.Do_REPLY, "note": act.Do_NOTE, "notify": act.Do_NOTIFY}
 
 func ruleAction(r *service.Reader, a protocol.Action) *act.Action {

@@ -44,6 +44,8 @@ type writer struct {
 	takesSettings bool              // the centre had no conversations when the settings came
 	skipped       map[string]names  // by nameKey: of the settings that are not applied
 
+	choices map[string][]string // of the centre's choice attributes, by key
+
 	largeUpload chan struct{} // large files take turns, because on a slow connection they would all miss their deadlines
 
 	pending          []*Conversation
@@ -109,6 +111,12 @@ func (w *writer) readCentre(ctx context.Context) error {
 	}
 	for i, name := range all.names {
 		w.remember(i, name)
+	}
+	w.choices = map[string][]string{}
+	for _, a := range all.config.Attributes {
+		if a.Type == "choice" {
+			w.choices[a.Key] = a.Choices
+		}
 	}
 	for _, r := range all.responses {
 		w.responses[responseKey(&r)] = true

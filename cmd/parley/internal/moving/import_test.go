@@ -83,6 +83,24 @@ func TestAnExportSurvivesTheRoundTrip(t *testing.T) {
 	})
 }
 
+func TestACannedResponseKeepsTheChoicesThatStillExist(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		a, b := newRig(t), newOtherRig(t)
+		reason := object{"key": "reason", "name": "Reason", "type": "choice", "subject": "conversation", "choices": []string{"Late", "=1+1"}}
+		reason["id"] = ask[protocol.VersionOK](a, "put_attribute", reason).ID
+		for short, value := range map[string]string{"late": "reason=Late", "sum": "reason==1+1"} {
+			actions := []object{{"do": "set_attribute", "value": value}}
+			ask[any](a, "put_answer", object{"short": short, "text": "Sorry", "scope": "everyone", "actions": actions})
+		}
+		reason["choices"] = []string{"Delayed", "=1+1"}
+		ask[any](a, "put_attribute", reason)
+
+		folder, _ := a.export()
+		b.imports(folder, "canned responses: 2 created", `"late" no longer sets "reason=Late"`, "problems: 1")
+		has(t, b.exported(), `"value":"reason==1+1"`)
+	})
+}
+
 func TestSettingsThatCannotWorkHereAreReported(t *testing.T) {
 	bot := httptest.NewServer(http.NotFoundHandler()) // on loopback, as that of the demo
 	defer bot.Close()

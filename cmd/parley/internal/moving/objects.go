@@ -156,10 +156,21 @@ func (o *objects) response(r *CannedResponse) {
 			a.Value = o.login(a.Value)
 		case "transfer":
 			a.Value = o.queue(a.Value)
+		case "set_attribute":
+			if o.setsRemovedChoice(a) { // the centre would refuse the whole response
+				o.summary.problem("the canned response %.60q no longer sets %.160q, which is no choice", r.Short, a.Value)
+				continue
+			}
 		}
 		body.Actions = append(body.Actions, a)
 	}
 	o.put("canned responses", r.Short, "put_answer", body)
+}
+
+func (o *objects) setsRemovedChoice(a protocol.Action) bool {
+	key, value, _ := strings.Cut(a.Value, "=")
+	choices, isChoice := o.choices[key]
+	return isChoice && value != "" && !slices.Contains(choices, value)
 }
 
 func (o *objects) article(a protocol.Article) {
