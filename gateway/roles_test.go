@@ -172,6 +172,7 @@ func TestMaskingHoldsForEveryCommandAndPush(t *testing.T) {
 			{"search", protocol.Search{Query: "thermos -zebra@new.example"}, false, true},
 			{"search", protocol.Search{Query: "thermos -status:open"}, false, false},
 			{"list", protocol.List{Text: "zoe"}, true, true},
+			{"list", protocol.List{Details: true}, true, true},
 			{"list", protocol.List{Text: "zebr"}, true, false},
 			{"list", protocol.List{Column: "email"}, true, false},
 			{"contacts", protocol.FindContacts{Query: "zebr"}, true, false},

@@ -27,13 +27,15 @@ func (x *Query) CloneFor(shards []uint32) *Query {
 }
 
 // FieldsVersion counts the releases that added fields to Query. Older nodes ignore those that they do not know.
-const FieldsVersion = 7
+const FieldsVersion = 8
 
 // Understood reports whether a page of another node follows all fields of the query, apart from Parked and ReturnsTo, which Merge applies.
 func (x *Query) Understood(p *Page) bool {
 	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != "" ||
 		len(x.Inbox) > 0 || x.Unsent || x.All || x.EndedBefore != 0
 	switch {
+	case x.Commented || len(x.Choices) > 0 || x.Durations || x.Column >= Column_RATING:
+		return p.Version >= 8
 	case x.EndedSince != 0:
 		return p.Version >= 7
 	case x.Channel != 0 || x.Priority != nil || x.Sla != 0 || x.Backlog || x.Column == Column_INBOX:
@@ -56,7 +58,7 @@ func (x *Query) ByScopeOnly() bool {
 		Queue: x.Queue, Inbox: x.Inbox, Channel: x.Channel, Kind: x.Kind, Style: x.Style, Viewer: x.Viewer, Queues: x.Queues, Readable: x.Readable,
 		Status: x.Status, Ended: x.Ended, Mine: x.Mine, Unassigned: x.Unassigned,
 		Sort: x.Sort, Column: x.Column, Descending: x.Descending, Now: x.Now, After: x.After, Limit: x.Limit, CountLimit: x.CountLimit, Shards: x.Shards,
-		Backlog: x.Backlog,
+		Backlog: x.Backlog, Durations: x.Durations,
 	})
 }
 
@@ -70,10 +72,12 @@ func (x *Query) SortsByTime() bool {
 	return x.Column == Column_COLUMN_UNSET || x.Column == Column_STARTED || x.Column == Column_IDLE
 }
 
-// MayReadHistory reports whether the cost of the query can follow the number of ended conversations, and not the size of its page.
+// MayReadHistory reports whether the cost of the query can follow the number of ended conversations or of their events, and not
+// the size of its page.
 func (x *Query) MayReadHistory() bool {
 	normal := x.Priority != nil && *x.Priority == 0
-	return x.SelectsEnded() && (x.Text != "" || len(x.Attributes) > 0 || normal || !x.SortsByTime() || x.CountLimit == 0 && !x.ByScopeOnly())
+	withoutTerm := x.Text != "" || len(x.Attributes) > 0 || len(x.Choices) > 0 || x.Commented || normal
+	return x.Durations || x.SelectsEnded() && (withoutTerm || !x.SortsByTime() || x.CountLimit == 0 && !x.ByScopeOnly())
 }
 
 // NeedsDue reports whether the answer depends on the times of targets.

@@ -89,6 +89,8 @@ const (
 	Column_DURATION     Column = 5
 	Column_IDLE         Column = 6
 	Column_INBOX        Column = 7 // by its name
+	Column_RATING       Column = 8 // the worst first, those without one last
+	Column_COMMENT      Column = 9 // those whose rating has one first, then as RATING
 )
 
 // Enum value maps for Column.
@@ -102,6 +104,8 @@ var (
 		5: "DURATION",
 		6: "IDLE",
 		7: "INBOX",
+		8: "RATING",
+		9: "COMMENT",
 	}
 	Column_value = map[string]int32{
 		"COLUMN_UNSET": 0,
@@ -112,6 +116,8 @@ var (
 		"DURATION":     5,
 		"IDLE":         6,
 		"INBOX":        7,
+		"RATING":       8,
+		"COMMENT":      9,
 	}
 )
 
@@ -290,6 +296,9 @@ type Query struct {
 	Sla           Sla                    `protobuf:"varint,1402,opt,name=sla,proto3,enum=parley.listing.Sla" json:"sla,omitempty"`
 	Backlog       bool                   `protobuf:"varint,1403,opt,name=backlog,proto3" json:"backlog,omitempty"`                         // the page has the backlog
 	EndedSince    int64                  `protobuf:"varint,1410,opt,name=ended_since,json=endedSince,proto3" json:"ended_since,omitempty"` // ended then or later, unix ms; may include those of the second before
+	Commented     bool                   `protobuf:"varint,1420,opt,name=commented,proto3" json:"commented,omitempty"`                     // its rating has a comment
+	Choices       []*Choices             `protobuf:"bytes,1421,rep,name=choices,proto3" json:"choices,omitempty"`                          // meets all of them
+	Durations     bool                   `protobuf:"varint,1422,opt,name=durations,proto3" json:"durations,omitempty"`                     // the rows have their durations
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -618,6 +627,80 @@ func (x *Query) GetEndedSince() int64 {
 	return 0
 }
 
+func (x *Query) GetCommented() bool {
+	if x != nil {
+		return x.Commented
+	}
+	return false
+}
+
+func (x *Query) GetChoices() []*Choices {
+	if x != nil {
+		return x.Choices
+	}
+	return nil
+}
+
+func (x *Query) GetDurations() bool {
+	if x != nil {
+		return x.Durations
+	}
+	return false
+}
+
+// Choices selects the conversations in which a choice or checkbox attribute has one of some values.
+type Choices struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Key           string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
+	Values        []string               `protobuf:"bytes,2,rep,name=values,proto3" json:"values,omitempty"` // exactly as they are set; "true" and "false" of a checkbox; "" = not set
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Choices) Reset() {
+	*x = Choices{}
+	mi := &file_engine_listing_listing_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Choices) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Choices) ProtoMessage() {}
+
+func (x *Choices) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_listing_listing_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Choices.ProtoReflect.Descriptor instead.
+func (*Choices) Descriptor() ([]byte, []int) {
+	return file_engine_listing_listing_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Choices) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *Choices) GetValues() []string {
+	if x != nil {
+		return x.Values
+	}
+	return nil
+}
+
 // Position is a place in the order of a list, also when no conversation is there any more.
 type Position struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -630,7 +713,7 @@ type Position struct {
 
 func (x *Position) Reset() {
 	*x = Position{}
-	mi := &file_engine_listing_listing_proto_msgTypes[1]
+	mi := &file_engine_listing_listing_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -642,7 +725,7 @@ func (x *Position) String() string {
 func (*Position) ProtoMessage() {}
 
 func (x *Position) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_listing_listing_proto_msgTypes[1]
+	mi := &file_engine_listing_listing_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -655,7 +738,7 @@ func (x *Position) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Position.ProtoReflect.Descriptor instead.
 func (*Position) Descriptor() ([]byte, []int) {
-	return file_engine_listing_listing_proto_rawDescGZIP(), []int{1}
+	return file_engine_listing_listing_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *Position) GetRank() int64 {
@@ -685,15 +768,16 @@ type Row struct {
 	View          *conv.View             `protobuf:"bytes,1,opt,name=view,proto3" json:"view,omitempty"`
 	Owner         []byte                 `protobuf:"bytes,2,opt,name=owner,proto3" json:"owner,omitempty"` // as in Query
 	Rank          int64                  `protobuf:"varint,3,opt,name=rank,proto3" json:"rank,omitempty"`
-	Key           []byte                 `protobuf:"bytes,280,opt,name=key,proto3" json:"key,omitempty"`         // the value of the column, in a form that sorts by its bytes
-	Missed        bool                   `protobuf:"varint,1400,opt,name=missed,proto3" json:"missed,omitempty"` // it has recorded a missed target
+	Key           []byte                 `protobuf:"bytes,280,opt,name=key,proto3" json:"key,omitempty"`              // the value of the column, in a form that sorts by its bytes
+	Missed        bool                   `protobuf:"varint,1400,opt,name=missed,proto3" json:"missed,omitempty"`      // it has recorded a missed target
+	Durations     *Durations             `protobuf:"bytes,1420,opt,name=durations,proto3" json:"durations,omitempty"` // if the query asks for them
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Row) Reset() {
 	*x = Row{}
-	mi := &file_engine_listing_listing_proto_msgTypes[2]
+	mi := &file_engine_listing_listing_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -705,7 +789,7 @@ func (x *Row) String() string {
 func (*Row) ProtoMessage() {}
 
 func (x *Row) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_listing_listing_proto_msgTypes[2]
+	mi := &file_engine_listing_listing_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -718,7 +802,7 @@ func (x *Row) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Row.ProtoReflect.Descriptor instead.
 func (*Row) Descriptor() ([]byte, []int) {
-	return file_engine_listing_listing_proto_rawDescGZIP(), []int{2}
+	return file_engine_listing_listing_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Row) GetView() *conv.View {
@@ -756,6 +840,82 @@ func (x *Row) GetMissed() bool {
 	return false
 }
 
+func (x *Row) GetDurations() *Durations {
+	if x != nil {
+		return x.Durations
+	}
+	return nil
+}
+
+// Durations are what the reports have measured of one conversation, in ms. A field is not set if they have no such measurement.
+type Durations struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Wait          *int64                 `protobuf:"varint,1,opt,name=wait,proto3,oneof" json:"wait,omitempty"`                                        // for the first agent
+	Abandoned     *int64                 `protobuf:"varint,2,opt,name=abandoned,proto3,oneof" json:"abandoned,omitempty"`                              // the first wait that ended without an agent
+	FirstResponse *int64                 `protobuf:"varint,3,opt,name=first_response,json=firstResponse,proto3,oneof" json:"first_response,omitempty"` // the first one; a chat that is reopened can have more
+	Handling      *int64                 `protobuf:"varint,4,opt,name=handling,proto3,oneof" json:"handling,omitempty"`                                // the sum of the times in which an agent had it
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Durations) Reset() {
+	*x = Durations{}
+	mi := &file_engine_listing_listing_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Durations) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Durations) ProtoMessage() {}
+
+func (x *Durations) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_listing_listing_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Durations.ProtoReflect.Descriptor instead.
+func (*Durations) Descriptor() ([]byte, []int) {
+	return file_engine_listing_listing_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Durations) GetWait() int64 {
+	if x != nil && x.Wait != nil {
+		return *x.Wait
+	}
+	return 0
+}
+
+func (x *Durations) GetAbandoned() int64 {
+	if x != nil && x.Abandoned != nil {
+		return *x.Abandoned
+	}
+	return 0
+}
+
+func (x *Durations) GetFirstResponse() int64 {
+	if x != nil && x.FirstResponse != nil {
+		return *x.FirstResponse
+	}
+	return 0
+}
+
+func (x *Durations) GetHandling() int64 {
+	if x != nil && x.Handling != nil {
+		return *x.Handling
+	}
+	return 0
+}
+
 // Page is a part of a list, in its order.
 type Page struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -774,7 +934,7 @@ type Page struct {
 
 func (x *Page) Reset() {
 	*x = Page{}
-	mi := &file_engine_listing_listing_proto_msgTypes[3]
+	mi := &file_engine_listing_listing_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -786,7 +946,7 @@ func (x *Page) String() string {
 func (*Page) ProtoMessage() {}
 
 func (x *Page) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_listing_listing_proto_msgTypes[3]
+	mi := &file_engine_listing_listing_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -799,7 +959,7 @@ func (x *Page) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Page.ProtoReflect.Descriptor instead.
 func (*Page) Descriptor() ([]byte, []int) {
-	return file_engine_listing_listing_proto_rawDescGZIP(), []int{3}
+	return file_engine_listing_listing_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Page) GetRows() []*Row {
@@ -882,7 +1042,7 @@ type Backlog struct {
 
 func (x *Backlog) Reset() {
 	*x = Backlog{}
-	mi := &file_engine_listing_listing_proto_msgTypes[4]
+	mi := &file_engine_listing_listing_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -894,7 +1054,7 @@ func (x *Backlog) String() string {
 func (*Backlog) ProtoMessage() {}
 
 func (x *Backlog) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_listing_listing_proto_msgTypes[4]
+	mi := &file_engine_listing_listing_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -907,7 +1067,7 @@ func (x *Backlog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Backlog.ProtoReflect.Descriptor instead.
 func (*Backlog) Descriptor() ([]byte, []int) {
-	return file_engine_listing_listing_proto_rawDescGZIP(), []int{4}
+	return file_engine_listing_listing_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Backlog) GetQueue() []byte {
@@ -970,8 +1130,7 @@ var File_engine_listing_listing_proto protoreflect.FileDescriptor
 
 const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
-	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xc9\n" +
-	"\n" +
+	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xbb\v\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06viewer\x18\x01 \x01(\fR\x06viewer\x12\x16\n" +
 	"\x06queues\x18\x02 \x03(\fR\x06queues\x12\x14\n" +
@@ -1033,21 +1192,38 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\abacklog\x18\xfb\n" +
 	" \x01(\bR\abacklog\x12 \n" +
 	"\vended_since\x18\x82\v \x01(\x03R\n" +
-	"endedSinceB\a\n" +
+	"endedSince\x12\x1d\n" +
+	"\tcommented\x18\x8c\v \x01(\bR\tcommented\x122\n" +
+	"\achoices\x18\x8d\v \x03(\v2\x17.parley.listing.ChoicesR\achoices\x12\x1d\n" +
+	"\tdurations\x18\x8e\v \x01(\bR\tdurationsB\a\n" +
 	"\x05_kindB\b\n" +
 	"\x06_endedB\v\n" +
-	"\t_priority\"U\n" +
+	"\t_priority\"?\n" +
+	"\aChoices\x12\x16\n" +
+	"\x03key\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x03key\x12\x1c\n" +
+	"\x06values\x18\x02 \x03(\tB\x04\x80\xb5\x18\x01R\x06values\"U\n" +
 	"\bPosition\x12\x12\n" +
 	"\x04rank\x18\x01 \x01(\x03R\x04rank\x12\"\n" +
 	"\fconversation\x18\x02 \x01(\fR\fconversation\x12\x11\n" +
-	"\x03key\x18\x98\x02 \x01(\fR\x03key\"\x82\x01\n" +
+	"\x03key\x18\x98\x02 \x01(\fR\x03key\"\xbc\x01\n" +
 	"\x03Row\x12%\n" +
 	"\x04view\x18\x01 \x01(\v2\x11.parley.conv.ViewR\x04view\x12\x14\n" +
 	"\x05owner\x18\x02 \x01(\fR\x05owner\x12\x12\n" +
 	"\x04rank\x18\x03 \x01(\x03R\x04rank\x12\x11\n" +
 	"\x03key\x18\x98\x02 \x01(\fR\x03key\x12\x17\n" +
 	"\x06missed\x18\xf8\n" +
-	" \x01(\bR\x06missed\"\x89\x02\n" +
+	" \x01(\bR\x06missed\x128\n" +
+	"\tdurations\x18\x8c\v \x01(\v2\x19.parley.listing.DurationsR\tdurations\"\xcb\x01\n" +
+	"\tDurations\x12\x17\n" +
+	"\x04wait\x18\x01 \x01(\x03H\x00R\x04wait\x88\x01\x01\x12!\n" +
+	"\tabandoned\x18\x02 \x01(\x03H\x01R\tabandoned\x88\x01\x01\x12*\n" +
+	"\x0efirst_response\x18\x03 \x01(\x03H\x02R\rfirstResponse\x88\x01\x01\x12\x1f\n" +
+	"\bhandling\x18\x04 \x01(\x03H\x03R\bhandling\x88\x01\x01B\a\n" +
+	"\x05_waitB\f\n" +
+	"\n" +
+	"_abandonedB\x11\n" +
+	"\x0f_first_responseB\v\n" +
+	"\t_handling\"\x89\x02\n" +
 	"\x04Page\x12'\n" +
 	"\x04rows\x18\x01 \x03(\v2\x13.parley.listing.RowR\x04rows\x12\x12\n" +
 	"\x04more\x18\x02 \x01(\bR\x04more\x12\x14\n" +
@@ -1074,7 +1250,7 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\x0fNEWEST_ACTIVITY\x10\x00\x12\x10\n" +
 	"\fNEWEST_START\x10\x01\x12\x15\n" +
 	"\x11OLDEST_UNANSWERED\x10\x02\x12\r\n" +
-	"\tFIRST_DUE\x10\x03*k\n" +
+	"\tFIRST_DUE\x10\x03*\x84\x01\n" +
 	"\x06Column\x12\x10\n" +
 	"\fCOLUMN_UNSET\x10\x00\x12\b\n" +
 	"\x04NAME\x10\x01\x12\t\n" +
@@ -1084,7 +1260,10 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\aSTARTED\x10\x04\x12\f\n" +
 	"\bDURATION\x10\x05\x12\b\n" +
 	"\x04IDLE\x10\x06\x12\t\n" +
-	"\x05INBOX\x10\a*A\n" +
+	"\x05INBOX\x10\a\x12\n" +
+	"\n" +
+	"\x06RATING\x10\b\x12\v\n" +
+	"\aCOMMENT\x10\t*A\n" +
 	"\x06Figure\x12\x10\n" +
 	"\fFIGURE_UNSET\x10\x00\x12\f\n" +
 	"\bANSWERED\x10\x01\x12\b\n" +
@@ -1108,43 +1287,47 @@ func file_engine_listing_listing_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_listing_listing_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_engine_listing_listing_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
+var file_engine_listing_listing_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_engine_listing_listing_proto_goTypes = []any{
 	(Sort)(0),            // 0: parley.listing.Sort
 	(Column)(0),          // 1: parley.listing.Column
 	(Figure)(0),          // 2: parley.listing.Figure
 	(Sla)(0),             // 3: parley.listing.Sla
 	(*Query)(nil),        // 4: parley.listing.Query
-	(*Position)(nil),     // 5: parley.listing.Position
-	(*Row)(nil),          // 6: parley.listing.Row
-	(*Page)(nil),         // 7: parley.listing.Page
-	(*Backlog)(nil),      // 8: parley.listing.Backlog
-	(conv.Status)(0),     // 9: parley.conv.Status
-	(conv.Kind)(0),       // 10: parley.conv.Kind
-	(*centre.Value)(nil), // 11: parley.centre.Value
-	(centre.Style)(0),    // 12: parley.centre.Style
-	(conv.Channel)(0),    // 13: parley.conv.Channel
-	(*conv.View)(nil),    // 14: parley.conv.View
+	(*Choices)(nil),      // 5: parley.listing.Choices
+	(*Position)(nil),     // 6: parley.listing.Position
+	(*Row)(nil),          // 7: parley.listing.Row
+	(*Durations)(nil),    // 8: parley.listing.Durations
+	(*Page)(nil),         // 9: parley.listing.Page
+	(*Backlog)(nil),      // 10: parley.listing.Backlog
+	(conv.Status)(0),     // 11: parley.conv.Status
+	(conv.Kind)(0),       // 12: parley.conv.Kind
+	(*centre.Value)(nil), // 13: parley.centre.Value
+	(centre.Style)(0),    // 14: parley.centre.Style
+	(conv.Channel)(0),    // 15: parley.conv.Channel
+	(*conv.View)(nil),    // 16: parley.conv.View
 }
 var file_engine_listing_listing_proto_depIdxs = []int32{
-	9,  // 0: parley.listing.Query.status:type_name -> parley.conv.Status
+	11, // 0: parley.listing.Query.status:type_name -> parley.conv.Status
 	0,  // 1: parley.listing.Query.sort:type_name -> parley.listing.Sort
-	5,  // 2: parley.listing.Query.after:type_name -> parley.listing.Position
-	10, // 3: parley.listing.Query.kind:type_name -> parley.conv.Kind
+	6,  // 2: parley.listing.Query.after:type_name -> parley.listing.Position
+	12, // 3: parley.listing.Query.kind:type_name -> parley.conv.Kind
 	1,  // 4: parley.listing.Query.column:type_name -> parley.listing.Column
-	11, // 5: parley.listing.Query.attributes:type_name -> parley.centre.Value
-	12, // 6: parley.listing.Query.style:type_name -> parley.centre.Style
+	13, // 5: parley.listing.Query.attributes:type_name -> parley.centre.Value
+	14, // 6: parley.listing.Query.style:type_name -> parley.centre.Style
 	2,  // 7: parley.listing.Query.figure:type_name -> parley.listing.Figure
-	13, // 8: parley.listing.Query.channel:type_name -> parley.conv.Channel
+	15, // 8: parley.listing.Query.channel:type_name -> parley.conv.Channel
 	3,  // 9: parley.listing.Query.sla:type_name -> parley.listing.Sla
-	14, // 10: parley.listing.Row.view:type_name -> parley.conv.View
-	6,  // 11: parley.listing.Page.rows:type_name -> parley.listing.Row
-	8,  // 12: parley.listing.Page.backlog:type_name -> parley.listing.Backlog
-	13, // [13:13] is the sub-list for method output_type
-	13, // [13:13] is the sub-list for method input_type
-	13, // [13:13] is the sub-list for extension type_name
-	13, // [13:13] is the sub-list for extension extendee
-	0,  // [0:13] is the sub-list for field type_name
+	5,  // 10: parley.listing.Query.choices:type_name -> parley.listing.Choices
+	16, // 11: parley.listing.Row.view:type_name -> parley.conv.View
+	8,  // 12: parley.listing.Row.durations:type_name -> parley.listing.Durations
+	7,  // 13: parley.listing.Page.rows:type_name -> parley.listing.Row
+	10, // 14: parley.listing.Page.backlog:type_name -> parley.listing.Backlog
+	15, // [15:15] is the sub-list for method output_type
+	15, // [15:15] is the sub-list for method input_type
+	15, // [15:15] is the sub-list for extension type_name
+	15, // [15:15] is the sub-list for extension extendee
+	0,  // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_engine_listing_listing_proto_init() }
@@ -1153,13 +1336,14 @@ func file_engine_listing_listing_proto_init() {
 		return
 	}
 	file_engine_listing_listing_proto_msgTypes[0].OneofWrappers = []any{}
+	file_engine_listing_listing_proto_msgTypes[4].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_listing_listing_proto_rawDesc), len(file_engine_listing_listing_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   5,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

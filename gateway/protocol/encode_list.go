@@ -53,5 +53,8 @@ func (w *writer) listRow(r *ListRow) {
 	w.nonZero(`,"mail_next":`, r.MailNext)
 	w.nonZero(`,"mail_failed_at":`, r.MailFailedAt)
 	w.text(`,"cursor":`, r.Cursor)
+	if r.Details != nil {
+		w.value(`,"details":`, r.Details)
+	}
 	w.raw("}")
 }

@@ -16,6 +16,8 @@ type List struct {
 	Abandoned  bool   `json:"abandoned,omitempty" doc:"only conversations that ended before an agent had them"`
 	Figure     string `json:"figure,omitempty" enum:"answered,late,abandoned" doc:"only conversations that this figure of the queues counts; queue is then the one that counted them, also if they have moved on"`
 	Score      string `json:"score,omitempty" enum:"bad,fine,good" doc:"of the customer's rating"`
+	Rated      bool   `json:"rated,omitempty" doc:"only those with a rating"`
+	Commented  bool   `json:"commented,omitempty" doc:"only those whose rating has a comment"`
 	RatedSince int64  `json:"rated_since,omitempty" doc:"rated at that time or later; only whole seconds count"`
 	Since      int64  `json:"since,omitempty" doc:"started at that time or later"`
 	Until      int64  `json:"until,omitempty" doc:"started before that time"`
@@ -30,15 +32,16 @@ type List struct {
 	Text       string `json:"text,omitempty" doc:"each word occurs in the name, e-mail address, number, subject or last message; at most 200 characters"`
 
 	Labels     []string `json:"labels,omitempty" doc:"those that have all of these labels"`
-	Attributes Values   `json:"attributes,omitempty" doc:"those that have all of these values"`
+	Attributes Values   `json:"attributes,omitempty" doc:"those that have all of these values. For a choice or a checkbox also a list of strings, of which the present value is one: a checkbox has true and false, and an empty string means not set"`
 
-	Column     string `json:"column,omitempty" enum:"name,email,served,started,duration,idle,inbox" doc:"sort by this column, instead of sort: lowest value first, among equal ones the least idle; served: by queue, then agent; inbox: by its name"`
+	Column     string `json:"column,omitempty" enum:"name,email,served,started,duration,idle,inbox,rating,comment" doc:"sort by this column, instead of sort: lowest value first, among equal ones the least idle; served: by queue, then agent; inbox: by its name; rating: the worst first, none last; comment: those with one first, then by rating"`
 	Descending bool   `json:"descending,omitempty" doc:"the opposite order of a column"`
 	Sort       string `json:"sort,omitempty" enum:"activity,started,unanswered,due" doc:"newest activity first, which is the default; newest start first; longest unanswered customer first; least time left for a reply or the resolution first"`
 	After      string `json:"after,omitempty" doc:"cursor of the last row of the previous page"`
 	Limit      *int   `json:"limit,omitempty" doc:"1 to 200; default 50"`
 	CountLimit int    `json:"count_limit,omitempty" doc:"total and counts stop at this number, which keeps the list fast in a long history; default: they are exact"`
 	Backlog    bool   `json:"backlog,omitempty" doc:"also count those that have not ended by queue and inbox"`
+	Details    bool   `json:"details,omitempty" doc:"the rows also have details, as an export needs them; this reads the events of each row, and needs cluster version 6"`
 }
 
 // ListOK is the answer to list.
@@ -112,4 +115,16 @@ type ListRow struct {
 	MailNext        int64    `json:"mail_next,omitempty" doc:"as in Row"`
 	MailFailedAt    int64    `json:"mail_failed_at,omitempty" doc:"as in Row"`
 	Cursor          string   `json:"cursor" class:"plain" doc:"send it as after to get the rows that follow"`
+
+	Details *ListDetails `json:"details,omitempty" doc:"if they were asked for"`
+}
+
+// ListDetails has the fields of a row that exports need. A duration is left out if the reports have not measured it.
+type ListDetails struct {
+	Topic           string `json:"topic,omitempty" class:"plain"`
+	Attributes      Values `json:"attributes,omitempty" class:"text"`
+	WaitingMS       *int64 `json:"waiting_ms,omitempty" doc:"the wait of a chat for its first agent, as in the report waiting"`
+	AbandonedMS     *int64 `json:"abandoned_ms,omitempty" doc:"the wait of a chat that ended without an agent, as in the report abandoned"`
+	FirstResponseMS *int64 `json:"first_response_ms,omitempty" doc:"of a chat, as in the report first_response; the first one, if it was reopened"`
+	HandlingMS      *int64 `json:"handling_ms,omitempty" doc:"the sum of its times in the report handling, each of which counts when it ends"`
 }

@@ -43,7 +43,8 @@ func readRecord(c id.ID, data []byte) (*tracked, error) {
 
 // appendTo encodes the entry of a conversation that has ended, without the id, the contact and the time of the last activity.
 func (e *entry) appendTo(b []byte) []byte {
-	b = append(b, bit(e.abandoned)|bit(e.ticket)<<1|bit(e.queueByRule)<<2|bit(e.missed)<<3, e.score, e.style, byte(e.status), e.channel, e.priority)
+	flags := bit(e.abandoned) | bit(e.ticket)<<1 | bit(e.queueByRule)<<2 | bit(e.missed)<<3 | bit(e.commented)<<4
+	b = append(b, flags, e.score, e.style, byte(e.status), e.channel, e.priority)
 	b = binary.AppendUvarint(b, uint64(e.times.Active-e.times.Started))
 	for _, n := range [...]uint32{e.seq, e.rated, e.lasted, e.deleted, e.unsent, e.queue, e.owner, e.inbox, e.topic} {
 		b = binary.AppendUvarint(b, uint64(n))
@@ -61,7 +62,7 @@ func (e *entry) appendTo(b []byte) []byte {
 func (e *entry) read(r *reader, active int64) {
 	head := r.take(6)
 	e.status, e.abandoned, e.ticket, e.queueByRule, e.score, e.style = conv.Status(head[3]), head[0]&1 != 0, head[0]&2 != 0, head[0]&4 != 0, head[1], head[2]
-	e.missed, e.channel, e.priority = head[0]&8 != 0, head[4], head[5]
+	e.missed, e.commented, e.channel, e.priority = head[0]&8 != 0, head[0]&16 != 0, head[4], head[5]
 	e.times.Active, e.times.Started = active, active-int64(r.uvarint())
 	e.seq, e.rated, e.lasted, e.deleted, e.unsent = r.number(), r.number(), r.number(), r.number(), r.number()
 	e.queue, e.owner, e.inbox, e.topic = r.number(), r.number(), r.number(), r.number()

@@ -34,6 +34,7 @@ type entry struct {
 	ticket       bool
 	queueByRule  bool
 	missed       bool // it has recorded a missed target
+	commented    bool // its rating has a comment
 	channel      uint8
 	priority     uint8
 	score        uint8 // of the rating
@@ -112,6 +113,7 @@ func (t *tracked) refresh(x *Index) {
 		rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
 		present: x.ids.numbers(present(v)), labels: x.ids.numbers(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
 		topic: x.ids.number(topicID(v.Topic)), queueByRule: v.QueueByRule, missed: t.missed, channel: uint8(v.Channel), priority: uint8(v.Rank.GetPriority()),
+		commented: v.Comment != "",
 	}
 	if v.Status == conv.Status_NEW {
 		t.entry.returnsTo, t.entry.waitsSince = x.ids.number(id.FromBytes(v.LastAgent)), cmp.Or(v.Rank.GetSinceMs(), v.StartedAt)

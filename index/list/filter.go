@@ -37,6 +37,7 @@ type filter struct {
 	kind         *conv.Kind // nil = both
 	ratedSince   int64      // in seconds
 	score        uint8
+	commented    bool
 	labels       []uint32
 	ended        *bool // nil = both
 	deletedFor   int64 // deleted since then, in seconds; 0 = not deleted
@@ -48,6 +49,7 @@ type filter struct {
 	figure       figureFilter
 	words        []word   // of the text
 	attributes   [][]byte // as in the text
+	choices      []choiceFilter
 	sortsByText  bool
 	sortsByInbox bool
 	masked       bool // the viewer may not learn the addresses of customers
@@ -85,7 +87,7 @@ func (x *Index) filter(q *listing.Query) filter {
 		ratedSince: q.RatedSince / 1000, score: uint8(q.Score), inbox: number(q.Inbox), everything: q.All, endedBefore: q.EndedBefore,
 		ended: q.Ended, parked: q.Parked, returnsTo: number(q.ReturnsTo), style: uint8(q.Style), onlyMine: q.Mine, onlyUnassigned: q.Unassigned,
 		sortsByText: q.Column == listing.Column_NAME || q.Column == listing.Column_EMAIL, sortsByInbox: q.Column == listing.Column_INBOX,
-		channel: uint8(q.Channel), priority: q.Priority, sla: q.Sla, now: q.Now, endedSince: q.EndedSince,
+		channel: uint8(q.Channel), priority: q.Priority, sla: q.Sla, now: q.Now, endedSince: q.EndedSince, commented: q.Commented,
 	}
 	if q.Figure != 0 {
 		f.figure, f.queue = figureFilter{index: x, figure: q.Figure, queue: id.FromBytes(q.Queue), number: f.queue, now: q.Now}, 0
@@ -108,6 +110,9 @@ func (x *Index) filter(q *listing.Query) filter {
 	for _, a := range q.Attributes {
 		f.attributes = append(f.attributes, attributeText(a))
 	}
+	for _, c := range q.Choices {
+		f.choices = append(f.choices, newChoiceFilter(c))
+	}
 	f.masked = x.masks(q)
 	if q.Readable && x.opts.Config != nil {
 		f.config, f.seen = x.opts.Config(), map[readScope]decision{}
@@ -124,7 +129,7 @@ func (f *filter) lists(mine bool) bool { return f.onlyMine == mine && !f.onlyUna
 
 // needsText reports whether conversations are counted by their texts, or with lists whether they are listed by them.
 func (f *filter) needsText(lists bool) bool {
-	return len(f.words) > 0 || len(f.attributes) > 0 || f.sortsByText && lists
+	return len(f.words) > 0 || len(f.attributes) > 0 || len(f.choices) > 0 || f.sortsByText && lists
 }
 
 // activeIn returns when a matching conversation with at most this span was active last.
@@ -170,7 +175,7 @@ func (f *filter) matchesSLA(e *entry) bool {
 func (f *filter) matches(e *entry, w *firstWait) bool {
 	return f.matchesScope(e) && f.matchesOwner(e.owner) && (f.contact.IsZero() || f.contact == e.contact) &&
 		f.since <= e.times.Started && e.times.Started < f.until && f.ratedSince <= int64(e.rated) && (f.score == 0 || f.score == e.score) &&
-		(!f.abandoned || e.abandoned) && f.unsentAt <= int64(e.unsent) && (f.returnsTo == 0 || f.returnsTo == e.returnsTo) &&
+		(!f.abandoned || e.abandoned) && (!f.commented || e.commented) && f.unsentAt <= int64(e.unsent) && (f.returnsTo == 0 || f.returnsTo == e.returnsTo) &&
 		(f.everything || (e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted)) &&
 		(f.endedBefore == 0 || e.deleted != erased && e.times.Started+(int64(e.lasted)+1)*1000 < f.endedBefore) &&
 		(f.endedSince == 0 || e.ended() && e.times.Started+(int64(e.lasted)+1)*1000 > f.endedSince) &&
@@ -187,6 +192,11 @@ func containsAll(set, wanted []uint32) bool {
 }
 
 func (f *filter) matchesText(text []byte) bool {
+	for _, c := range f.choices {
+		if !c.matches(text) {
+			return false
+		}
+	}
 	return f.foundIn(text) && (!f.masked || len(f.words) == 0 || f.foundIn(maskedText(text)))
 }
 

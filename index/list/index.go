@@ -35,6 +35,9 @@ type Options struct {
 	// Feed.CatchUp. nil: queries read the index as it is.
 	CatchUp func(ctx context.Context) (behind []uint16)
 
+	// Events reads at most limit events of an entity from the journal. Only queries that ask for durations need it.
+	Events func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
+
 	// Config returns the configuration by which readable conversations are selected. nil: queries name the queues.
 	Config func() *centre.Config
 
@@ -51,7 +54,7 @@ const Name = "conversations"
 const catchUpWithin = 500 * time.Millisecond
 
 // format numbers the keys and values of the store. An index of another format is rebuilt.
-const format = 16
+const format = 17
 
 // What is written at the latest when so much has changed, or so much time has passed.
 const (

@@ -40,6 +40,11 @@ const (
 	begin = int64(1_764_000_000_000)
 )
 
+var (
+	attributeKeys   = rapid.SampledFrom([]string{"reason", "reason_2"})
+	attributeValues = rapid.SampledFrom([]string{"", "Late", "late", "Late again"})
+)
+
 // shards are the shards that the test uses.
 var shards = []uint16{3, 4, 5}
 
@@ -149,7 +154,7 @@ func (c *centre) happen(t *rapid.T) {
 		return
 	}
 	by, body := event.System, &conv.Event{}
-	switch rapid.IntRange(0, 15).Draw(t, "what") {
+	switch rapid.IntRange(0, 16).Draw(t, "what") {
 	case 0, 1:
 		by, body.Body = event.Customer(contact), &conv.Event_Posted{Posted: &conv.Posted{Text: "Hello?"}}
 	case 2:
@@ -165,7 +170,9 @@ func (c *centre) happen(t *rapid.T) {
 	case 7:
 		body.Body = &conv.Event_Closed{Closed: &conv.Closed{Late: rapid.Bool().Draw(t, "late")}}
 	case 8:
-		by, body.Body = event.Customer(contact), &conv.Event_Rated{Rated: &conv.Rated{Score: rapid.Int32Range(1, 3).Draw(t, "score"), Comment: "Thanks"}}
+		by, body.Body = event.Customer(contact), &conv.Event_Rated{Rated: &conv.Rated{
+			Score: rapid.Int32Range(1, 3).Draw(t, "score"), Comment: rapid.SampledFrom([]string{"", "Thanks"}).Draw(t, "comment"),
+		}}
 	case 9:
 		body.Body = &conv.Event_Deleted{Deleted: &conv.Delete{}}
 	case 10:
@@ -182,6 +189,12 @@ func (c *centre) happen(t *rapid.T) {
 		body.Body = &conv.Event_PrioritySet{PrioritySet: &conv.PrioritySet{Priority: rapid.Int32Range(0, 2).Draw(t, "priority")}}
 	case 15:
 		body.Body = &conv.Event_TargetsSet{TargetsSet: &conv.TargetsSet{Results: []*conv.Clock{{Result: conv.Result(rapid.IntRange(2, 3).Draw(t, "result"))}}}}
+	case 16:
+		v := &centreconfig.Value{Key: attributeKeys.Draw(t, "attribute")}
+		if text := attributeValues.Draw(t, "value"); text != "" {
+			v.Value = &centreconfig.Value_Text{Text: text}
+		}
+		body.Body = &conv.Event_AttributesSet{AttributesSet: &centreconfig.ValueChange{Values: []*centreconfig.Value{v}}}
 	}
 	c.write(on, by, body)
 }
@@ -238,9 +251,9 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 		q.Until = q.Since + rapid.Int64Range(0, c.now-begin).Draw(t, "until")
 	}
 	if rapid.IntRange(0, 2).Draw(t, "column?") == 0 {
-		q.Column, q.Descending, q.Now = listing.Column(rapid.IntRange(1, 7).Draw(t, "column")), rapid.Bool().Draw(t, "descending"), c.now
+		q.Column, q.Descending, q.Now = listing.Column(rapid.IntRange(1, 9).Draw(t, "column")), rapid.Bool().Draw(t, "descending"), c.now
 	}
-	switch rapid.IntRange(0, 23).Draw(t, "filter") {
+	switch rapid.IntRange(0, 26).Draw(t, "filter") {
 	case 0:
 		q.Mine = true
 	case 1:
@@ -273,6 +286,10 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 		q.Priority = new(rapid.Int32Range(0, 2).Draw(t, "priority"))
 	case 17, 18:
 		q.Sla, q.Now = listing.Sla(rapid.IntRange(1, 2).Draw(t, "sla")), c.now
+	case 19:
+		q.Commented = true
+	case 20, 21:
+		q.Choices = []*listing.Choices{{Key: attributeKeys.Draw(t, "attribute"), Values: rapid.SliceOfN(attributeValues, 1, 2).Draw(t, "values")}}
 	case 9, 10:
 		q.Figure = listing.Figure(rapid.IntRange(1, 3).Draw(t, "figure"))
 	}

@@ -9,6 +9,7 @@ import (
 
 	"parley/cluster/feed"
 	"parley/cluster/journal"
+	centreconfig "parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -158,6 +159,12 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 		if q.Mine && !mine || q.Unassigned && (ended || owner != nil || v.Status == conv.Status_BOT) {
 			continue
 		}
+		lacks := func(c *listing.Choices) bool {
+			return !slices.Contains(c.Values, centreconfig.ValueOf(v.Attributes, c.Key).GetText())
+		}
+		if q.Commented && v.Comment == "" || slices.ContainsFunc(q.Choices, lacks) {
+			continue
+		}
 		due := listing.Due(v, config, zone.OrUTC)
 		if q.Channel != 0 && q.Channel != v.Channel || q.Priority != nil && *q.Priority != v.Rank.GetPriority() ||
 			q.Sla != 0 && (due == 0 || due > q.Now) && (q.Sla == listing.Sla_OVERDUE || !m.missed(c)) {
@@ -188,7 +195,13 @@ func column(q *listing.Query, a, b *conv.View) int {
 		}
 		return max(0, end-v.StartedAt) / 1000
 	}
+	const unrated = 4
+	byRating := cmp.Compare(cmp.Or(a.Score, unrated), cmp.Or(b.Score, unrated))
 	switch q.Column {
+	case listing.Column_RATING:
+		return byRating
+	case listing.Column_COMMENT:
+		return cmp.Or(cmp.Compare(len(b.Comment), len(a.Comment)), byRating) // all comments are the same
 	case listing.Column_NAME:
 		return strings.Compare(a.Name, b.Name)
 	case listing.Column_INBOX:

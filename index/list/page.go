@@ -143,6 +143,12 @@ func (pg *page) columnOf(e *entry, text []byte) []byte {
 			return number(int64(e.lasted))
 		}
 		return number((pg.query.Now - e.times.Started) / 1000)
+	case listing.Column_RATING:
+		pg.key = append(pg.key[:0], bit(e.score == 0), e.score)
+		return pg.key
+	case listing.Column_COMMENT:
+		pg.key = append(pg.key[:0], bit(!e.commented), bit(e.score == 0), e.score)
+		return pg.key
 	}
 	return nil
 }

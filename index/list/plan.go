@@ -106,6 +106,9 @@ func (f *filter) narrowing(mine bool) (groups [][]term) {
 		}
 		groups = append(groups, owners)
 	}
+	if f.score == 0 && (f.ratedSince != 0 || f.commented) {
+		groups = append(groups, []term{numbered(byScore, 1), numbered(byScore, 2), numbered(byScore, 3)})
+	}
 	if mine {
 		groups = append(groups, f.own(nil))
 	}

@@ -12,7 +12,7 @@ import (
 
 // Query returns a page, and the shards of the query that this index contains completely. The result is a snapshot of each shard.
 // Counts may go beyond the limit of the query, which listing.Merge applies. The views of the rows must not be modified.
-// Errors: those of the store and of ctx. A closed index contains nothing.
+// Errors: those of the store, of Options.Events and of ctx. A closed index contains nothing.
 func (x *Index) Query(ctx context.Context, q *listing.Query) (*listing.Page, error) {
 	waiting, cancel := context.WithTimeout(ctx, catchUpWithin)
 	behind := x.opts.CatchUp(waiting)
@@ -55,7 +55,14 @@ func (x *Index) Query(ctx context.Context, q *listing.Query) (*listing.Page, err
 			p.Shards = slices.DeleteFunc(p.Shards, func(n uint32) bool { return n == uint32(r.shard) })
 			continue
 		}
-		p.Rows = append(p.Rows, &listing.Row{View: v, Owner: listing.Owner(v), Rank: r.Rank, Key: r.Key, Missed: r.missed})
+		row := &listing.Row{View: v, Owner: listing.Owner(v), Rank: r.Rank, Key: r.Key, Missed: r.missed}
+		if q.Durations {
+			row.Durations, err = x.durations(ctx, r.shard, id.FromBytes(v.Id), v.Seq)
+			if err != nil {
+				return nil, err
+			}
+		}
+		p.Rows = append(p.Rows, row)
 	}
 	return p, nil
 }

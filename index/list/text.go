@@ -13,7 +13,7 @@ import (
 
 // The text of a conversation contains what a row shows, as it is searched and sorted: name, e-mail address, number, subject and
 // last line. The customer's other addresses may follow, and then the attributes, each after a mark.
-// Each part ends with a zero byte.
+// Each part ends with a zero byte. The part of an attribute is followed by the checksum of its exact value (choices.go).
 const (
 	endOfPart  = 0
 	attributes = 1 // begins each of them
@@ -32,7 +32,7 @@ func textOf(v *conv.View) []byte {
 		b = append(append(b, strings.Map(printable, spelling.Search(others))...), endOfPart)
 	}
 	for _, a := range v.Attributes {
-		b = append(b, attributeText(a)...)
+		b = appendChecksum(append(b, attributeText(a)...), valueText(a))
 	}
 	return b
 }
@@ -51,18 +51,20 @@ func otherAddresses(v *conv.View) string {
 }
 
 func attributeText(v *centre.Value) []byte {
-	var s string
+	s := strings.Map(printable, spelling.Search(valueText(v)))
+	return append(append(attributePrefix(v.GetKey()), s[:min(len(s), longestValue)]...), endOfPart)
+}
+
+func attributePrefix(key string) []byte { return append(append([]byte{attributes}, key...), '=') }
+
+func valueText(v *centre.Value) string {
 	switch of := v.GetValue().(type) {
-	case *centre.Value_Text:
-		s = of.Text
 	case *centre.Value_Number:
-		s = strconv.FormatFloat(of.Number, 'g', -1, 64)
+		return strconv.FormatFloat(of.Number, 'g', -1, 64)
 	case *centre.Value_Checked:
-		s = strconv.FormatBool(of.Checked)
+		return strconv.FormatBool(of.Checked)
 	}
-	s = strings.Map(printable, spelling.Search(s))
-	b := append(append([]byte{attributes}, v.GetKey()...), '=')
-	return append(append(b, s[:min(len(s), longestValue)]...), endOfPart)
+	return v.GetText()
 }
 
 // printable replaces the bytes that separate the parts.

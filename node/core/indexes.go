@@ -65,7 +65,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	}
 	c.List, err = list.Open(list.Options{
 		Dir: dir(list.Name), FS: o.FS, Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(list.Name),
-		Cache: o.ListCache, Instance: instance | 1,
+		Cache: o.ListCache, Instance: instance | 1, Events: events,
 	})
 	if err != nil {
 		return err

@@ -91,3 +91,26 @@ func TestActionTransfersToAStaffedQueueOnly(t *testing.T) {
 		}
 	})
 }
+
+func TestACannedResponseSetsAnAttribute(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		putAttribute(r, protocol.Attribute{Key: "reason", Type: "choice", Choices: []string{"=1+1"}})
+		r.Node.Connect(gatewaytest.Ana)
+		ana := r.As(service.Agent)
+		conv := Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello"}).Conv
+		Do[protocol.Empty](ana, "pick", protocol.OfConv{Conv: conv})
+		response := canned("sum", "Two", "own")
+		response.Actions = []protocol.Action{{Do: "set_attribute", Value: "reason==1+1"}}
+		Do[protocol.OfAnswer](ana, "put_answer", response)
+
+		found := Do[protocol.AnswersOK](ana, "answers", protocol.FindAnswers{}).Answers[0]
+		send := protocol.Send{Conv: conv, Text: found.Text, Actions: found.Actions}
+		if a := r.Visitor(1).Call("send", send); a.Code() != protocol.Forbidden {
+			t.Errorf("the customer: %s", a.Body)
+		}
+		Do[protocol.SendOK](ana, "send", send)
+		if got := ana.Row(conv).Attributes; got["reason"] != "=1+1" {
+			t.Errorf("attributes %v", got)
+		}
+	})
+}

@@ -4,9 +4,13 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/binary"
+	"maps"
 	"math"
+	"slices"
+	"time"
 
 	"parley/engine/centre"
+	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/gateway/protocol"
@@ -23,6 +27,7 @@ var sorts = map[string]listing.Sort{
 var columns = map[string]listing.Column{
 	"": listing.Column_COLUMN_UNSET, "name": listing.Column_NAME, "email": listing.Column_EMAIL, "served": listing.Column_SERVED,
 	"started": listing.Column_STARTED, "duration": listing.Column_DURATION, "idle": listing.Column_IDLE, "inbox": listing.Column_INBOX,
+	"rating": listing.Column_RATING, "comment": listing.Column_COMMENT,
 }
 
 var queueFigures = map[string]listing.Figure{
@@ -36,6 +41,9 @@ const maxListText = 200
 
 // maxListFilters is the largest number of labels, and of attributes, by which a list is filtered. Each is checked for every conversation.
 const maxListFilters = 100
+
+// maxListChoices is the longest list of values for one attribute. It has room for all choices, and for some that were removed.
+const maxListChoices = 500
 
 func list(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol.ListOK, *protocol.Error) {
 	ok, _, err := listPage(ctx, x, b)
@@ -57,6 +65,8 @@ func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol
 		return nil, nil, bad
 	case q.Deleted && !x.Caller.Can(service.ConversationDelete):
 		return nil, nil, x.Caller.Lacks(service.ConversationDelete)
+	case b.Details && x.Backend.ClusterVersion() < 6: // older nodes would make each page partial
+		return nil, nil, service.Fault(entity.ErrClusterVersion)
 	case q.Now == 0:
 		q.Now = x.Now().UnixMilli()
 	}
@@ -83,6 +93,9 @@ func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol
 	for _, r := range page.Rows {
 		row := wire.ListRow(r, c, q.Now)
 		row.Cursor = cursor(q, r)
+		if b.Details {
+			row.Details = wire.ListDetails(r)
+		}
 		ok.Rows = append(ok.Rows, row)
 	}
 	for _, counts := range page.Backlog {
@@ -103,10 +116,14 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		Queue: r.OptionalID(id.Queue, "queue", b.Queue), Owner: r.OptionalID(id.Agent, "owner", b.Owner), Contact: r.OptionalID(id.Contact, "contact", b.Contact),
 		Since: b.Since, Until: b.Until, Abandoned: b.Abandoned, RatedSince: b.RatedSince, Sort: service.Word(&r, "sort", b.Sort, sorts), Limit: service.PageDefault,
 		Mine: b.Mine, Unassigned: b.Unassigned, Ended: b.Ended, Deleted: b.Deleted, Text: r.LimitText("text", b.Text, maxListText),
-		Labels: readLabels(&r, b.Labels, config.Labels), Attributes: readValues(&r, b.Attributes), Column: service.Word(&r, "column", b.Column, columns), Descending: b.Descending,
+		Labels: readLabels(&r, b.Labels, config.Labels), Column: service.Word(&r, "column", b.Column, columns), Descending: b.Descending,
 		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent, Figure: service.Word(&r, "figure", b.Figure, queueFigures),
 		Owners: r.Team(b.Team, config).GetMembers(), Sla: service.Word(&r, "sla", b.SLA, slaStates), Backlog: b.Backlog,
-		EndedSince: b.EndedSince,
+		EndedSince: b.EndedSince, Commented: b.Commented, Durations: b.Details,
+	}
+	q.Attributes, q.Choices = readAttributeFilter(&r, b.Attributes, config)
+	if b.Rated {
+		q.RatedSince = max(q.RatedSince, time.Second.Milliseconds())
 	}
 	if b.Parked {
 		q.SetParked()
@@ -150,6 +167,43 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		return nil, r.Explained()
 	}
 	return q, nil
+}
+
+// readAttributeFilter divides the filter attributes into single values and lists of values. A list may name an archived
+// attribute or a removed choice, because conversations keep their values.
+func readAttributeFilter(r *service.Reader, filter protocol.Values, c *centre.Config) ([]*centre.Value, []*listing.Choices) {
+	single := protocol.Values{}
+	var lists []*listing.Choices
+	for _, key := range slices.Sorted(maps.Keys(filter)) {
+		values, isList := filter[key].([]any)
+		if !isList {
+			single[key] = filter[key]
+			continue
+		}
+		r.LimitList(key, len(values), maxListChoices)
+		choices := &listing.Choices{Key: key}
+		attribute := c.Attribute(key)
+		for _, value := range values {
+			text, isText := value.(string)
+			if !isText || !isChoiceOf(attribute, text) {
+				r.Fail(key)
+			}
+			choices.Values = append(choices.Values, text)
+		}
+		lists = append(lists, choices)
+	}
+	return readValues(r, single), lists
+}
+
+// isChoiceOf reports whether a value may be in a list of the filter attributes. a is nil if there is no such attribute.
+func isChoiceOf(a *centre.Attribute, value string) bool {
+	if a.GetSubject() != centre.Subject_CONVERSATION {
+		return false
+	}
+	if a.Type == centre.AttributeType_CHECKBOX {
+		return value == "true" || value == "false" || value == ""
+	}
+	return a.Type == centre.AttributeType_CHOICE
 }
 
 // The length of a cursor: the sort, the rank and the conversation's id. That of a column has also the query's time, and ends with the row's key.

@@ -243,6 +243,24 @@ func TestListOfRatedConversations(t *testing.T) {
 		if l := Do[protocol.ListOK](r.As(service.Supervisor), "list", protocol.List{Score: "bad"}); l.Total != 2 {
 			t.Errorf("%d bad ratings of all days", l.Total)
 		}
+		for _, tt := range []struct {
+			q    protocol.List
+			want []string
+		}{
+			{protocol.List{Rated: true}, []string{"bad", "good", "bad"}},
+			{protocol.List{Commented: true}, []string{"bad", "bad"}},
+			{protocol.List{Commented: true, Score: "good"}, nil},
+			{protocol.List{Column: "rating"}, []string{"bad", "bad", "good", ""}},
+		} {
+			var got []string
+			for _, row := range Do[protocol.ListOK](r.As(service.Supervisor), "list", tt.q).Rows {
+				got = append(got, row.Score)
+			}
+			if !slices.Equal(slices.Sorted(slices.Values(got)), slices.Sorted(slices.Values(tt.want))) ||
+				tt.q.Column != "" && !slices.Equal(got, tt.want) {
+				t.Errorf("%+v: %q, want %q", tt.q, got, tt.want)
+			}
+		}
 	})
 }
 

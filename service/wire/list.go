@@ -38,6 +38,16 @@ func ListRow(r *listing.Row, c *centre.Config, now int64) protocol.ListRow {
 	return row
 }
 
+// ListDetails returns the fields of a row that exports need.
+func ListDetails(r *listing.Row) *protocol.ListDetails {
+	details := &protocol.ListDetails{Topic: r.View.Topic, Attributes: Values(r.View.Attributes)}
+	if d := r.Durations; d != nil {
+		details.WaitingMS, details.AbandonedMS = d.Wait, d.Abandoned
+		details.FirstResponseMS, details.HandlingMS = d.FirstResponse, d.Handling
+	}
+	return details
+}
+
 // Backlog returns the counts of a queue and an inbox.
 func Backlog(b *listing.Backlog) protocol.Backlog {
 	return protocol.Backlog{

@@ -4657,24 +4657,24 @@ export interface components {
         };
         Action: {
             /**
-             * @description those after set_priority only in rules
+             * @description require_skill, set_style, reply, note and notify only in rules
              * @enum {string}
              */
             do: "add_label" | "remove_label" | "assign" | "set_status" | "transfer" | "set_priority" | "require_skill" | "set_style" | "set_attribute" | "reply" | "note" | "notify";
-            /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low). In rules also the status closed; the name of the skill; the style; KEY=VALUE of the attribute; the text; the agent to notify, or assignee or supervisors */
+            /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, the priority (urgent, high, normal or low), or KEY=VALUE of an attribute of conversations, which an empty VALUE removes. In rules also the status closed; the name of the skill; the style; the text; the agent to notify, or assignee or supervisors */
             value: string;
         };
         ActionRefusedBody: {
             /** @description the error that the command would have returned, or as in seek_ended */
             code: string;
             /**
-             * @description those after set_priority only in rules
+             * @description require_skill, set_style, reply, note and notify only in rules
              * @enum {string}
              */
             do: "add_label" | "remove_label" | "assign" | "set_status" | "transfer" | "set_priority" | "require_skill" | "set_style" | "set_attribute" | "reply" | "note" | "notify";
             /** @description the reason, for people */
             message: string;
-            /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low). In rules also the status closed; the name of the skill; the style; KEY=VALUE of the attribute; the text; the agent to notify, or assignee or supervisors */
+            /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, the priority (urgent, high, normal or low), or KEY=VALUE of an attribute of conversations, which an empty VALUE removes. In rules also the status closed; the name of the skill; the style; the text; the agent to notify, or assignee or supervisors */
             value: string;
         };
         Addition: {
@@ -9504,7 +9504,7 @@ export interface components {
             abandoned?: boolean;
             /** @description cursor of the last row of the previous page */
             after?: string;
-            /** @description those that have all of these values */
+            /** @description those that have all of these values. For a choice or a checkbox also a list of strings, of which the present value is one: a checkbox has true and false, and an empty string means not set */
             attributes?: {
                 [key: string]: unknown;
             };
@@ -9516,10 +9516,12 @@ export interface components {
              */
             channel?: "web" | "email" | "api" | "whatsapp";
             /**
-             * @description sort by this column, instead of sort: lowest value first, among equal ones the least idle; served: by queue, then agent; inbox: by its name
+             * @description sort by this column, instead of sort: lowest value first, among equal ones the least idle; served: by queue, then agent; inbox: by its name; rating: the worst first, none last; comment: those with one first, then by rating
              * @enum {string}
              */
-            column?: "name" | "email" | "served" | "started" | "duration" | "idle" | "inbox";
+            column?: "name" | "email" | "served" | "started" | "duration" | "idle" | "inbox" | "rating" | "comment";
+            /** @description only those whose rating has a comment */
+            commented?: boolean;
             contact?: string;
             /**
              * Format: int64
@@ -9530,6 +9532,8 @@ export interface components {
             deleted?: boolean;
             /** @description the opposite order of a column */
             descending?: boolean;
+            /** @description the rows also have details, as an export needs them; this reads the events of each row, and needs cluster version 6 */
+            details?: boolean;
             /** @description true: resolved or closed; false: all others */
             ended?: boolean;
             /**
@@ -9561,6 +9565,8 @@ export interface components {
             /** @enum {string} */
             priority?: "urgent" | "high" | "normal" | "low";
             queue?: string;
+            /** @description only those with a rating */
+            rated?: boolean;
             /**
              * Format: int64
              * @description rated at that time or later; only whole seconds count
@@ -9606,6 +9612,32 @@ export interface components {
              */
             until?: number;
         };
+        ListDetails: {
+            /**
+             * Format: int64
+             * @description the wait of a chat that ended without an agent, as in the report abandoned
+             */
+            abandoned_ms?: number;
+            attributes?: {
+                [key: string]: unknown;
+            };
+            /**
+             * Format: int64
+             * @description of a chat, as in the report first_response; the first one, if it was reopened
+             */
+            first_response_ms?: number;
+            /**
+             * Format: int64
+             * @description the sum of its times in the report handling, each of which counts when it ends
+             */
+            handling_ms?: number;
+            topic?: string;
+            /**
+             * Format: int64
+             * @description the wait of a chat for its first agent, as in the report waiting
+             */
+            waiting_ms?: number;
+        };
         ListOK: {
             /** @description if it was asked for: an entry for each queue and inbox that have such conversations */
             backlog?: components["schemas"]["Backlog"][];
@@ -9643,6 +9675,8 @@ export interface components {
             cursor: string;
             /** Format: int64 */
             deleted_at?: number;
+            /** @description if they were asked for */
+            details?: components["schemas"]["ListDetails"];
             email?: string;
             /** Format: int64 */
             ended_at?: number;
