@@ -277,7 +277,7 @@ func (d *reportDay) compare(when string) map[string]uint64 {
 	log, events := d.recount()
 	for _, m := range report.Metrics {
 		for _, by := range []report.By{report.By_QUEUE, report.By_AGENT} {
-			if !m.Groups(by) {
+			if !m.Groups(by) || m == report.RepeatContacts { // which follows from the logs of contacts
 				continue
 			}
 			q := &report.Query{Metric: m.Name, By: by, Bounds: bounds, Viewer: reportSupervisor.Bytes()}

@@ -20,16 +20,17 @@ import (
 // recountCmd is `parley recount`.
 type recountCmd struct {
 	config.Flags
-	Config   string        `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
-	Metric   string        `help:"Only this figure, as in the command report, or states: what agents did." placeholder:"NAME"`
-	By       string        `help:"queue, inbox, channel, priority, policy, agent, team, topic, label, style, hour or reason." placeholder:"GROUP"`
-	Since    string        `help:"First day, in the centre's time zone, or a time as in RFC 3339. Default: the beginning." placeholder:"DATE"`
-	Until    string        `help:"Day or time before which the report ends. Default: now." placeholder:"DATE"`
-	Interval string        `help:"15m, hour, day, week or month." placeholder:"LENGTH"`
-	Within   time.Duration `help:"Threshold of the service level. Default: that of each queue at the time." placeholder:"LENGTH"`
-	Short    time.Duration `help:"Chats that were abandoned sooner do not count." placeholder:"LENGTH"`
-	Business bool          `name:"business-hours" help:"Count only the time within the business hours of each queue."`
-	JSON     bool          `name:"json" help:"Print one JSON object."`
+	Config    string        `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
+	Metric    string        `help:"Only this figure, as in the command report, or states: what agents did." placeholder:"NAME"`
+	By        string        `help:"queue, inbox, channel, priority, policy, agent, team, topic, label, attribute, style, hour or reason." placeholder:"GROUP"`
+	Attribute string        `help:"With --by attribute: the key of a choice or checkbox attribute." placeholder:"KEY"`
+	Since     string        `help:"First day, in the centre's time zone, or a time as in RFC 3339. Default: the beginning." placeholder:"DATE"`
+	Until     string        `help:"Day or time before which the report ends. Default: now." placeholder:"DATE"`
+	Interval  string        `help:"15m, 30m, hour, day, week or month." placeholder:"LENGTH"`
+	Within    time.Duration `help:"Threshold of the service level. Default: that of each queue at the time." placeholder:"LENGTH"`
+	Short     time.Duration `help:"Chats that were abandoned sooner do not count." placeholder:"LENGTH"`
+	Business  bool          `name:"business-hours" help:"Count only the time within the business hours of each queue."`
+	JSON      bool          `name:"json" help:"Print one JSON object."`
 }
 
 func (c *recountCmd) Run(_ context.Context, s streams) error {
@@ -62,7 +63,7 @@ func (c *recountCmd) Run(_ context.Context, s streams) error {
 }
 
 func (c *recountCmd) query() recount.Query {
-	return recount.Query{Metric: c.Metric, By: c.By, Since: c.Since, Until: c.Until, Interval: c.Interval, Within: c.Within, Short: c.Short, BusinessHours: c.Business}
+	return recount.Query{Metric: c.Metric, By: c.By, Attribute: c.Attribute, Since: c.Since, Until: c.Until, Interval: c.Interval, Within: c.Within, Short: c.Short, BusinessHours: c.Business}
 }
 
 // asUsageError turns the error of an invalid query into one of the command line.

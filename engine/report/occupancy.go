@@ -2,6 +2,7 @@ package report
 
 import (
 	"bytes"
+	"encoding/binary"
 	"slices"
 
 	"parley/engine/event"
@@ -75,6 +76,32 @@ func (x *Timeline) with(at int64, a Activity) *Timeline {
 	return x
 }
 
+// Pack encodes a timeline: for each change its distance from the one before, and its activity in two bits.
+func (x *Timeline) Pack() (data []byte) {
+	var before int64
+	for n, at := range x.Times {
+		data = binary.AppendUvarint(data, uint64(at-before)<<2|uint64(x.Activities[n]))
+		before = at
+	}
+	return data
+}
+
+// AppendPacked appends the changes of a result of Pack.
+func (x *Timeline) AppendPacked(data []byte) {
+	times, activities := x.Times, x.Activities
+	var at int64
+	for len(data) > 0 {
+		change, size := binary.Uvarint(data)
+		if size <= 0 {
+			break
+		}
+		data = data[size:]
+		at += int64(change) >> 2
+		times, activities = append(times, at), append(activities, Activity(change&3))
+	}
+	x.Times, x.Activities = times, activities
+}
+
 // AddAgent counts the time of an agent up to now in a table of Occupancy. It calls read only if the agent belongs to the report. The
 // timeline may leave out changes that do not matter for the intervals of the query. Errors: those of read.
 func (t *Table) AddAgent(agent id.ID, now int64, read func() (*Timeline, error)) error {
@@ -139,7 +166,7 @@ func (t *Table) addTime(interval int, keys []string, busy, working int64) {
 		from, keys = q.Bounds[0], []string{hourKey(q.Hours[interval])}
 	}
 	for _, key := range keys {
-		if q.Key == nil || *q.Key == key {
+		if q.wants(key) {
 			r := t.row(from, key)
 			r.Count, r.Of = r.Count+uint64(busy), r.Of+uint64(working)
 		}

@@ -71,7 +71,7 @@ func NewTable(q *Query, s Scope) *Table {
 	return t
 }
 
-// Add counts a measurement if it belongs to the report.
+// Add counts a measurement if it belongs to the report. The recount uses it, and so checks Scanner.
 func (t *Table) Add(conversation id.ID, m *Measurement) {
 	if m.Kind == Kind_CONTACTED {
 		m = &Measurement{Kind: m.Kind, At: m.At, Value: m.Value, Inbox: m.Inbox, Queue: t.queueOfInbox(id.FromBytes(m.Inbox)).Bytes()}
@@ -89,7 +89,8 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 	}
 	agents := make([]id.ID, 0, 4)
 	for _, a := range m.agents() {
-		if agent := id.FromBytes(a); t.countsFor(m, agent) {
+		agent := id.FromBytes(a)
+		if t.countsFor(agent, t.seen(id.FromBytes(m.Queue))) {
 			agents = append(agents, agent)
 		}
 	}
@@ -115,7 +116,7 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 		for value, reason := range reasons[t.metric.counts] {
 			if m.Kind == t.metric.counts && m.Value == value {
 				t.count(conversation, from, reason, m)
-			} else if t.metric.of != nil && (t.query.Key == nil || *t.query.Key == reason) {
+			} else if t.metric.of != nil && t.query.wants(reason) {
 				t.row(from, reason).Of++
 			}
 		}
@@ -133,15 +134,27 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 func (t *Table) includes(m *Measurement) bool {
 	q := t.query
 	switch {
-	case !slices.Contains(t.kinds, m.Kind), t.metric.policy && len(m.Policy) == 0, m.Kind == Kind_CONTACTED && m.Value == refused:
+	case !slices.Contains(t.kinds, m.Kind), !t.includesClass(m), m.Kind == Kind_CONTACTED && m.Value == refused:
 		return false
-	case len(q.Queue) > 0 && !bytes.Equal(q.Queue, m.Queue), len(q.Inbox) > 0 && !bytes.Equal(q.Inbox, m.Inbox):
+	case len(q.Queue) > 0 && !bytes.Equal(q.Queue, m.Queue):
 		return false
 	case m.Kind == Kind_ENTERED: // a total has the conversation once, from the first of its queues that the viewer sees
 		return q.Entered && (q.OfQueues() || !slices.ContainsFunc(m.EarlierQueues, func(queue []byte) bool { return t.seen(id.FromBytes(queue)) }))
 	}
 	return m.Kind != Kind_ABANDONED || m.Value >= q.Short
 }
+
+// includesClass is the part of includes that is about the fields of classOf.
+func (t *Table) includesClass(m *Measurement) bool {
+	inbox := t.query.Inbox
+	return (!t.metric.policy || len(m.Policy) > 0) && (len(inbox) == 0 || bytes.Equal(inbox, m.Inbox))
+}
+
+// wants reports whether the answer may have rows of a group.
+func (x *Query) wants(key string) bool { return x.Key == nil || *x.Key == key }
+
+// isWeighted reports whether a measurement stands for as many as its value says, and for no conversation.
+func (x Kind) isWeighted() bool { return x == Kind_SOLVED || x == Kind_PROACTIVE_SHOWN }
 
 // OfQueues reports whether each row of the answer is about one queue.
 func (x *Query) OfQueues() bool { return len(x.Queue) > 0 || x.By == By_QUEUE }
@@ -217,11 +230,11 @@ func (t *Table) group(m *Measurement) string {
 }
 
 func (t *Table) count(conversation id.ID, from int64, key string, m *Measurement) {
-	if t.query.Key != nil && *t.query.Key != key {
+	if !t.query.wants(key) {
 		return
 	}
 	r := t.row(from, key)
-	if m.Kind == Kind_SOLVED || m.Kind == Kind_PROACTIVE_SHOWN { // has no conversation to name
+	if m.Kind.isWeighted() {
 		r.Count, r.Of = r.Count+uint64(m.Value), r.Of+uint64(m.Value)
 		return
 	}

@@ -59,13 +59,25 @@ func NewThresholds(c *centre.Config, past []*PastThreshold) Thresholds {
 }
 
 // At returns the longest wait in milliseconds that was in time in a queue when it ended at a time.
-func (t Thresholds) At(queue id.ID, at int64) int64 {
-	for _, p := range t.past[queue] {
+func (t Thresholds) At(queue id.ID, at int64) int64 { return t.of(queue).at(at) }
+
+// queueThresholds has those of one queue.
+type queueThresholds struct {
+	past    []*PastThreshold
+	present int64
+}
+
+func (t Thresholds) of(queue id.ID) queueThresholds {
+	return queueThresholds{t.past[queue], t.config.Queue(queue).ServiceLevelThreshold().Milliseconds()}
+}
+
+func (t queueThresholds) at(at int64) int64 {
+	for _, p := range t.past {
 		if at <= p.Until {
 			return p.Ms
 		}
 	}
-	return t.config.Queue(queue).ServiceLevelThreshold().Milliseconds()
+	return t.present
 }
 
 // threshold returns the threshold against which a wait counts. An imported one counts against that at its import, because the settings of
@@ -78,10 +90,14 @@ func (t *Table) threshold(m *Measurement) int64 {
 }
 
 // AddThreshold notes that the row has chats that were counted against a threshold. Zero changes nothing.
-func (x *Row) AddThreshold(ms int64) {
-	if x.Threshold == 0 {
-		x.Threshold = ms
-	} else if ms != 0 && ms != x.Threshold {
-		x.Threshold = severalThresholds
+func (x *Row) AddThreshold(ms int64) { x.Threshold = joinThresholds(x.Threshold, ms) }
+
+func joinThresholds(a, b int64) int64 {
+	switch {
+	case a == b, b == 0:
+		return a
+	case a == 0:
+		return b
 	}
+	return severalThresholds
 }

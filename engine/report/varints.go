@@ -20,3 +20,20 @@ func (v *varints) next() uint64 {
 	*v = data[size:]
 	return value
 }
+
+// nextBytes returns as many bytes as the next number says.
+func (v *varints) nextBytes() []byte {
+	size := v.next()
+	size = min(size, uint64(len(*v)))
+	data := (*v)[:size]
+	*v = (*v)[size:]
+	return data
+}
+
+// all returns the remaining numbers.
+func (v varints) all() (numbers []int64) {
+	for len(v) > 0 {
+		numbers = append(numbers, int64(v.next()))
+	}
+	return numbers
+}

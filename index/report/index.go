@@ -4,6 +4,7 @@ package report
 import (
 	"context"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"log/slog"
 	"time"
@@ -13,7 +14,6 @@ import (
 	"parley/cluster/feed"
 	"parley/engine/centre"
 	"parley/engine/id"
-	"parley/engine/report"
 	"parley/index/store"
 )
 
@@ -22,10 +22,10 @@ type Options struct {
 	Dir    string                // a folder of its own, created when missing
 	FS     vfs.FS                // nil: the machine's own
 	Log    string                // names the log that the index is derived from: an index of another log is rebuilt
-	Config func() *centre.Config // decides which queues an agent sees
+	Config func() *centre.Config // decides which queues an agent sees, and which attributes are kept
 	Logger *slog.Logger          // nil: discarded
 
-	// Now returns the time up to which the present activity of an agent counts, and before which periods have summaries.
+	// Now returns the time up to which the present activity of an agent counts.
 	Now func() time.Time
 	// CatchUp waits until the index has what this node has applied, or until ctx ends, and returns the shards that still lack something:
 	// Feed.CatchUp. nil: queries read the index as it is.
@@ -39,32 +39,36 @@ type Options struct {
 const Name = "reports"
 
 // format numbers the keys and values of the store, and the rules by which events are measured. An index of another format is rebuilt.
-const format = 7
+const format = 8
 
-// resetBatch is the number of conversations that are written together when a shard is read again.
-const resetBatch = 1000
+// resetBatch is the number of events that are written together when a shard is read again.
+const resetBatch = 50_000
 
 // The keys of the store: one of these bytes and the shard, followed by what is named here.
 const (
-	keyProgress    = 2 // conversation
-	keyMeasurement = 3 // kind, time, conversation or article, seq
-	keyLabels      = 4 // conversation: its present labels, if it has any
-	keyWorkload    = 5 // agent: report.Workload, with the newest part of the timeline
-	keyTimeline    = 6 // agent, time: the block of the timeline that ends then
+	keyProgress    = 2  // conversation: its ordinal and report.Progress
+	keyBlock       = 3  // kind, hour, number: a block of facts
+	keyTags        = 4  // number of the page: the present tags of its conversations
+	keyWorkload    = 5  // agent: report.Workload, with the newest part of the timeline
+	keyTimeline    = 6  // agent, time: the block of the timeline that ends then
+	keyCustomer    = 7  // contact: report.Customer
+	keyOrdinal     = 8  // ordinal: the id of the conversation
+	keyLastOrdinal = 9  // the highest ordinal
+	keyDictionary  = 10 // dimension, code: the value. It is of all shards, and is never dropped
 )
 
-// timeKey returns the key before which all measurements of a kind are older than at.
-func timeKey(shard uint16, kind report.Kind, at int64) []byte {
-	return binary.BigEndian.AppendUint64(store.Key(keyMeasurement, shard, byte(kind)), uint64(max(at, 0)))
+func numberedKey(kind byte, shard uint16, n uint32) []byte {
+	return binary.BigEndian.AppendUint32(store.Key(kind, shard), n)
 }
 
 // Index measures the conversations of all shards that this node holds. It implements feed.Index, whose methods are called by one
 // goroutine; Report is safe for concurrent use.
 type Index struct {
-	opts      Options
-	store     *store.Sharded
-	summaries summaries
-	edges     [id.MaxShards]edges
+	opts       Options
+	store      *store.Sharded
+	dictionary dictionary
+
+	unknownSince map[string]time.Time // by the key of an attribute that the configuration has lacked
 }
 
 var _ feed.Index = (*Index)(nil)
@@ -77,11 +81,15 @@ func Open(o Options) (*Index, error) {
 	if o.ClusterVersion == nil {
 		o.ClusterVersion = func() uint32 { return feed.Version }
 	}
-	s, err := store.OpenSharded(store.Options{Dir: o.Dir, FS: o.FS, Logger: o.Logger, Cache: 8 << 20, Stamp: fmt.Sprintf("reports %d of %s", format, o.Log)}, o.CatchUp)
+	s, err := store.OpenSharded(store.Options{Dir: o.Dir, FS: o.FS, Logger: o.Logger, Cache: 16 << 20, Stamp: fmt.Sprintf("reports %d of %s", format, o.Log)}, o.CatchUp)
 	if err != nil {
 		return nil, err
 	}
-	return &Index{opts: o, store: s}, nil
+	x := &Index{opts: o, store: s, unknownSince: map[string]time.Time{}}
+	if err := x.dictionary.read(s); err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return x, nil
 }
 
 // Close waits for reports and closes the store. The feed must have ended.
@@ -91,56 +99,39 @@ func (x *Index) Close() error { return x.store.Close() }
 func (x *Index) Name() string { return Name }
 
 // Kinds implements feed.Index.
-func (x *Index) Kinds() []id.Kind { return []id.Kind{id.Conversation, id.Articles, id.Agent} }
+func (x *Index) Kinds() []id.Kind {
+	return []id.Kind{id.Conversation, id.Articles, id.Agent, id.Contact}
+}
 
 // Cursor implements feed.Index.
 func (x *Index) Cursor(shard uint16) (uint64, error) { return x.store.Cursor(shard) }
 
-// Reset implements feed.Index. While there is no feed, only what is new is read of each conversation and agent.
+// Reset implements feed.Index. While there is no feed, only what is new is read of each entity.
 func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 	if x.opts.ClusterVersion() >= feed.Version {
 		if err := x.Drop(shard); err != nil {
 			return err
 		}
 	}
-	w, n := x.writer(shard), 0
-	for e, err := range at.Entities(id.Conversation) {
-		if err != nil {
-			return err
-		}
-		p, err := w.find(e.ID)
-		if err != nil {
-			return err
-		}
-		events, err := at.Events(e, p.Seq+1, 0)
-		if err != nil {
-			return err
-		}
-		if len(events) == 0 {
-			continue
-		}
-		if err := w.apply(e.ID, events); err != nil {
-			return err
-		}
-		if n++; n%resetBatch == 0 {
+	w, batched := x.writer(shard), 0
+	for _, kind := range x.Kinds() {
+		for e, err := range at.Entities(kind) {
+			if err != nil {
+				return err
+			}
+			n, err := w.catchUp(e, at)
+			if err != nil {
+				return err
+			}
+			batched += n + 1
+			if batched < resetBatch {
+				continue
+			}
 			if err := w.commit(0); err != nil {
 				return err
 			}
-			w = x.writer(shard)
+			w, batched = x.writer(shard), 0
 		}
-	}
-	for e, err := range at.Entities(id.Articles) {
-		if err != nil {
-			return err
-		}
-		events, err := at.Events(e, 1, 0)
-		if err != nil {
-			return err
-		}
-		w.withoutConversation(events)
-	}
-	if err := x.resetAgents(shard, at); err != nil {
-		return err
 	}
 	return w.commit(at.Index())
 }
@@ -149,16 +140,7 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 	w := x.writer(shard)
 	for _, c := range changes {
-		var err error
-		switch c.Entity.Kind {
-		case id.Articles:
-			w.withoutConversation(c.Events)
-		case id.Agent:
-			err = w.worked(c.Entity.ID, c.Events)
-		default:
-			err = w.apply(c.Entity.ID, c.Events)
-		}
-		if err != nil {
+		if err := w.follow(c.Entity, c.Events); err != nil {
 			return err
 		}
 	}
@@ -166,8 +148,4 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 }
 
 // Drop implements feed.Index.
-func (x *Index) Drop(shard uint16) error {
-	defer x.summaries.clear()
-	defer x.edges[shard].clear()
-	return x.store.Drop(shard, keyTimeline)
-}
+func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyLastOrdinal) }

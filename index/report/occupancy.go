@@ -20,8 +20,8 @@ const blockChanges = 32
 // workloadKinds are the events of agents that matter to occupancy.
 var workloadKinds = feed.EventKinds(&agt.Event{}, "presence_set", "went_offline", "reserved", "confirmed", "released", "wrap_up_ended")
 
-// blockKey returns the key of the block whose last activity ends at a time.
-func blockKey(shard uint16, agent id.ID, end int64) []byte {
+// timelineKey returns the key of the block whose last activity ends at a time.
+func timelineKey(shard uint16, agent id.ID, end int64) []byte {
 	return binary.BigEndian.AppendUint64(store.Key(keyTimeline, shard, agent[:]...), uint64(max(end, 0)))
 }
 
@@ -59,84 +59,70 @@ func (w *writer) worked(agent id.ID, events []journal.Event) error {
 	return nil
 }
 
-// resetAgents reads the events of agents that the index lacks. It writes each agent at once, because years of work take much memory.
-func (x *Index) resetAgents(shard uint16, at feed.Pinned) error {
-	for e, err := range at.Entities(id.Agent) {
-		if err != nil {
-			return err
-		}
-		w := x.writer(shard)
-		load, err := w.workload(e.ID)
-		if err != nil {
-			return err
-		}
-		events, err := at.Events(e, load.Seq+1, 0)
-		if err != nil {
-			return err
-		}
-		if len(events) == 0 {
-			continue
-		}
-		if err := w.worked(e.ID, events); err != nil {
-			return err
-		}
-		load.Seq = events[len(events)-1].Seq
-		if err := w.commit(0); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // putWorkloads writes the workloads, and moves full blocks out of their timelines. The last change stays, because its end is not known.
 func (w *writer) putWorkloads(b *store.Batch) {
 	for agent, load := range w.workloads {
 		for line := load.Timeline; len(line.GetTimes()) > blockChanges; {
-			block, _ := (&report.Timeline{Times: line.Times[:blockChanges], Activities: line.Activities[:blockChanges]}).MarshalVT() // has no error
+			block := (&report.Timeline{Times: line.Times[:blockChanges], Activities: line.Activities[:blockChanges]}).Pack()
 			line.Times, line.Activities = line.Times[blockChanges:], line.Activities[blockChanges:]
-			b.Set(blockKey(w.shard, agent, line.Times[0]), block)
+			b.Set(timelineKey(w.shard, agent, line.Times[0]), block)
 		}
-		value, _ := load.MarshalVT()
+		value, _ := load.MarshalVT() // has no error
 		b.Set(store.Key(keyWorkload, w.shard, agent[:]...), value)
 	}
 }
 
 // countAgents counts the time of a shard's agents whom the viewer supervises.
-func (x *Index) countAgents(held *store.Query, shard uint16, q *report.Query, table *report.Table) error {
+func (x *Index) countAgents(view *store.View, shard uint16, q *report.Query, table *report.Table) error {
 	config, viewer, now := x.opts.Config(), id.FromBytes(q.Viewer), x.opts.Now().UnixMilli()
-	for e, err := range held.Prefix(store.Key(keyWorkload, shard)) {
-		if err != nil || table.Len() > q.RowLimit() {
+	workloads := map[id.ID][]byte{}
+	var agents []id.ID // ascending, as their timelines are stored
+	for e, err := range view.Range(store.Key(keyWorkload, shard), store.Key(keyWorkload, shard+1)) {
+		if err != nil {
 			return err
 		}
 		agent := id.FromBytes(e.Key[len(e.Key)-16:])
-		if !config.Supervises(viewer, agent) {
-			continue
+		if config.Supervises(viewer, agent) {
+			agents = append(agents, agent)
+			workloads[agent] = slices.Clone(e.Value)
 		}
-		if err := table.AddAgent(agent, now, func() (*report.Timeline, error) { return timelineOf(held, shard, agent, e.Value, q.Bounds) }); err != nil {
+	}
+	reader := timelineReader{view: view, shard: shard, bounds: q.Bounds}
+	for _, agent := range agents {
+		err := table.AddAgent(agent, now, func() (*report.Timeline, error) { return reader.read(agent, workloads[agent]) })
+		if err != nil || table.Len() > q.RowLimit() {
 			return err
 		}
 	}
 	return nil
 }
 
-// timelineOf returns the part of an agent's timeline that covers the bounds. Blocks that were written after the workload was read are
-// left out, because the workload still has their changes.
-func timelineOf(held *store.Query, shard uint16, agent id.ID, workload []byte, bounds []int64) (*report.Timeline, error) {
+// timelineReader reads the parts of timelines that cover some bounds.
+type timelineReader struct {
+	view   *store.View
+	shard  uint16
+	bounds []int64
+	line   report.Timeline
+}
+
+// read returns the timeline of an agent. It is valid until the next call.
+func (r *timelineReader) read(agent id.ID, workload []byte) (*report.Timeline, error) {
 	var load report.Workload
 	if err := load.UnmarshalVT(workload); err != nil {
 		return nil, err
 	}
-	recent := load.Timeline
-	if len(recent.GetTimes()) == 0 || recent.Times[0] <= bounds[0] {
+	recent, line := load.Timeline, &r.line
+	if len(recent.GetTimes()) == 0 || recent.Times[0] <= r.bounds[0] {
 		return recent, nil
 	}
-	line := &report.Timeline{}
-	for e, err := range held.Range(blockKey(shard, agent, bounds[0]+1), blockKey(shard, agent, recent.Times[0]+1)) {
-		if err == nil {
-			err = line.UnmarshalVT(e.Value) // appends
+	line.Times, line.Activities = line.Times[:0], line.Activities[:0]
+	for e, err := range r.view.Range(timelineKey(r.shard, agent, r.bounds[0]+1), timelineKey(r.shard, agent, recent.Times[0]+1)) {
+		if err != nil {
+			return nil, err
 		}
-		if err != nil || line.Times[len(line.Times)-1] >= bounds[len(bounds)-1] {
-			return line, err
+		line.AppendPacked(e.Value)
+		if line.Times[len(line.Times)-1] >= r.bounds[len(r.bounds)-1] {
+			return line, nil
 		}
 	}
 	line.Times, line.Activities = append(line.Times, recent.Times...), append(line.Activities, recent.Activities...)

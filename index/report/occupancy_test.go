@@ -182,35 +182,3 @@ func TestNoTimeCountsTwiceAfterAClockWasSetBack(t *testing.T) {
 		t.Errorf("got %v, %v; want 40 minutes", got, err)
 	}
 }
-
-// BenchmarkOccupancy asks one node for 30 days of 5,000 agents, who each have 40 chats a day and are idle between them.
-func BenchmarkOccupancy(b *testing.B) {
-	const agents, days, chats = 5000, 30, 40
-	l := &agentLog{}
-	for day := range days {
-		at, r := firstDay.AddDate(0, 0, day), id.ID{1}.Bytes()
-		l.write(at, presenceSet(agt.Presence_ACCEPTING))
-		for range chats {
-			l.write(at.Add(time.Minute), &agt.Event{Body: &agt.Event_Reserved{Reserved: &agt.Reserved{R: r}}})
-			l.write(at.Add(time.Minute), &agt.Event{Body: &agt.Event_Confirmed{Confirmed: &agt.Confirmed{R: r}}})
-			at = at.Add(12 * time.Minute)
-			l.write(at, &agt.Event{Body: &agt.Event_Released{Released: &agt.Released{R: r}}})
-		}
-		l.write(at, presenceSet(agt.Presence_BREAK))
-	}
-	now := firstDay.AddDate(0, 0, days)
-	x, _ := openOccupancy(b, vfs.Default, config, func() time.Time { return now })
-	for n := range agents {
-		agent := id.Ref{Kind: id.Agent, ID: id.ID{1, byte(n >> 8), byte(n)}}
-		if err := x.Apply(1, uint64(n+1), []feed.Change{{Entity: agent, Events: l.events}}); err != nil {
-			b.Fatal(err)
-		}
-	}
-	q := &figures.Query{Metric: "occupancy", Viewer: supervisor.Bytes(), Shards: []uint32{1}}
-	q.Bounds, _ = figures.Bounds(firstDay, now, "hour", time.UTC)
-	for b.Loop() {
-		if got, err := x.Report(b.Context(), q); err != nil || len(got.Rows) != days*8 || got.Rows[0].Count != agents*55*60_000 {
-			b.Fatal(got, err)
-		}
-	}
-}

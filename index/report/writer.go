@@ -2,7 +2,6 @@ package report
 
 import (
 	"encoding/binary"
-	"slices"
 
 	"parley/cluster/feed"
 	"parley/cluster/journal"
@@ -16,50 +15,124 @@ import (
 
 // writer collects what some events change in a shard.
 type writer struct {
-	x        *Index
-	shard    uint16
-	progress map[id.ID]*report.Progress
-	changed  map[id.ID]bool
-	labelled map[id.ID]bool // before
-	measured []measurement
+	x     *Index
+	shard uint16
 
+	progress  map[id.ID]*progress        // by conversation
+	customers map[id.ID]*report.Customer // by contact
 	workloads map[id.ID]*report.Workload // by agent
+	facts     map[hour][]report.Fact
+
+	lastOrdinal uint32  // in the store; read when the first new one is needed
+	numbered    []id.ID // those that get the next ordinals
 }
 
-type measurement struct {
-	conversation id.ID
-	*report.Measurement
+// progress is what is known of a conversation.
+type progress struct {
+	report.Progress
+	ordinal           uint32 // 0 = it has none yet
+	changed, retagged bool
 }
 
 func (x *Index) writer(shard uint16) *writer {
-	return &writer{x: x, shard: shard, progress: map[id.ID]*report.Progress{}, changed: map[id.ID]bool{}, labelled: map[id.ID]bool{},
-		workloads: map[id.ID]*report.Workload{}}
+	return &writer{
+		x: x, shard: shard, facts: map[hour][]report.Fact{},
+		progress: map[id.ID]*progress{}, customers: map[id.ID]*report.Customer{}, workloads: map[id.ID]*report.Workload{},
+	}
+}
+
+// follow measures events of an entity.
+func (w *writer) follow(entity id.Ref, events []journal.Event) error {
+	switch entity.Kind {
+	case id.Articles:
+		return w.withoutConversation(entity.ID, events)
+	case id.Agent:
+		return w.worked(entity.ID, events)
+	case id.Contact:
+		return w.visited(entity.ID, events)
+	}
+	return w.apply(entity.ID, events)
+}
+
+// catchUp measures the events of an entity that the index lacks, and returns their number.
+func (w *writer) catchUp(entity id.Ref, at feed.Pinned) (int, error) {
+	known, err := w.lastSeq(entity)
+	if err != nil {
+		return 0, err
+	}
+	events, err := at.Events(entity, known+1, 0)
+	if err != nil {
+		return 0, err
+	}
+	return len(events), w.follow(entity, events)
+}
+
+// lastSeq returns the seq of the last event of an entity that has mattered to the index.
+func (w *writer) lastSeq(entity id.Ref) (uint64, error) {
+	switch entity.Kind {
+	case id.Agent:
+		load, err := w.workload(entity.ID)
+		return load.Seq, err
+	case id.Contact:
+		customer, err := w.customer(entity.ID)
+		return customer.Seq, err
+	}
+	p, err := w.find(entity.ID)
+	return p.Seq, err
 }
 
 // find returns what is known of a conversation, which is nothing for a new one.
-func (w *writer) find(conversation id.ID) (*report.Progress, error) {
-	if p := w.progress[conversation]; p != nil {
-		return p, nil
+func (w *writer) find(conversation id.ID) (*progress, error) {
+	if w.progress[conversation] != nil {
+		return w.progress[conversation], nil
 	}
-	p := &report.Progress{}
+	p := &progress{}
 	data, err := w.x.store.Get(store.Key(keyProgress, w.shard, conversation[:]...))
-	if err == nil {
-		err = p.UnmarshalVT(data)
+	if len(data) > 0 {
+		p.ordinal = binary.BigEndian.Uint32(data)
+		err = p.UnmarshalVT(data[4:])
 	}
-	w.progress[conversation], w.labelled[conversation] = p, len(p.Labels) > 0
+	w.progress[conversation] = p
 	return p, err
+}
+
+// touch notes that the progress of a conversation has to be written, with an ordinal.
+func (w *writer) touch(conversation id.ID, p *progress) (err error) {
+	p.changed = true
+	if p.ordinal == 0 {
+		p.ordinal, err = w.number(conversation)
+	}
+	return err
+}
+
+// number gives a conversation the next ordinal of the shard.
+func (w *writer) number(conversation id.ID) (uint32, error) {
+	if len(w.numbered) == 0 {
+		data, err := w.x.store.Get(store.Key(keyLastOrdinal, w.shard))
+		if err != nil {
+			return 0, err
+		}
+		if data != nil {
+			w.lastOrdinal = binary.BigEndian.Uint32(data)
+		}
+	}
+	w.numbered = append(w.numbered, conversation)
+	return w.lastOrdinal + uint32(len(w.numbered)), nil
+}
+
+func (w *writer) add(ordinal uint32, m *report.Measurement) {
+	h := hourOf(m.Kind, m.At)
+	w.facts[h] = append(w.facts[h], w.x.dictionary.Fact(ordinal, m))
 }
 
 var postedKind = feed.EventKinds(&conv.Event{}, "posted")[0]
 
+// apply measures events of a conversation.
 func (w *writer) apply(conversation id.ID, events []journal.Event) error {
 	for _, raw := range events {
 		h := feed.HeaderOf(raw)
 		if h.Kind == postedKind && !h.By.IsStaff() {
 			continue
-		}
-		if raw.Seq == 1 && !h.Erased && w.progress[conversation] == nil { // a new conversation is not in the store
-			w.progress[conversation] = &report.Progress{}
 		}
 		p, err := w.find(conversation)
 		if err != nil {
@@ -73,19 +146,42 @@ func (w *writer) apply(conversation id.ID, events []journal.Event) error {
 			w.x.opts.Logger.Warn("an event cannot be decoded, and the reports ignore it", "conversation", conversation.String(), "seq", raw.Seq, "err", err)
 			continue
 		}
-		measured, changed := p.Apply(&e)
-		if changed {
-			w.changed[conversation] = true
-		}
-		for _, m := range measured {
-			w.measured = append(w.measured, measurement{conversation, m})
+		if err := w.measure(conversation, p, &e); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-// withoutConversation measures events of the knowledge base.
-func (w *writer) withoutConversation(events []journal.Event) {
+func (w *writer) measure(conversation id.ID, p *progress, e *event.Event) error {
+	body, _ := e.Body.(*conv.Event)
+	if body.GetAttributesSet() != nil {
+		if err := w.x.keepGroupings(body.GetAttributesSet()); err != nil {
+			return err
+		}
+	}
+	measured, changed := p.Apply(e)
+	if !changed {
+		return nil
+	}
+	if err := w.touch(conversation, p); err != nil {
+		return err
+	}
+	if body.GetAttributesSet() != nil || body.GetLabelled() != nil || body.GetErased() != nil {
+		p.retagged = true
+	}
+	for _, m := range measured {
+		w.add(p.ordinal, m)
+	}
+	return nil
+}
+
+// withoutConversation measures events of the knowledge base. Its entity has an ordinal, as a conversation has.
+func (w *writer) withoutConversation(entity id.ID, events []journal.Event) error {
+	p, err := w.find(entity)
+	if err != nil {
+		return err
+	}
 	for _, raw := range events {
 		e, err := event.Decode(raw.Data, func() event.Message { return &art.Event{} })
 		if err != nil {
@@ -93,30 +189,72 @@ func (w *writer) withoutConversation(events []journal.Event) {
 			continue
 		}
 		for _, one := range report.WithoutConversation(&e) {
-			w.measured = append(w.measured, measurement{one.Conversation, one.Measured[0]})
+			p.Seq = max(p.Seq, e.Seq)
+			if err := w.touch(entity, p); err != nil {
+				return err
+			}
+			w.add(p.ordinal, one.Measured[0])
 		}
 	}
+	return nil
 }
 
 // commit writes everything in one step, with the log index that the shard has reached; 0 = it has not reached one yet.
 func (w *writer) commit(upTo uint64) error {
 	b := w.x.store.Batch()
-	for _, m := range w.measured {
-		at := append(timeKey(w.shard, m.Kind, m.At), m.conversation[:]...)
-		value, _ := m.MarshalVT() // has no error
-		b.Set(binary.BigEndian.AppendUint64(at, m.Seq), value)
+	for h, facts := range w.facts {
+		blocks := hourWriter{hour: h, store: w.x.store, shard: w.shard}
+		b.Fail(blocks.put(b, facts))
 	}
-	for c := range w.changed {
-		value, _ := w.progress[c].MarshalVT()
-		b.Set(store.Key(keyProgress, w.shard, c[:]...), value)
-		if labels := w.progress[c].Labels; len(labels) > 0 {
-			b.Set(store.Key(keyLabels, w.shard, c[:]...), slices.Concat(labels...))
-		} else if w.labelled[c] {
-			b.Delete(store.Key(keyLabels, w.shard, c[:]...))
+	b.Fail(w.putTags(b))
+	w.putConversations(b)
+	w.putCustomers(b)
+	w.putWorkloads(b)
+	w.x.dictionary.put(b)
+	err := w.x.store.CommitUpTo(b, w.shard, upTo)
+	if err == nil {
+		w.x.dictionary.committed()
+	}
+	return err
+}
+
+func (w *writer) putConversations(b *store.Batch) {
+	for conversation, p := range w.progress {
+		if p.changed {
+			value, _ := p.MarshalVT() // has no error
+			b.Set(store.Key(keyProgress, w.shard, conversation[:]...), append(binary.BigEndian.AppendUint32(nil, p.ordinal), value...))
 		}
 	}
-	w.putWorkloads(b)
-	defer w.x.edges[w.shard].invalidate(w.measured)
-	defer w.x.summaries.invalidate(w.measured)
-	return w.x.store.CommitUpTo(b, w.shard, upTo)
+	last := w.lastOrdinal
+	for _, conversation := range w.numbered {
+		last++
+		b.Set(numberedKey(keyOrdinal, w.shard, last), conversation[:])
+	}
+	if len(w.numbered) > 0 {
+		b.Set(store.Key(keyLastOrdinal, w.shard), binary.BigEndian.AppendUint32(nil, last))
+	}
+}
+
+// putTags writes the pages of the conversations whose labels or attributes have changed.
+func (w *writer) putTags(b *store.Batch) error {
+	pages := map[uint32]map[uint32]report.Tags{}
+	for _, p := range w.progress {
+		if !p.retagged {
+			continue
+		}
+		n := p.ordinal / report.TagPageSize
+		if pages[n] == nil {
+			pages[n] = map[uint32]report.Tags{}
+		}
+		pages[n][p.ordinal] = report.TagsOf(id.ListFromBytes(p.Labels), p.Attributes)
+	}
+	for n, changed := range pages {
+		key := numberedKey(keyTags, w.shard, n)
+		page, err := w.x.store.Get(key)
+		if err != nil {
+			return err
+		}
+		b.Set(key, w.x.dictionary.SetTags(page, changed))
+	}
+	return nil
 }

@@ -171,6 +171,9 @@ func (b *Batch) DeletePrefix(prefix []byte) {
 	b.err = errors.Join(b.err, b.batch.DeleteRange(prefix, after(prefix), nil))
 }
 
+// Fail makes the commit return an error and write nothing. A nil error changes nothing.
+func (b *Batch) Fail(err error) { b.err = errors.Join(b.err, err) }
+
 // Commit returns once the changes are on disk.
 func (b *Batch) Commit() error { return b.commit(pebble.Sync) }
 

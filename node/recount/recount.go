@@ -18,6 +18,7 @@ import (
 	"parley/engine/msg/agt"
 	"parley/engine/msg/art"
 	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
 	"parley/engine/org"
 	"parley/engine/report"
 	"parley/gateway/protocol"
@@ -28,7 +29,7 @@ import (
 // Query selects figures. Its fields are those of the command report, except as noted.
 type Query struct {
 	Metric        string // empty: all figures that can be grouped by By
-	By            string
+	By, Attribute string
 	Since, Until  string // a day in the centre's time zone, or a time as in RFC 3339; empty: the beginning, and now
 	Interval      string
 	Within, Short time.Duration
@@ -59,7 +60,7 @@ func Figures(store *journal.Store, q Query, now time.Time) (figures []*protocol.
 		if q.Metric != "" && q.Metric != m.Name || q.Metric == "" && !m.Groups(reports.Groups[q.By]) {
 			continue
 		}
-		asked := &protocol.Report{Metric: m.Name, By: q.By, Since: since.UnixMilli(), Until: until.UnixMilli(), Interval: q.Interval,
+		asked := &protocol.Report{Metric: m.Name, By: q.By, Attribute: q.Attribute, Since: since.UnixMilli(), Until: until.UnixMilli(), Interval: q.Interval,
 			WithinMS: q.Within.Milliseconds(), ShortMS: q.Short.Milliseconds(), BusinessHours: q.BusinessHours}
 		figure, refused := reports.Count(asked, centre, now, func(checked *report.Query) (*report.Answer, bool) {
 			scope := report.Scope{Config: centre, Zone: zone.OrUTC}
@@ -138,11 +139,16 @@ func dayIn(c *centre.Config, text string, or time.Time) (time.Time, error) {
 	return t, nil
 }
 
-// recountAll reads all events of all conversations and of the knowledge base. partial reports that the folder does not contain all shards.
+// recountAll reads all events of all conversations and contacts, and of the knowledge base. partial reports that the folder does not contain all shards.
 func recountAll(store *journal.Store) (all []report.Recounted, partial bool, err error) {
 	partial, err = eachEntity(store, id.Conversation, func() event.Message { return &conv.Event{} }, func(conversation id.ID, events []event.Event) {
-		measured, labels := report.Recount(events)
-		all = append(all, report.Recounted{Conversation: conversation, Measured: measured, Labels: labels})
+		all = append(all, report.RecountConversation(conversation, events))
+	})
+	if err != nil {
+		return nil, false, err
+	}
+	_, err = eachEntity(store, id.Contact, func() event.Message { return &ctc.Event{} }, func(_ id.ID, events []event.Event) {
+		all = append(all, report.RecountContact(events)...)
 	})
 	if err != nil {
 		return nil, false, err

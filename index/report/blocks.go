@@ -1,0 +1,173 @@
+package report
+
+import (
+	"encoding/binary"
+	"math"
+	"slices"
+	"time"
+
+	"parley/engine/report"
+	"parley/index/store"
+)
+
+const (
+	hourMS = int64(time.Hour / time.Millisecond)
+	// tailFacts is the size at which a tail is sealed. Each write replaces the tail of its hour.
+	tailFacts = 48
+	// blockFacts is the size of a full block. Sealing replaces the last block of the hour unless that is full.
+	blockFacts = 2048
+)
+
+// hour identifies the facts of one kind in one hour. Its block number 0 is the tail, which takes new facts.
+// The others are sealed. No fact is in two blocks, but their times can overlap.
+type hour struct {
+	kind report.Kind
+	n    int64 // since 1970
+}
+
+func hourOf(kind report.Kind, at int64) hour { return hour{kind, max(at, 0) / hourMS} }
+
+// key returns the prefix of the hour's blocks.
+func (h hour) key(shard uint16) []byte {
+	return binary.BigEndian.AppendUint64(store.Key(keyBlock, shard, byte(h.kind)), uint64(h.n))
+}
+
+func (h hour) blockKey(shard uint16, n int) []byte {
+	return binary.BigEndian.AppendUint32(h.key(shard), uint32(n))
+}
+
+// A stored block begins with the time of the newest sealed fact of its hour, which only that of a tail keeps
+// up to date. A later fact replaces no sealed one.
+const headerBytes = 8
+
+func encodeBlock(sealedUntil int64, facts []report.Fact) []byte {
+	header := binary.BigEndian.AppendUint64(make([]byte, 0, 96+24*len(facts)), uint64(sealedUntil))
+	return report.AppendBlock(header, facts)
+}
+
+// readBlock makes b a view of a stored block. Errors: report.ErrBlock.
+func readBlock(b *report.Block, data []byte) (sealedUntil int64, err error) {
+	if len(data) < headerBytes {
+		return 0, report.ErrBlock
+	}
+	return int64(binary.BigEndian.Uint64(data)), b.Read(data[headerBytes:])
+}
+
+// hourWriter adds facts to the blocks of an hour.
+type hourWriter struct {
+	hour
+	store *store.Sharded
+	shard uint16
+
+	tail        []report.Fact
+	sealedUntil int64
+	sealed      []*report.Block       // read when they are needed
+	changed     map[int][]report.Fact // by the index in sealed
+}
+
+// put writes facts, of which later ones replace earlier ones. Errors: those of the store, and report.ErrBlock.
+func (w *hourWriter) put(b *store.Batch, facts []report.Fact) error {
+	if err := w.readTail(); err != nil {
+		return err
+	}
+	isLate := slices.ContainsFunc(facts, func(f report.Fact) bool { return f.At() <= w.sealedUntil })
+	if isLate || len(w.tail)+len(facts) >= tailFacts {
+		if err := w.readSealed(); err != nil {
+			return err
+		}
+	}
+	for _, f := range facts {
+		if f.At() > w.sealedUntil || !w.replaceSealed(f) {
+			w.tail = append(w.tail, f)
+		}
+	}
+	w.tail = latest(w.tail)
+	if len(w.tail) >= tailFacts {
+		w.seal()
+	}
+	for n, facts := range w.changed {
+		b.Set(w.blockKey(w.shard, n+1), encodeBlock(0, facts))
+	}
+	b.Set(w.blockKey(w.shard, 0), encodeBlock(w.sealedUntil, w.tail))
+	return nil
+}
+
+func (w *hourWriter) readTail() error {
+	w.sealedUntil = math.MinInt64
+	data, err := w.store.Get(w.blockKey(w.shard, 0))
+	if data == nil {
+		return err
+	}
+	var tail report.Block
+	w.sealedUntil, err = readBlock(&tail, data)
+	if err == nil {
+		w.tail = tail.Facts()
+	}
+	return err
+}
+
+func (w *hourWriter) readSealed() error {
+	w.changed = map[int][]report.Fact{}
+	if w.sealedUntil == math.MinInt64 {
+		return nil
+	}
+	for e, err := range w.store.Range(w.blockKey(w.shard, 1), w.blockKey(w.shard, math.MaxInt32)) {
+		block := &report.Block{}
+		if err == nil {
+			_, err = readBlock(block, slices.Clone(e.Value))
+		}
+		if err != nil {
+			return err
+		}
+		w.sealed = append(w.sealed, block)
+	}
+	return nil
+}
+
+// change returns the facts of a sealed block, which will be written again.
+func (w *hourWriter) change(n int) []report.Fact {
+	if w.changed[n] == nil {
+		w.changed[n] = w.sealed[n].Facts()
+	}
+	return w.changed[n]
+}
+
+// replaceSealed reports whether the fact has replaced a sealed one.
+func (w *hourWriter) replaceSealed(f report.Fact) bool {
+	for n, block := range w.sealed {
+		row, found := block.Find(f)
+		if found {
+			w.change(n)[row] = f
+			return true
+		}
+	}
+	return false
+}
+
+// seal moves the tail into the last block, and into new ones when that is full.
+func (w *hourWriter) seal() {
+	w.sealedUntil = max(w.sealedUntil, w.tail[len(w.tail)-1].At())
+	n, facts := len(w.sealed), w.tail
+	if n > 0 && w.sealed[n-1].Len() < blockFacts {
+		n--
+		facts = append(w.change(n), facts...)
+		slices.SortFunc(facts, report.CompareFacts)
+	}
+	for part := range slices.Chunk(facts, blockFacts) {
+		w.changed[n] = part
+		n++
+	}
+	w.tail = nil
+}
+
+// latest sorts facts, and keeps the last of those that are equal.
+func latest(facts []report.Fact) []report.Fact {
+	slices.SortStableFunc(facts, report.CompareFacts)
+	kept := facts[:0]
+	for n, f := range facts {
+		if n+1 == len(facts) || report.CompareFacts(f, facts[n+1]) != 0 {
+			kept = append(kept, f)
+		}
+	}
+	return kept
+}
