@@ -60,7 +60,8 @@ func (p *Period) EstimateAgents(saved *centre.Config, yield func() error) (seen 
 			return nil, err
 		}
 		slices.SortStableFunc(holds, func(a, b pastHold) int { return cmp.Compare(a.offered, b.offered) })
-		a := &pastAgent{account: agent, limit: estimateLimit(holds), queues: estimateQueues(holds, saved.Agent(agent), volume, total)}
+		a := &pastAgent{account: agent, queues: estimateQueues(holds, saved.Agent(agent), volume, total)}
+		a.limit = estimateLimit(holds, a.queues, waits)
 		// One who has also worked in parley keeps the recorded states and the saved settings for that work, and is a second agent for the import.
 		if slices.ContainsFunc(p.States[agent], func(s *audit.State) bool { return s.Presence != agt.Presence_OFFLINE }) {
 			agent[0] = ^agent[0]

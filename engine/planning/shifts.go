@@ -87,21 +87,6 @@ func (s span) join(other span) span {
 	return span{min(s.from, other.from), max(s.to, other.to)}
 }
 
-// estimateLimit returns how many chats an agent held at once. It ignores one chat in fifty, and overlaps of a second, which come from
-// rounded times. The holds are in order of their beginning.
-func estimateLimit(holds []pastHold) int {
-	var ends []int64 // sorted
-	var counts []int
-	for _, h := range holds {
-		ended, _ := slices.BinarySearch(ends, h.from+1000+1)
-		n, _ := slices.BinarySearch(ends[ended:], h.to)
-		ends = slices.Insert(ends[ended:], n, h.to)
-		counts = append(counts, len(ends))
-	}
-	slices.Sort(counts)
-	return counts[len(counts)-1-len(counts)/50]
-}
-
 // gap is the time in which a slot of an agent was free before a chat took it.
 type gap struct {
 	before, after pastHold
@@ -127,6 +112,9 @@ func (a *pastAgent) gaps(holds []pastHold, waits backlog) (gaps []gap) {
 		g.away = g.away.join(span{idle + shiftMargin, h.offered - shiftMargin})
 		gaps = append(gaps, g)
 		assigned, idle = h.offered, max(idle, h.to)
+		if h.to < slots[0].to { // an overlap beyond the limit frees no slot
+			continue
+		}
 		n, _ := slices.BinarySearchFunc(slots[1:], h.to, func(s pastHold, end int64) int { return cmp.Compare(s.to, end) })
 		slots = slices.Insert(slots[1:], n, h)
 	}
