@@ -34,6 +34,7 @@ type Forecast struct {
 	Days         int       // of that history, without those that are left out
 	Unusual      []UnusualDay
 	Change       *LevelChange // nil if there was none
+	Recent       float64      // factor by which the last seven days scale the forecast; 1 if they do not
 
 	all, used []pastDay
 	model     *model
@@ -60,6 +61,8 @@ func forecastFrom(all []pastDay) *Forecast {
 	f.Change = adjustToChange(days)
 	f.used, f.Unusual = withoutUnusual(days)
 	f.Days, f.model = len(f.used), fit(f.used)
+	f.Recent = recentLevel(f.used, f.model)
+	f.model.scale(f.Recent)
 	return f
 }
 
@@ -131,6 +134,14 @@ func fit(days []pastDay) *model {
 		}
 	}
 	return m
+}
+
+func (m *model) scale(factor float64) {
+	for weekday := range m {
+		for i := range m[weekday] {
+			m[weekday][i] *= factor
+		}
+	}
 }
 
 // profile has the share of each interval in the arrivals of a day.

@@ -47,6 +47,11 @@ func TestForecastOfUnevenHistories(t *testing.T) {
 		{"a rise that has lasted for five days", daily(days(23, 4), days(5, 40)), forty, nil, 10},
 		{"a rise that has lasted for 17 days", daily(days(11, 20), days(17, 40)), forty, nil, 2},
 		{"a lasting fall", daily(days(21, 160), days(7, 40)), forty, nil, 0.25},
+		{"a fall by a quarter for a week", daily(days(21, 160), days(7, 120)), "[120 120 120 120 120 120 120]", nil, 0},
+		{"a rise by a third for a week", daily(days(21, 120), days(7, 160)), "[160 160 160 160 160 160 160]", nil, 0},
+		{"a fall by a tenth for a week", daily(days(21, 400), days(7, 360)), "[390 390 390 390 390 390 390]", nil, 0},
+		{"three busy days", daily(days(25, 100), days(3, 200)), "[100 100 100 100 125 125 125]", nil, 0},
+		{"a fall that chance explains", daily(days(21, 8), days(7, 6)), "[8 8 8 8 8 8 8]", nil, 0},
 		{"an import, and trial chats since", daily(days(28, 40), days(7, 0, 1)), forty, nil, 0},
 		{"an import, a pause and two days of work", daily(days(28, 40), days(14, 0), days(2, 40)), forty, nil, 0},
 		{"one day, four weeks ago", daily(days(1, 4), days(27, 0)), "[4 4 4 4 4 4 4]", nil, 0},
@@ -73,6 +78,18 @@ func TestForecastOfUnevenHistories(t *testing.T) {
 	}
 	if planning.NewForecast(daily(days(9, 0))) != nil {
 		t.Error("there is a forecast without arrivals")
+	}
+}
+
+// The weeks have the volumes of a real centre's August.
+func TestForecastFollowsAFallByAQuarter(t *testing.T) {
+	var past []planning.Count
+	for _, volume := range []int{8900, 11_700, 10_300, 8100} {
+		past = append(past, daily(slices.Repeat([]int{volume / 7}, len(past)/48+7))[len(past):]...)
+	}
+	f := planning.NewForecast(past)
+	if got := f.Arrivals(firstMonday.Add(10 * time.Hour)); math.Round(got) != 8100/7 || math.Round(100*f.Recent) != 83 {
+		t.Errorf("%.0f chats a day, scaled by %.2f", got, f.Recent)
 	}
 }
 
