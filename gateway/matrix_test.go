@@ -18,7 +18,7 @@ import (
 var allowed = map[string]string{
 	"start": "c", "ticket": "casd", "live": "c", "send": "casd", "end": "c", "give_email": "c", "rate": "c", "note": "asd", "accept": "asd", "decline": "asd", "resolve": "asd", "reopen": "asd",
 	"unassign": "asd", "transfer": "asd", "invite": "asd", "leave": "asd", "set_status": "asd", "set_priority": "asd", "set_skills": "asd", "why": "sd", "mute": "asd", "unmute": "asd", "pick": "asd", "assign": "asd", "presence": "asd", "sign_out": "asd", "history": "casd", "view": "asd", "find": "asd", "card": "asd", "list": "asd", "report": "sd", "states": "sd", "search": "asd",
-	"reports": "sd", "what_if": "sd", "staffing": "sd",
+	"reports": "sd", "what_if": "sd", "staffing": "sd", "intraday": "sd",
 	"delete": "sd", "restore": "sd", "erase": "sd", "erasures": "sd",
 	"open": "asd", "close": "asd", "watch": "asd", "unwatch": "asd", "subscribe": "asd", "unsubscribe": "asd", "marks": "casd", "typing": "casd", "peek": "c", "viewing": "asd", "visit": "c", "delete_message": "casd", "redact_message": "asd", "read_mention": "asd", "exported": "asd", "ping": "casd",
 	"put_settings": "d", "put_pool": "d", "put_queue": "sd", "put_member": "sd", "shut_queue": "sd", "make_display": "sd", "displays": "sd", "end_display": "sd", "put_inbox": "d", "put_agent": "d", "config": "asd", "short_config": "asd", "agents": "asd", "audit": "d", "issue_link": "d", "set_password": "asd",
@@ -189,6 +189,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.WhatIf{} // the rig has no indexes, so both are refused as invalid
 	case "staffing":
 		return protocol.Staffing{}
+	case "intraday":
+		return protocol.Intraday{}
 	case "offers":
 		return protocol.Offers{Agent: ana, Until: 1}
 	case "card":

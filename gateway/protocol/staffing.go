@@ -1,8 +1,9 @@
 package protocol
 
-// Staffing asks how many agents a queue needs next week. docs/guides/simulation.md describes the method.
+// Staffing asks how many agents a queue needs in a week. docs/reference/simulate.md describes the method.
 type Staffing struct {
 	Queue        string   `json:"queue"`
+	Week         string   `json:"week,omitempty" enum:"this,next" doc:"from Monday to Sunday; left out: next"`
 	ServiceLevel *float64 `json:"service_level,omitempty" doc:"share of the chats that get an agent within the threshold, 0.5 to 0.99; left out: the goal of the queue, within these bounds"`
 	WithinMS     int64    `json:"within_ms,omitempty" doc:"that threshold, up to 7 days; left out: that of the queue"`
 	Shrinkage    float64  `json:"shrinkage,omitempty" doc:"share of the scheduled time that breaks, meetings and absences take, 0 to 0.95; 0.3 is usual"`
@@ -12,7 +13,7 @@ type Staffing struct {
 	TicketWorkMS int64    `json:"ticket_work_ms,omitempty" doc:"mean work on a ticket, with all its replies, up to 8 hours; left out: tickets are not planned"`
 }
 
-// StaffingOK has the forecast for the week from next Monday on, and what it assumes.
+// StaffingOK has the forecast for a week, and what it assumes.
 type StaffingOK struct {
 	Zone            string             `json:"zone" class:"plain" doc:"time zone of the centre"`
 	ServiceLevel    float64            `json:"service_level"`
@@ -25,6 +26,7 @@ type StaffingOK struct {
 	PastConcurrency float64            `json:"past_concurrency,omitempty" doc:"mean number of chats that the agent of a chat held at once; left out if it is unknown"`
 	LeftOut         []LeftOutDay       `json:"left_out,omitempty" doc:"past days on which the forecast is not based, oldest first"`
 	Change          *VolumeChange      `json:"change,omitempty" doc:"a lasting rise or fall, to which the days before it were scaled"`
+	RecentFactor    float64            `json:"recent_factor,omitempty" doc:"by which the last seven days have scaled the forecast; left out if they have not"`
 	Backtest        *Backtest          `json:"backtest,omitempty" doc:"left out: the history has less than two weeks, so the forecast is rough"`
 	Intervals       []StaffingInterval `json:"intervals" doc:"one for each half hour"`
 	Tickets         []StaffingTickets  `json:"tickets,omitempty" doc:"with ticket_work_ms, if the queue had tickets: one for each day"`
@@ -48,7 +50,7 @@ type StaffingTickets struct {
 	ScheduledHours float64 `json:"scheduled_hours" doc:"hours / (1 - shrinkage)"`
 }
 
-// LeftOutDay is a past day that says nothing about next week.
+// LeftOutDay is a past day that says nothing about the planned week.
 type LeftOutDay struct {
 	Date     string `json:"date" class:"plain" doc:"such as 2026-12-25"`
 	Reason   string `json:"reason" class:"plain" enum:"holiday,unusual_chats,unusual_tickets"`

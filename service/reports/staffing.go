@@ -12,7 +12,6 @@ import (
 	"parley/engine/planning"
 	"parley/gateway/protocol"
 	"parley/internal/cpushare"
-	"parley/internal/zone"
 	"parley/service"
 )
 
@@ -22,7 +21,7 @@ const (
 	maxTicketWork    = 8 * time.Hour
 )
 
-// staffing forecasts the chats and tickets of a queue for next week, and finds the agents that they need (F91).
+// staffing forecasts the chats and tickets of a queue for this or next week, and finds the agents that they need (F91).
 func (svc *Service) staffing(ctx context.Context, x *service.Exec, b *protocol.Staffing) (*protocol.StaffingOK, *protocol.Error) {
 	var r service.Reader
 	config, queue := x.Backend.Config(), r.ID(id.Queue, "queue", b.Queue)
@@ -31,6 +30,8 @@ func (svc *Service) staffing(ctx context.Context, x *service.Exec, b *protocol.S
 	switch {
 	case target < minGoal || target > maxGoal:
 		return nil, service.Invalid("service_level").Say("The service level is a share from 0.5 to 0.99.")
+	case b.Week != "" && b.Week != "this" && b.Week != "next":
+		return nil, service.Invalid("week").Say("The week is this or next.")
 	case b.WithinMS < 0 || b.WithinMS > maxWithin.Milliseconds():
 		return nil, service.Invalid("within_ms")
 	case b.Shrinkage < 0 || b.Shrinkage > 0.95:
@@ -44,8 +45,7 @@ func (svc *Service) staffing(ctx context.Context, x *service.Exec, b *protocol.S
 	case b.TicketWorkMS < 0 || b.TicketWorkMS > maxTicketWork.Milliseconds():
 		return nil, service.Invalid("ticket_work_ms").Say("The work on a ticket takes at most 8 hours.")
 	}
-	p := &staffingPlan{asked: b, queueHistory: queueHistory{Exec: x, queue: queue, settings: config.Queue(queue),
-		hours: config.Hours(queue, zone.OrUTC).Regular(), now: x.Now().In(zone.OrUTC(config.Settings.GetZone()))}}
+	p := &staffingPlan{asked: b, queueHistory: newQueueHistory(x, queue)}
 	p.ok = &protocol.StaffingOK{Zone: p.now.Location().String(), ServiceLevel: target, Concurrency: concurrency(config, queue),
 		WithinMS: cmp.Or(b.WithinMS, config.Queue(queue).ServiceLevelThreshold().Milliseconds())}
 	if bad := svc.simulate(ctx, x, p.run); bad != nil {
@@ -77,7 +77,7 @@ type staffingPlan struct {
 }
 
 func (p *staffingPlan) run(ctx context.Context) error {
-	pastChats, pastTickets, err := p.demand(ctx)
+	pastChats, pastTickets, err := p.demand(ctx, p.day(1-historyDays), p.now.Add(1))
 	if err != nil {
 		return err
 	}
@@ -135,6 +135,9 @@ func (p *staffingPlan) describe(f *planning.Forecast) {
 	if c := f.Change; c != nil {
 		p.ok.Change = &protocol.VolumeChange{Date: c.From.Format(time.DateOnly), Factor: hundredths(c.Factor)}
 	}
+	if f.Recent != 1 {
+		p.ok.RecentFactor = hundredths(f.Recent)
+	}
 	if b := f.Backtest(); b != nil {
 		p.ok.Backtest = &protocol.Backtest{Weeks: b.Weeks, IntervalError: hundredths(b.IntervalError), DayError: hundredths(b.DayError), InRange: hundredths(b.InRange)}
 	}
@@ -146,12 +149,17 @@ func (p *staffingPlan) leaveOut(f *planning.Forecast, reason string) {
 	}
 }
 
-// nextWeek returns the beginning of a day of next week; 0 is its Monday.
-func (p *staffingPlan) nextWeek(day int) time.Time { return p.day(7 - int(p.now.Weekday()+6)%7 + day) }
+// weekday returns the beginning of a day of the planned week; 0 is its Monday.
+func (p *staffingPlan) weekday(day int) time.Time {
+	if p.asked.Week != "this" {
+		day += 7
+	}
+	return p.day(day - int(p.now.Weekday()+6)%7)
+}
 
 // planChats adds the intervals. They are empty if chats is nil. Errors: those of ctx.
 func (p *staffingPlan) planChats(ctx context.Context, chats *planning.Forecast, team *planning.Staffing) error {
-	for from, end := p.nextWeek(0), p.nextWeek(7); from.Before(end); from = from.Add(planning.Interval) {
+	for from, end := p.weekday(0), p.weekday(7); from.Before(end); from = from.Add(planning.Interval) {
 		row := protocol.StaffingInterval{From: from.UnixMilli()}
 		if chats != nil && p.isOpen(from) {
 			row.Arrivals = hundredths(chats.Arrivals(from) * (1 + p.asked.ExtraVolume))
@@ -172,16 +180,16 @@ func (p *staffingPlan) planTickets(tickets *planning.Forecast) {
 	var due [7]float64
 	for day := range due {
 		workday := day
-		for workday < day+7 && p.hours.Between(p.nextWeek(workday%7), p.nextWeek(workday%7+1)) == 0 {
+		for workday < day+7 && p.hours.Between(p.weekday(workday%7), p.weekday(workday%7+1)) == 0 {
 			workday++
 		}
-		for from, end := p.nextWeek(day), p.nextWeek(day+1); from.Before(end); from = from.Add(planning.Interval) {
+		for from, end := p.weekday(day), p.weekday(day+1); from.Before(end); from = from.Add(planning.Interval) {
 			due[workday%7] += tickets.Arrivals(from) * (1 + p.asked.ExtraVolume)
 		}
 	}
 	for day, n := range due {
 		hours := n * (time.Duration(p.asked.TicketWorkMS) * time.Millisecond).Hours()
-		p.ok.Tickets = append(p.ok.Tickets, protocol.StaffingTickets{From: p.nextWeek(day).UnixMilli(), Tickets: hundredths(n), Hours: hundredths(hours),
+		p.ok.Tickets = append(p.ok.Tickets, protocol.StaffingTickets{From: p.weekday(day).UnixMilli(), Tickets: hundredths(n), Hours: hundredths(hours),
 			ScheduledHours: hundredths(hours / (1 - p.asked.Shrinkage))})
 	}
 }

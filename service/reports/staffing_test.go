@@ -115,6 +115,37 @@ func TestStaffingCountsChatsWhereTheyNeededAnAgent(t *testing.T) {
 	}
 }
 
+func TestStaffingPlansThisOrNextWeek(t *testing.T) {
+	runPlanner(t, func(t *testing.T, p *planner) {
+		p.answered(1, 10)
+		p.add("ticket", 1, 3, inSupport)
+		for week, want := range map[string]string{"this": "1999-12-27", "next": "2000-01-03", "": "2000-01-03"} {
+			got := p.staffing(gatewaytest.Queue, protocol.Staffing{Week: week, TicketWorkMS: 600_000})
+			p.expect(got, 10, 6)
+			first := got.Intervals[0].From
+			if monday := time.UnixMilli(first).UTC().Format(time.DateOnly); monday != want || got.Tickets[0].From != first {
+				t.Errorf("week %q begins on %s, and its tickets at %d", week, monday, got.Tickets[0].From)
+			}
+		}
+		last := protocol.Staffing{Queue: id.Format(id.Queue, gatewaytest.Queue), Week: "last"}
+		if a := p.admin.Call("staffing", last); a.Code() != protocol.Invalid {
+			t.Errorf("last week: %s", a.Code())
+		}
+	})
+}
+
+func TestStaffingSaysThatItFollowsTheLastWeek(t *testing.T) {
+	runPlanner(t, func(t *testing.T, p *planner) {
+		for day := range 14 {
+			p.answered(1+day, []int{28, 40}[day/7])
+		}
+		got := p.staffing(gatewaytest.Queue, protocol.Staffing{})
+		if got.RecentFactor != 0.82 || got.Intervals[20].Arrivals != 28 {
+			t.Errorf("factor %v, %+v", got.RecentFactor, got.Intervals[20])
+		}
+	})
+}
+
 func TestStaffingPlansAQueueThatOnlyGetsTransfers(t *testing.T) {
 	runPlanner(t, func(t *testing.T, p *planner) {
 		p.add("live", 1, 30, inSupport, withAna, protocol.ArchivedEvent{Type: "unassigned"}, inBilling, withAna)

@@ -26,13 +26,19 @@ const (
 	ticketKey        = "ticket"           // of a row by style
 )
 
-// queueHistory reads what staffing needs of a queue's past from the index of the reports.
+// queueHistory reads what staffing and intraday need of a queue's past from the index of the reports.
 type queueHistory struct {
 	*service.Exec
-	queue    id.ID
-	settings *centre.Queue
+	queue    id.ID         // zero: all that the caller sees
+	settings *centre.Queue // nil for all queues
 	hours    centre.Hours
 	now      time.Time // in the centre's time zone
+}
+
+func newQueueHistory(x *service.Exec, queue id.ID) queueHistory {
+	config := x.Backend.Config()
+	return queueHistory{Exec: x, queue: queue, settings: config.Queue(queue),
+		hours: config.Hours(queue, zone.OrUTC).Regular(), now: x.Now().In(zone.OrUTC(config.Settings.GetZone()))}
 }
 
 // day returns the beginning of the day that is n days from today.
@@ -47,22 +53,28 @@ func (h *queueHistory) isOpen(from time.Time) bool {
 	return h.hours.Between(from, from.Add(planning.Interval)) > 0
 }
 
-// count returns the rows of a figure of the queue. An interval has a row for each style.
-func (h *queueHistory) count(ctx context.Context, metric string, bounds ...int64) ([]*report.Row, error) {
+// query returns the query for a figure of the queue. An interval has a row for each style.
+func (h *queueHistory) query(metric string, bounds []int64) *report.Query {
 	q := &report.Query{Metric: metric, By: report.By_STYLE, Queue: h.queue.Bytes(), Viewer: h.Caller.ID.Bytes(), Bounds: bounds}
 	if q.Since() > h.Backend.ClusterVersion() { // an older node measures no demand
 		q.Metric = map[string]string{report.Demand.Name: "volume", report.Served.Name: "waiting"}[metric]
 	}
-	a, partial := index.Report.Ask(ctx, h.Backend, q)
+	return q
+}
+
+// count returns the rows of that query.
+func (h *queueHistory) count(ctx context.Context, metric string, bounds ...int64) ([]*report.Row, error) {
+	a, partial := index.Report.Ask(ctx, h.Backend, h.query(metric, bounds))
 	if partial {
 		return nil, errPartial()
 	}
 	return a.Rows, nil
 }
 
-// demand returns the chats and the tickets of each past interval that is not on a holiday. The chats are only those of open intervals.
-func (h *queueHistory) demand(ctx context.Context) (chats, tickets []planning.Count, _ error) {
-	for from := h.day(1 - historyDays); !from.After(h.now); from = from.Add(planning.Interval) {
+// demand returns the chats and the tickets of each interval that begins in a past time and is not on a holiday.
+// The chats are only those of open intervals.
+func (h *queueHistory) demand(ctx context.Context, since, until time.Time) (chats, tickets []planning.Count, _ error) {
+	for from := since; from.Before(until); from = from.Add(planning.Interval) {
 		chats = append(chats, planning.Count{From: from})
 	}
 	tickets = slices.Clone(chats)
@@ -89,13 +101,14 @@ func (h *queueHistory) demand(ctx context.Context) (chats, tickets []planning.Co
 	}
 	queueZone := zone.OrUTC(cmp.Or(h.settings.GetHours().GetZone(), h.now.Location().String()))
 	onHoliday := func(c planning.Count) bool { return holidays[c.From.In(queueZone).Format(time.DateOnly)] }
-	chats = slices.DeleteFunc(withoutPresent(chats), func(c planning.Count) bool { return onHoliday(c) || !h.isOpen(c.From) })
-	return chats, slices.DeleteFunc(withoutPresent(tickets), onHoliday), nil
+	chats = slices.DeleteFunc(withoutPresent(chats, until), func(c planning.Count) bool { return onHoliday(c) || !h.isOpen(c.From) })
+	return chats, slices.DeleteFunc(withoutPresent(tickets, until), onHoliday), nil
 }
 
-// withoutPresent removes the last interval, which is not over, unless no other one has arrivals.
-func withoutPresent(past []planning.Count) []planning.Count {
-	if over := past[:len(past)-1]; slices.ContainsFunc(over, func(c planning.Count) bool { return c.Arrivals > 0 }) {
+// withoutPresent removes the last interval if it is not over, unless no other one has arrivals.
+func withoutPresent(past []planning.Count, now time.Time) []planning.Count {
+	over, last := past[:len(past)-1], past[len(past)-1]
+	if last.From.Add(planning.Interval).After(now) && slices.ContainsFunc(over, func(c planning.Count) bool { return c.Arrivals > 0 }) {
 		return over
 	}
 	return past

@@ -1343,6 +1343,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/intraday": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return the chats of a day by half hour, with their forecast, agents online, handle time, service level and the changes of settings.
+         * @description Who: supervisor (report.read).
+         */
+        post: operations["intraday"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/invite": {
         parameters: {
             query?: never;
@@ -3261,7 +3281,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Return the expected chats of a queue for each half hour of next week, the agents that a service level needs, and the hours for tickets.
+         * Return the expected chats of a queue for each half hour of this or next week, the agents that a service level needs, and the hours for tickets.
          * @description Who: supervisor (report.read).
          */
         post: operations["staffing"];
@@ -7589,6 +7609,17 @@ export interface components {
              */
             reason: "not_connected" | "not_accepting" | "no_room" | "no_queue_room" | "wrap_up" | "lacks_skill" | "passed_over" | "unanswered";
         };
+        ExpectedArrivals: {
+            /** Format: int64 */
+            high: number;
+            /**
+             * Format: int64
+             * @description about 80 % of the half hours have from low to high chats
+             */
+            low: number;
+            /** Format: double */
+            mean: number;
+        };
         ExportContact: {
             contact: string;
             /**
@@ -9313,6 +9344,80 @@ export interface components {
             /** @description the content in Base64 */
             data: string;
             name?: string;
+        };
+        Intraday: {
+            /** @description such as 2026-12-24, in the centre's time zone; left out: today */
+            date?: string;
+            /** @description left out: all queues whose conversations one sees */
+            queue?: string;
+        };
+        IntradayChange: {
+            /** Format: int64 */
+            at: number;
+            /** @description only with the permission audit.read */
+            by?: components["schemas"]["AuditWho"];
+            /** @description only numbers and flags have from and to */
+            changes?: components["schemas"]["AuditChange"][];
+            /** @description queues of which an agent became a member */
+            joined?: components["schemas"]["Named"][];
+            /** @description queues from which an agent was removed */
+            left?: components["schemas"]["Named"][];
+            /** @description the object was created */
+            new?: boolean;
+            object: components["schemas"]["AuditObject"];
+        };
+        IntradayInterval: {
+            /**
+             * Format: double
+             * @description mean number of the present members who accepted chats or had one
+             */
+            agents: number;
+            /**
+             * Format: int64
+             * @description chats that began to wait for an agent
+             */
+            arrivals: number;
+            /** @description forecast from the four weeks before the day; left out if they have no chats */
+            expected?: components["schemas"]["ExpectedArrivals"];
+            /** Format: int64 */
+            from: number;
+            /**
+             * Format: int64
+             * @description mean time of that work
+             */
+            handle_ms: number;
+            /**
+             * Format: int64
+             * @description how often an agent's work on a chat ended
+             */
+            handled: number;
+            /**
+             * Format: int64
+             * @description those of them that met it
+             */
+            in_time: number;
+            /**
+             * Format: int64
+             * @description chats that count for the service level, because their wait ended
+             */
+            waits: number;
+        };
+        IntradayOK: {
+            /** @description that can affect the queues, oldest first; at most the last 100 */
+            changes: components["schemas"]["IntradayChange"][];
+            /**
+             * Format: int32
+             * @description present goal of the service level in percent; left out if the queues have different ones
+             */
+            goal?: number;
+            /** @description one for each half hour */
+            intervals: components["schemas"]["IntradayInterval"][];
+            /** @description there may have been earlier ones */
+            more_changes?: boolean;
+            /** @description part of the cluster did not answer, so figures may be too low, and the forecast or changes missing */
+            partial?: boolean;
+            /** @description time zone of the centre */
+            zone: string;
         };
         Invitation: {
             agent: components["schemas"]["Named"];
@@ -13294,6 +13399,11 @@ export interface components {
              */
             ticket_work_ms?: number;
             /**
+             * @description from Monday to Sunday; left out: next
+             * @enum {string}
+             */
+            week?: "this" | "next";
+            /**
              * Format: int64
              * @description that threshold, up to 7 days; left out: that of the queue
              */
@@ -13364,6 +13474,11 @@ export interface components {
              * @description mean number of chats that the agent of a chat held at once; left out if it is unknown
              */
             past_concurrency?: number;
+            /**
+             * Format: double
+             * @description by which the last seven days have scaled the forecast; left out if they have not
+             */
+            recent_factor?: number;
             /** Format: double */
             service_level: number;
             /** @description with ticket_work_ms, if the queue had tickets: one for each day */
@@ -16229,6 +16344,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Inbox"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    intraday: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Intraday"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IntradayOK"];
                 };
             };
             default: components["responses"]["Failure"];
