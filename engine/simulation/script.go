@@ -3,6 +3,7 @@ package simulation
 import (
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -59,6 +60,18 @@ func (c *Script) At(t time.Time, step func()) { c.s.timers.set(&timer{fire: step
 // Send delivers a command when the present step has returned. The entity must be of a simulated kind.
 func (c *Script) Send(to id.Ref, by event.Author, command event.Message) {
 	c.s.send(c.s.host(to), by, command)
+}
+
+// Configure replaces the configuration by one that has the same queues.
+func (c *Script) Configure(config *centre.Config) {
+	s := c.s
+	s.Config, s.env.Config = config, config
+	for _, a := range sortedIDs(s.agents) {
+		if m := s.agents[a]; !m.changed {
+			m.changed = true
+			s.changed = append(s.changed, m)
+		}
+	}
 }
 
 // Run runs all steps and deadlines up to and including a time. An error means that a command was refused.
