@@ -1,12 +1,8 @@
 package demo
 
 import (
-	"context"
-	"fmt"
 	"slices"
 
-	"parley/engine/articles"
-	"parley/engine/event"
 	"parley/engine/msg/art"
 )
 
@@ -25,17 +21,11 @@ var unpublishedArticles = []*art.Article{
 	{Visibility: art.Visibility_DRAFT, Title: "Renting equipment", Text: "From next spring you can rent tents and sleeping bags by the week."},
 }
 
-// seedArticles fills the knowledge base in the name of the supervisor. An assistant answers from it. Repeating it adds the articles again.
-func seedArticles(ctx context.Context, to Asker) error {
+// Articles returns the knowledge base of a centre with a history. An assistant answers from it.
+func Articles() []*art.Article {
 	all := slices.Clone(unpublishedArticles)
 	for _, a := range shopArticles {
 		all = append(all, &art.Article{Title: a[0], Text: a[1]})
 	}
-	for _, a := range all {
-		put := &art.Put{Article: a}
-		if err := askAs(ctx, to, event.Agent(People[2].ID), articles.Base, &art.Command{Body: &art.Command_Put{Put: put}}); err != nil {
-			return fmt.Errorf("seed the articles: %w", err)
-		}
-	}
-	return nil
+	return all
 }

@@ -32,9 +32,7 @@ func BotToken(derive func(purpose string, value []byte) id.ID) string {
 func ConnectBot(ctx context.Context, to Asker, c *centre.Config, nodeURL, token string) error {
 	old, url := c.Integrations[Bot], nodeURL+BotPath
 	if old == nil {
-		hash := sha256.Sum256([]byte(token))
-		bot := &centre.Integration{Id: Bot.Bytes(), Name: "Robin", Url: url, Salts: &centre.Salts{Current: Bot.Bytes()}, Kind: &centre.Integration_Bot{Bot: &centre.Bot{}}}
-		if err := ask(ctx, to, Org, &cfg.Command{Body: &cfg.Command_PutIntegration{PutIntegration: bot}, Create: true, TokenHash: hex.EncodeToString(hash[:])}); err != nil {
+		if err := ask(ctx, to, Org, createBot(url, token)); err != nil {
 			return err
 		}
 	} else if old.Url != url && strings.HasSuffix(old.Url, BotPath) {
@@ -47,7 +45,26 @@ func ConnectBot(ctx context.Context, to Asker, c *centre.Config, nodeURL, token 
 	if c.Inbox(BotInbox) != nil {
 		return nil
 	}
-	return ask(ctx, to, Org, &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{
-		Id: BotInbox.Bytes(), Name: "Nordlicht bot", Style: centre.Style_LIVE_RETURN, Queue: support.Bytes(), Bot: Bot.Bytes(), Anonymous: true, NoForm: true, Rating: true, Brand: "#0b6c80",
-	}}})
+	return ask(ctx, to, Org, createBotInbox())
+}
+
+func createBot(url, token string) *cfg.Command {
+	bot := &centre.Integration{
+		Id: Bot.Bytes(), Name: "Robin", Url: url, Salts: &centre.Salts{Current: Bot.Bytes()},
+		Kind: &centre.Integration_Bot{Bot: &centre.Bot{}},
+	}
+	return &cfg.Command{Body: &cfg.Command_PutIntegration{PutIntegration: bot}, Create: true, TokenHash: hashOf(token)}
+}
+
+func createBotInbox() *cfg.Command {
+	return &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{
+		Id: BotInbox.Bytes(), Name: "Nordlicht bot", Style: centre.Style_LIVE_RETURN, Queue: support.Bytes(),
+		Bot: Bot.Bytes(), Anonymous: true, NoForm: true, Rating: true, Brand: "#0b6c80",
+	}}}
+}
+
+// hashOf returns a token as the configuration stores it.
+func hashOf(token string) string {
+	hash := sha256.Sum256([]byte(token))
+	return hex.EncodeToString(hash[:])
 }

@@ -63,19 +63,8 @@ func (p Person) login() string {
 const centreName = "Nordlicht Outdoor"
 
 // Seed creates the centre with the commands that an administrator uses. Repeating it changes only what it has created.
-func Seed(ctx context.Context, to Asker) error { return seed(ctx, to, false) }
-
-// SeedForHistory is Seed for a centre with a history, which also has the Colleagues, teams, a third queue and articles. It is not repeated
-// once the centre is Seeded.
-func SeedForHistory(ctx context.Context, to Asker) error {
-	if err := seed(ctx, to, true); err != nil {
-		return err
-	}
-	return seedArticles(ctx, to)
-}
-
-func seed(ctx context.Context, to Asker, history bool) error {
-	for _, c := range seedCommands(history) {
+func Seed(ctx context.Context, to Asker) error {
+	for _, c := range seedCommands() {
 		err := ask(ctx, to, Org, c)
 		if c.GetPutInbox() != nil && errors.Is(err, entity.ErrClusterVersion) { // the folder is of an older release
 			c = event.Clone(c)
@@ -89,8 +78,17 @@ func seed(ctx context.Context, to Asker, history bool) error {
 	return nil
 }
 
-func seedCommands(history bool) []*cfg.Command {
-	commands := []*cfg.Command{
+func seedCommands() []*cfg.Command {
+	commands := queueCommands()
+	for _, p := range People {
+		commands = append(commands, p.put(-1, []id.ID{support, sales}))
+	}
+	return commands
+}
+
+// queueCommands returns the commands that create the settings, and the queues and inboxes that every demo has.
+func queueCommands() []*cfg.Command {
+	return []*cfg.Command{
 		{Body: &cfg.Command_PutSettings{PutSettings: &centre.Settings{Name: centreName, Limit: 4, BreakReasons: []string{"Lunch", "Short break", "Training"}}}},
 		{Body: &cfg.Command_PutPool{PutPool: &centre.Pool{Id: pool.Bytes(), Name: "Everybody"}}},
 		{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: support.Bytes(), Name: "Support", Pool: pool.Bytes()}}},
@@ -98,17 +96,6 @@ func seedCommands(history bool) []*cfg.Command {
 		{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{Id: ShopInbox.Bytes(), Name: "Nordlicht Outdoor", Style: centre.Style_LIVE_RETURN, Queue: support.Bytes(), Rating: true, Peek: true, Brand: "#0b6c80", RememberOnSite: true}}},
 		{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{Id: OpenInbox.Bytes(), Name: "Nordlicht advice", Style: centre.Style_LIVE_RETURN, Queue: sales.Bytes(), Anonymous: true, Rating: true, Brand: "#0b6c80", RememberOnSite: true}}},
 	}
-	queues := []id.ID{support, sales}
-	if history {
-		commands, queues = append(commands, historyCommands()...), append(queues, returns)
-	}
-	for _, p := range People {
-		commands = append(commands, p.put(-1, queues))
-	}
-	if history { // the last person stays the last command, for Seeded
-		commands = slices.Insert(commands, len(commands)-1, teamCommands()...)
-	}
-	return commands
 }
 
 // put returns the command that creates the person. A limit of -1 is that of the centre.
@@ -127,7 +114,7 @@ func Seeded(c *centre.Config) bool { return c.Agent(People[len(People)-1].ID) !=
 // Began reports whether the first event of a configuration is that of Seed. In every other centre it adds the first administrator.
 func Began(first *event.Event) bool {
 	body, _ := first.Body.(*cfg.Event)
-	return first.By == operator && body.GetSettingsPut().GetName() == centreName
+	return first.By == Operator && body.GetSettingsPut().GetName() == centreName
 }
 
 // Foreign reports whether a centre has an agent whom no demo creates.
@@ -140,17 +127,13 @@ func Foreign(c *centre.Config) bool {
 	return false
 }
 
-// operator is the person who runs the node, the only actor that needs no sign-in.
-var operator = event.Author{Kind: event.Actor_OPERATOR}
+// Operator is the person who runs the node, the only actor that needs no sign-in.
+var Operator = event.Author{Kind: event.Actor_OPERATOR}
 
 // ask sends one command and waits for the result.
 func ask(ctx context.Context, to Asker, target id.Ref, body event.Message) error {
-	return askAs(ctx, to, operator, target, body)
-}
-
-func askAs(ctx context.Context, to Asker, by event.Author, target id.Ref, body event.Message) error {
 	done := make(chan actors.Answer, 1)
-	to.Ask(actors.Ask{Target: target, By: by, Body: body, Deadline: 10 * time.Second, Done: func(a actors.Answer) { done <- a }})
+	to.Ask(actors.Ask{Target: target, By: Operator, Body: body, Deadline: 10 * time.Second, Done: func(a actors.Answer) { done <- a }})
 	select {
 	case a := <-done:
 		if a.Refusal != nil {

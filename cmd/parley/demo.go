@@ -24,7 +24,7 @@ type demoCmd struct {
 	OpsPort   *int   `help:"Port of metrics and health; 0 takes any free one. Default: 9090, or the next free one."`
 	Nodes     int    `default:"1" help:"1, or 3 for a cluster of three processes and a page on which to kill one of them." enum:"1,3"`
 	Customers int    `default:"0" help:"Number of simulated customers who chat repeatedly. It can be changed on the start page."`
-	History   bool   `default:"true" negatable:"" help:"Begin a new centre on one node with two weeks of simulated conversations."`
+	History   bool   `default:"true" negatable:"" help:"Begin a new centre on one node with two to three weeks of simulated conversations."`
 	LogLevel  string `default:"warn" enum:"debug,info,warn,error" help:"debug, info, warn or error."`
 	JSON      bool   `name:"json" help:"Print the addresses as one JSON object."`
 }
@@ -128,7 +128,7 @@ func (c *demoCmd) tell(w io.Writer, at demoOutput, conf config.Config, history b
 		fmt.Fprintf(w, "  Data                  %s\n", at.Data)
 	}
 	if history {
-		fmt.Fprintf(w, "\nThe centre has two weeks of simulated conversations. Reports and search have all of them in a few seconds.")
+		fmt.Fprintf(w, "\nThe centre has over two weeks of simulated conversations. Reports and search have all of them in a few seconds.")
 	}
 	fmt.Fprintf(w, "\nEach sign-in link works once, within 30 minutes. Stop the demo with Ctrl+C.\n")
 	if c.Port == nil && !samePort(at.ShopURL, conf.Port) {

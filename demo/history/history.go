@@ -4,29 +4,30 @@ package history
 import (
 	"encoding/binary"
 	"fmt"
-	"math/rand/v2"
 	"time"
 
 	"parley/demo"
+	"parley/engine/articles"
 	"parley/engine/entities"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
+	"parley/engine/msg/art"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/simulation"
 )
 
-// Days is the number of whole days before the present one that the history has.
-const Days = 14
-
-const day = 24 * time.Hour
+const (
+	day  = 24 * time.Hour
+	week = 7 * day
+)
 
 // The history ends in steps, so that every conversation is resolved and every agent is offline when the demo begins.
 const (
-	lastArrival = 25 * time.Minute // before the end; nobody waits for longer than maxPatience
-	lastShift   = 16 * time.Minute // before the end; no dialogue takes that long
+	lastArrival = 30 * time.Minute // before the end; nobody waits for longer than maxPatience
+	lastShift   = 21 * time.Minute // before the end; no dialogue takes that long
 )
 
 // Options describes the node for which a history is made.
@@ -42,10 +43,13 @@ type Log struct {
 	Events []event.Event
 }
 
-// History has the logs of agents, conversations, contacts and identities, in the order of their first events. The first one is always of
-// the same agent. Queues have no logs, because nobody waits at the end.
+// History is the past of a centre. Queues have no logs, because nobody waits at the end.
 type History struct {
-	Logs    []*Log
+	// Logs has those of agents, conversations, contacts and identities, in the order of their first events. The first
+	// one is always of the same agent.
+	Logs []*Log
+	// Setup has the logs of the articles, the canned responses and the configuration, in this order.
+	Setup   []*Log
 	Numbers uint64 // every conversation has a number k × shards + shard with a lower k
 }
 
@@ -54,29 +58,53 @@ type generator struct {
 	*simulation.Script
 	Options
 	History
-	dice      *rand.Rand
+	dice      dice
+	config    *configuration
+	articles  []id.ID // the published ones
 	logs      map[id.Ref]*Log
-	numbers   map[uint16]uint64 // the last k of each shard
-	starting  id.ID             // the conversation that asks for a number next
-	held      map[id.ID]int     // reservations of each agent
+	numbers   map[uint16]uint64   // the last k of each shard
+	starting  id.ID               // the conversation that asks for a number next
+	held      map[id.ID]int       // reservations of each agent
+	shiftEnds map[id.ID]time.Time // of each agent's latest shift
 	customers []*customer
 	arriving  *visit // whose conversation begins in the present step
 	visits    map[id.ID]*visit
 }
 
-// Make simulates the centre of demo.HistoryConfig. The same options always have the same result. An error means that the rules refused a
-// step.
+// Begin returns the start of a history: the Monday of the week before last, in UTC. So the reports can always compare
+// last week with a whole week.
+func Begin(until time.Time) time.Time {
+	today := until.UTC().Truncate(day)
+	sinceMonday := time.Duration(today.Weekday()+6) % 7 * day
+	return today.Add(-sinceMonday - 2*week)
+}
+
+// Make simulates the centre of demo.HistoryCommands. Its first two weeks are the same at every start, except for their
+// dates and ids. An error means that the rules refused a step.
 func Make(o Options) (History, error) {
-	g := &generator{Options: o, dice: rand.New(rand.NewPCG(1, 1)), logs: map[id.Ref]*Log{}, numbers: map[uint16]uint64{}, held: map[id.ID]int{}, visits: map[id.ID]*visit{}}
-	begin := o.Until.UTC().Truncate(day).Add(-Days * day)
-	env := entity.Env{Now: begin, Config: demo.HistoryConfig(), ClusterVersion: entity.Version, NewID: g.newID, Derive: o.Derive, Number: g.number}
-	g.Script = simulation.NewScript(env, entities.Types(), g.observe)
+	g := &generator{
+		Options: o, dice: newDice(visitStream), config: newConfiguration(), logs: map[id.Ref]*Log{},
+		numbers: map[uint16]uint64{}, held: map[id.ID]int{}, shiftEnds: map[id.ID]time.Time{}, visits: map[id.ID]*visit{},
+	}
+	begin := Begin(o.Until)
+	created := begin.Add(-day)
+	g.config.change(created, demo.Operator, demo.HistoryCommands(o.Derive)...)
+	if g.config.err != nil {
+		return History{}, g.config.err
+	}
+	g.Script = simulation.NewScript(entity.Env{
+		Now: created, Config: g.config.Config(), ClusterVersion: entity.Version,
+		NewID: g.newID, Derive: o.Derive, Number: g.number,
+	}, entities.Types(), g.observe)
+	g.At(created, g.addContent)
 	g.planShifts(begin)
+	g.planStory(begin.Add(week))
 	g.planArrivals(begin)
 	if err := g.Run(o.Until); err != nil {
 		return History{}, fmt.Errorf("simulate the history: %w", err)
 	}
-	return g.History, nil
+	g.Setup = append(g.Setup, &g.config.log)
+	return g.History, g.config.err
 }
 
 func (g *generator) newID() id.ID {
@@ -94,11 +122,7 @@ func (g *generator) number() uint64 {
 
 // observe records an event, and lets the people react to it.
 func (g *generator) observe(ref id.Ref, e event.Event) {
-	l := g.logs[ref]
-	if l == nil {
-		l = &Log{Ref: ref}
-		g.logs[ref], g.Logs = l, append(g.Logs, l)
-	}
+	l := g.logOf(ref)
 	l.Events = append(l.Events, e)
 	switch b := e.Body.(type) {
 	case *ctc.Event:
@@ -114,12 +138,29 @@ func (g *generator) observe(ref id.Ref, e event.Event) {
 		} else if b.GetReleased() != nil {
 			g.held[ref.ID]--
 		}
+	case *art.Event:
+		if a := b.GetArticlePut().GetArticle(); a != nil && a.Visibility == art.Visibility_PUBLISHED {
+			g.articles = append(g.articles, id.FromBytes(a.Id))
+		}
 	}
 }
 
-// between returns a random duration.
-func (g *generator) between(least, most time.Duration) time.Duration {
-	return least + time.Duration(g.dice.Int64N(int64(most-least)))
+func (g *generator) logOf(ref id.Ref) *Log {
+	if l := g.logs[ref]; l != nil {
+		return l
+	}
+	l := &Log{Ref: ref}
+	if ref.Kind == id.Conversation {
+		l.Events = make([]event.Event, 0, 32) // enough for most, which saves copying
+	}
+	g.logs[ref] = l
+	if ref == articles.Base || ref.Kind == id.Answers {
+		g.Setup = append(g.Setup, l)
+	} else {
+		g.Logs = append(g.Logs, l)
+	}
+	return l
 }
 
-func pick[T any](dice *rand.Rand, all []T) T { return all[dice.IntN(len(all))] }
+// takesArrivals reports whether a customer who begins to wait now is served or gone before the history ends.
+func (g *generator) takesArrivals() bool { return g.Now().Before(g.Until.Add(-lastArrival)) }

@@ -38,21 +38,23 @@ var rota = []shift{
 }
 
 func (g *generator) planShifts(begin time.Time) {
+	dice := newDice(shiftStream)
 	last := g.Until.Add(-lastShift)
 	for date := begin; date.Before(last); date = date.Add(day) {
 		for _, s := range rota {
-			from := date.Add(time.Duration(s.from)*time.Hour + g.between(0, 4*time.Minute))
+			from := date.Add(time.Duration(s.from)*time.Hour + dice.between(0, 4*time.Minute))
 			if slices.Contains(s.days, date.Weekday()) && from.Before(last) {
-				g.planShift(s.who.ID, from, last)
+				g.planShift(dice, s.who.ID, from, last)
 			}
 		}
 	}
 }
 
 // planShift plans a shift with two breaks. It ends early at last.
-func (g *generator) planShift(agent id.ID, from, last time.Time) {
+func (g *generator) planShift(dice dice, agent id.ID, from, last time.Time) {
 	end := slices.MinFunc([]time.Time{from.Add(shiftLength), last}, time.Time.Compare)
 	g.At(from, func() {
+		g.shiftEnds[agent] = end
 		g.tell(agent, &agt.Command{Body: &agt.Command_Connected{Connected: &agt.Connected{Session: g.newID().Bytes()}}})
 	})
 	set := func(at time.Time, p agt.Presence, reason string) {
@@ -63,11 +65,11 @@ func (g *generator) planShift(agent id.ID, from, last time.Time) {
 		}
 	}
 	set(from, agt.Presence_ACCEPTING, "")
-	short, lunch := from.Add(g.between(90*time.Minute, 150*time.Minute)), from.Add(g.between(4*time.Hour, 5*time.Hour))
+	short, lunch := from.Add(dice.between(90*time.Minute, 150*time.Minute)), from.Add(dice.between(4*time.Hour, 5*time.Hour))
 	set(short, agt.Presence_BREAK, "Short break")
-	set(short.Add(g.between(5*time.Minute, 12*time.Minute)), agt.Presence_ACCEPTING, "")
+	set(short.Add(dice.between(5*time.Minute, 12*time.Minute)), agt.Presence_ACCEPTING, "")
 	set(lunch, agt.Presence_BREAK, "Lunch")
-	set(lunch.Add(g.between(25*time.Minute, 35*time.Minute)), agt.Presence_ACCEPTING, "")
+	set(lunch.Add(dice.between(25*time.Minute, 35*time.Minute)), agt.Presence_ACCEPTING, "")
 	set(end, agt.Presence_NOT_ACCEPTING, "")
 	g.At(end, func() { g.signOut(agent) })
 }

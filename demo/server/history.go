@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,8 +18,9 @@ import (
 	"parley/node/listen"
 )
 
-// WriteHistory writes two weeks of simulated conversations to the data folder of a centre that is not configured yet. It runs a node of its
-// own and stops it again, so the demo's node reads the history from the log like any other past. It does not use the listeners in o.
+// WriteHistory writes the demo's centre and its simulated past to a data folder that is not configured yet. It runs a
+// node of its own and stops it again, so the demo's node reads the history from the log like any other past. It does
+// not use the listeners in o.
 func WriteHistory(ctx context.Context, o node.Options) (err error) {
 	o.Ops, o.Middleware = nil, nil
 	if o.Clients, err = listen.TCP(o.Config.Bind, 0, "--port", false); err != nil {
@@ -33,36 +35,24 @@ func WriteHistory(ctx context.Context, o node.Options) (err error) {
 	if err != nil {
 		return err
 	}
-	first := h.Logs[0].Ref
-	if events, err := n.Replicas().Events(id.ShardOf(first.Kind, first.ID, n.Replicas().Shards()), first, 1, 1); err != nil || len(events) > 0 {
-		return err // an earlier demo was killed before it had configured the centre
-	}
 	if err := write(n.Replicas(), h); err != nil {
 		return fmt.Errorf("write the history: %w", err)
 	}
 	return nil
 }
 
+// write stores the configuration last, so that a demo that was killed earlier comes here again. It then keeps the part
+// of the past that it has, because that of the new start has other conversations with the same numbers.
 func write(log *replica.Host, h history.History) error {
 	w := &writer{log: log, results: make(chan journal.Result, inFlight)}
-	for shard := uint16(1); shard < log.Shards(); shard++ {
-		w.propose(shard, &journal.Batch{Entity: id.Ref{Kind: id.Shard}, Rows: []journal.Row{shardactor.ReservedNumbers(h.Numbers)}})
+	if w.lacks(h.Logs[0]) {
+		w.reserve(h.Numbers)
+		w.store(h.Logs...)
 	}
-	types := map[id.Kind]*entity.Type{}
-	for _, t := range entities.Types() {
-		types[t.Kind] = &t
-	}
-	for _, l := range h.Logs {
-		batches, err := entityactor.Batches(l.Ref, types[l.Ref.Kind], l.Events)
-		if err != nil {
-			return err
+	for _, l := range h.Setup {
+		if w.lacks(l) {
+			w.store(l)
 		}
-		for _, b := range batches {
-			w.propose(id.ShardOf(l.Ref.Kind, l.Ref.ID, log.Shards()), b)
-		}
-	}
-	for w.flying > 0 {
-		w.await()
 	}
 	return w.err
 }
@@ -76,6 +66,39 @@ type writer struct {
 	results chan journal.Result
 	flying  int
 	err     error
+}
+
+// lacks reports whether the entity of a log has no events yet.
+func (w *writer) lacks(l *history.Log) bool {
+	events, err := w.log.Events(id.ShardOf(l.Ref.Kind, l.Ref.ID, w.log.Shards()), l.Ref, 1, 1)
+	w.err = cmp.Or(w.err, err)
+	return len(events) == 0
+}
+
+// reserve makes new conversations take their numbers after those of the history.
+func (w *writer) reserve(numbers uint64) {
+	for shard := uint16(1); shard < w.log.Shards(); shard++ {
+		rows := []journal.Row{shardactor.ReservedNumbers(numbers)}
+		w.propose(shard, &journal.Batch{Entity: id.Ref{Kind: id.Shard}, Rows: rows})
+	}
+}
+
+// store writes logs, and waits until all batches have a result.
+func (w *writer) store(logs ...*history.Log) {
+	types := map[id.Kind]*entity.Type{}
+	for _, t := range entities.Types() {
+		types[t.Kind] = &t
+	}
+	for _, l := range logs {
+		batches, err := entityactor.Batches(l.Ref, types[l.Ref.Kind], l.Events)
+		w.err = cmp.Or(w.err, err)
+		for _, b := range batches {
+			w.propose(id.ShardOf(l.Ref.Kind, l.Ref.ID, w.log.Shards()), b)
+		}
+	}
+	for w.flying > 0 {
+		w.await()
+	}
 }
 
 func (w *writer) propose(shard uint16, b *journal.Batch) {

@@ -11,6 +11,7 @@ import (
 	"parley/bench"
 	"parley/client"
 	"parley/demo"
+	"parley/demo/history"
 	"parley/demo/server"
 	"parley/engine/id"
 	"parley/gateway/protocol"
@@ -37,7 +38,8 @@ func TestACentreGoesOnFromItsHistory(t *testing.T) {
 	n, err := node.Start(ctx, o)
 	must(err)
 	t.Cleanup(func() { must(n.Stop()) })
-	must(demo.SeedForHistory(ctx, n.Core().Actors))
+	_, err = server.NewSite(o.Logger).Open(ctx, n, server.SiteOptions{History: true, Elapsed: func() time.Duration { return 0 }})
+	must(err)
 	for _, index := range []string{"reports", "search", "audit"} {
 		if behind := n.Core().Feed.CatchUp(ctx, index); len(behind) > 0 {
 			t.Fatalf("%s lacks the shards %v", index, behind)
@@ -54,9 +56,21 @@ func TestACentreGoesOnFromItsHistory(t *testing.T) {
 	ines, now := signIn(demo.People[2]), time.Now().UnixMilli()
 	week := now - 7*24*time.Hour.Milliseconds()
 
+	lastWeek := history.Begin(time.UnixMilli(now)).AddDate(0, 0, 7)
+	checkStory(t, lastWeek, func(q protocol.Report) []protocol.ReportRow {
+		var ok protocol.ReportOK
+		must(client.REST(ctx, url, ines, "report", q, &ok))
+		return ok.Rows
+	})
+	var canned struct{ Answers []any }
+	must(client.REST(ctx, url, ines, "answers", struct{}{}, &canned))
+	if len(canned.Answers) != len(demo.CannedResponses()) {
+		t.Errorf("%d canned responses", len(canned.Answers))
+	}
+
 	var report protocol.ReportOK
 	must(client.REST(ctx, url, ines, "report", protocol.Report{Metric: "volume", By: "queue", Since: week, Until: now}, &report))
-	if len(report.Rows) != 3 || report.Rows[0].Count < 200 || report.Partial {
+	if len(report.Rows) != 3 || report.Rows[0].Count < 100 || report.Partial {
 		t.Errorf("conversations by queue: %+v", report)
 	}
 	must(client.REST(ctx, url, ines, "report", protocol.Report{Metric: "occupancy", By: "agent", Since: week, Until: now}, &report))

@@ -30,7 +30,7 @@ func NewSite(log *slog.Logger) *Site { return &Site{log: log} }
 // SiteOptions configures Site.Open.
 type SiteOptions struct {
 	Customers int                  // simulated customers who chat repeatedly
-	History   bool                 // WriteHistory has written to the data folder
+	History   bool                 // WriteHistory has just created the centre
 	Temporary bool                 // the data folder is deleted at the end
 	Elapsed   func() time.Duration // since the demo began to start
 }
@@ -38,16 +38,12 @@ type SiteOptions struct {
 // Open seeds the centre, unless that was done before or by another node, and returns the addresses for people.
 func (s *Site) Open(ctx context.Context, n *node.Node, o SiteOptions) (Links, error) {
 	actors := n.Core().Actors
-	resumed := demo.Seeded(actors.Config())
-	if !resumed {
+	seeded := demo.Seeded(actors.Config())
+	if !seeded {
 		if demo.Foreign(actors.Config()) { // parley serve --demo has no check of the folder, because it may join a cluster
 			return Links{}, notDemo(n.Addresses().Data)
 		}
-		seed := demo.Seed
-		if o.History {
-			seed = demo.SeedForHistory
-		}
-		if err := seed(ctx, actors); err != nil {
+		if err := demo.Seed(ctx, actors); err != nil {
 			return Links{}, err
 		}
 	}
@@ -56,7 +52,8 @@ func (s *Site) Open(ctx context.Context, n *node.Node, o SiteOptions) (Links, er
 	if err != nil {
 		return Links{}, err
 	}
-	s.page.Store(&startPage{node: n, temporary: o.Temporary, crowd: crowd, tour: demo.NewTour(actors, resumed), ready: o.Elapsed()})
+	tour := demo.NewTour(actors, seeded && !o.History)
+	s.page.Store(&startPage{node: n, temporary: o.Temporary, crowd: crowd, tour: tour, ready: o.Elapsed()})
 	return linksOf(ctx, n)
 }
 

@@ -13,7 +13,7 @@ export function Facts({ state }: { state: State }) {
         {state.history && (
           <>
             <dt>History</dt>
-            <dd>Two weeks of conversations are simulated. The supervisor finds them in Reports and Search.</dd>
+            <dd>Over two weeks are simulated. The supervisor can find out in Reports what went wrong last week.</dd>
           </>
         )}
         <dt>Stop</dt>

@@ -39,7 +39,7 @@ export interface State extends Now {
   metrics: string;
   /** Folder with the data. */
   data: string;
-  /** The centre began with two weeks of simulated conversations. */
+  /** The centre began with simulated conversations. */
   history?: boolean;
   /** The folder is deleted at the end. */
   temporary?: boolean;

@@ -47,10 +47,9 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
   const volume = Number((await page.locator('.ov-main .v').first().textContent()).replace(',', ''));
   const [head, ...rows] = await saved(page, queues.getByRole('button', { name: 'Export CSV' }));
   assert.match(head, /^\uFEFFQueue,Conversations,Service level,SLA attainment,Wait time \(s\),/);
-  assert.equal(
-    rows.reduce((n, row) => n + Number(row.split(',')[1]), 0),
-    volume,
-  );
+  // A conversation that was transferred or has overflowed counts in each of its queues.
+  const inQueues = rows.reduce((n, row) => n + Number(row.split(',')[1]), 0);
+  assert.ok(inQueues > volume && inQueues < 1.1 * volume, `${inQueues} in the queues, and ${volume} in all`);
   await agents
     .getByRole('row', { name: /^Marta/ })
     .getByRole('link')
