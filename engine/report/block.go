@@ -60,8 +60,8 @@ type column struct {
 // padding lets each value be read as eight bytes.
 const padding = 8
 
-func (c *column) at(row int32) int64 {
-	return c.base + int64(binary.LittleEndian.Uint64(c.data[int(row)*c.width:])&c.mask)
+func (c *column) at(row int) int64 {
+	return c.base + int64(binary.LittleEndian.Uint64(c.data[row*c.width:])&c.mask)
 }
 
 // ErrBlock is returned for data that AppendBlock has not written.
@@ -133,7 +133,7 @@ func (b *Block) Len() int { return b.rows }
 func (b *Block) Facts() []Fact {
 	facts := make([]Fact, b.rows)
 	for row := range facts {
-		facts[row] = b.fact(int32(row))
+		facts[row] = b.fact(row)
 	}
 	return facts
 }
@@ -141,7 +141,7 @@ func (b *Block) Facts() []Fact {
 // Find returns the row of the fact that f would replace.
 func (b *Block) Find(f Fact) (row int, found bool) {
 	for row = b.search(f.At()); row < b.rows; row++ {
-		order := CompareFacts(b.fact(int32(row)), f)
+		order := CompareFacts(b.fact(row), f)
 		if order >= 0 {
 			return row, order == 0
 		}
@@ -149,7 +149,7 @@ func (b *Block) Find(f Fact) (row int, found bool) {
 	return row, false
 }
 
-func (b *Block) fact(row int32) (f Fact) {
+func (b *Block) fact(row int) (f Fact) {
 	for col := range f.values {
 		f.values[col] = b.columns[col].at(row)
 	}
@@ -158,7 +158,7 @@ func (b *Block) fact(row int32) (f Fact) {
 }
 
 // list returns the codes in the list of a row.
-func (b *Block) list(row int32) varints {
+func (b *Block) list(row int) varints {
 	rest := varints(b.lists[b.columns[colList].at(row):])
 	return rest.nextBytes()
 }
@@ -169,8 +169,8 @@ func (b *Block) search(at int64) int {
 	switch {
 	case b.rows == 0 || at <= times.base:
 		return 0
-	case at > times.at(int32(b.rows-1)):
+	case at > times.at(b.rows-1):
 		return b.rows
 	}
-	return sort.Search(b.rows, func(row int) bool { return times.at(int32(row)) >= at })
+	return sort.Search(b.rows, func(row int) bool { return times.at(row) >= at })
 }

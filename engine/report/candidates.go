@@ -49,7 +49,6 @@ func (c *candidates) compareWithCursor(one candidate) int {
 }
 
 func (c *candidates) trim() {
-	slices.Reverse(c.all) // most come in the opposite order, and sorting is fast if they are nearly sorted
 	slices.SortFunc(c.all, func(a, b candidate) int {
 		return cmp.Or(compareCandidates(a, b), cmp.Compare(a.ordinal, b.ordinal))
 	})
@@ -62,7 +61,7 @@ func (c *candidates) trim() {
 		c.last, c.full = c.all[end-1], true
 		c.all = slices.DeleteFunc(c.all, func(one candidate) bool { return compareCandidates(one, c.last) > 0 })
 	}
-	c.trimAt = 1000 + 2*len(c.all)
+	c.trimAt = 16 + 2*len(c.all)
 }
 
 // moveTo looks the conversations up and gives them to a table. Errors: those of the shard.

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"encoding/binary"
 	"iter"
 	"math"
@@ -41,11 +40,17 @@ type bucket struct {
 	count uint64
 }
 
-// addValues adds values to a row. They wait for countPending, which is much cheaper than a search for each.
+// addValues adds values to a row. A few wait for countPending, because the whole histogram is rewritten.
 func (t *Table) addValues(r *row, values ...int64) {
+	sum, longest := r.Sum, r.Longest
 	for _, value := range values {
-		r.Sum += value
-		r.Longest = max(r.Longest, value)
+		sum += value
+		longest = max(longest, value)
+	}
+	r.Sum, r.Longest = sum, longest
+	if len(values) > len(r.histogram)/4 {
+		t.countValues(r, values)
+		return
 	}
 	r.pending = append(r.pending, values...)
 	t.pending += len(values)
@@ -54,33 +59,31 @@ func (t *Table) addValues(r *row, values ...int64) {
 	}
 }
 
-// countPending moves the pending values into the histograms, and gives up precision until these are small enough.
+// countPending moves the pending values into the histograms.
 func (t *Table) countPending() {
-	var counter *bucketCounter
 	for _, r := range t.rows {
-		if len(r.pending) == 0 {
-			continue
+		if len(r.pending) > 0 {
+			t.countValues(r, r.pending)
+			r.pending = r.pending[:0]
 		}
-		if counter == nil {
-			counter = new(bucketCounter)
-		}
-		r.histogram = counter.add(r.histogram, r.pending, t.extraBits)
-		r.pending = r.pending[:0]
 	}
 	t.pending = 0
-	for t.extraBits > 0 && t.countBuckets() > maxBuckets {
+}
+
+func (t *Table) countValues(r *row, values []int64) {
+	t.setHistogram(r, t.counter.add(r.histogram, values, t.extraBits))
+}
+
+// setHistogram replaces that of a row, and gives up precision until all are small enough.
+func (t *Table) setHistogram(r *row, histogram []bucket) {
+	t.buckets += len(histogram) - len(r.histogram)
+	r.histogram = histogram
+	for t.buckets > maxBuckets && t.extraBits > 0 {
 		t.coarsen(t.extraBits - 1)
 	}
 }
 
-func (t *Table) countBuckets() (n int) {
-	for _, r := range t.rows {
-		n += len(r.histogram)
-	}
-	return n
-}
-
-// bucketCounter sorts values into buckets. All counts are zero between calls.
+// bucketCounter sorts values into buckets. All counts are zero after add.
 type bucketCounter struct {
 	counts []uint64 // by the number of the bucket
 	used   []uint64 // a bit for each count that is not zero
@@ -132,19 +135,18 @@ func (t *Table) addHistogram(to *row, from *Row) {
 	if from.ExtraBits < t.extraBits {
 		t.coarsen(from.ExtraBits)
 	}
-	if len(to.histogram) == 0 {
-		to.histogram = coarsened(added, from.ExtraBits, t.extraBits)
-		return
+	for _, b := range coarsened(added, from.ExtraBits, t.extraBits) {
+		t.counter.count(b.n, b.count)
 	}
-	all := append(to.histogram, coarsened(added, from.ExtraBits, t.extraBits)...)
-	slices.SortFunc(all, func(a, b bucket) int { return cmp.Compare(a.n, b.n) })
-	to.histogram = coarsened(all, t.extraBits, t.extraBits)
+	t.setHistogram(to, t.counter.add(to.histogram, nil, t.extraBits))
 }
 
 // coarsen joins the buckets of all rows to those of a lower precision.
 func (t *Table) coarsen(extra uint32) {
+	t.buckets = 0
 	for _, r := range t.rows {
 		r.histogram = coarsened(r.histogram, t.extraBits, extra)
+		t.buckets += len(r.histogram)
 	}
 	t.extraBits = extra
 }

@@ -17,57 +17,61 @@ type Shard interface {
 	Conversation(ordinal uint32) (id.ID, error)
 }
 
-// maxBuffered is the number of values at which a Scanner empties its cells into the table.
-const maxBuffered = 1 << 18
+// minBuffered is the number of values that a Scanner collects before it empties its cells into the table.
+// It collects more for large histograms, which are rewritten each time.
+const minBuffered = 1 << 14
 
 // Scanner counts blocks in a table, with the same result as Table.Add for each measurement.
 //
-// It decides once for each code whether the query selects it and for which rows it counts.
-// Then it goes through the facts column by column (selection.go), and adds up what remains in cells.
+// It decides once for each code whether the query selects it and for which rows it counts (selection.go).
+// Then it goes through the facts column by column, and adds them up in cells.
 type Scanner struct {
-	table *Table
-	selector
-
-	kind     Kind
-	interval int // to which the cells belong
-	touched  []int32
-	buffered int
-
+	table      *Table
+	selector   *selector
 	thresholds []queueThresholds // by the code of the queue
 	candidates candidates
+	batch      batch
+
+	// The cells have facts of one kind and one interval. The first one takes the dropped facts.
+	cells    []cell
+	kind     Kind
+	interval int
+	buffered int // values in the cells
 }
 
-// cell adds up the facts of one kind and one interval that count for the same rows.
+// cell adds up the facts that count for the same rows.
 type cell struct {
-	keys      []string // of the rows
-	facts     uint64
-	counted   uint64
+	facts     [2]uint64 // by their hit
 	threshold int64
 	values    []int64
 }
 
 // NewScanner returns a Scanner for blocks whose codes are all in the dictionary.
 func (t *Table) NewScanner(d *Dictionary) *Scanner {
-	s := &Scanner{table: t, candidates: candidates{query: t.query}}
-	s.selector.prepare(t, d)
-	if t.metric.within {
-		s.thresholds = make([]queueThresholds, len(d[dimQueue]))
+	s := &Scanner{table: t, selector: newSelector(t, d), candidates: candidates{query: t.query}}
+	for code := 0; t.metric.within && code < len(d[dimQueue]); code++ {
+		thresholds := queueThresholds{present: t.query.Within}
+		if t.query.Within <= 0 {
+			thresholds = t.thresholds.of(s.selector.queueOf(int64(code)))
+		}
+		s.thresholds = append(s.thresholds, thresholds)
 	}
 	return s
 }
 
 // Scan counts a shard. It stops early if the table has too many rows. Errors: those of the shard.
+// The table is complete after Flush.
 func (s *Scanner) Scan(shard Shard) error {
 	t := s.table
 	bounds := t.query.Bounds
-	s.tags.reset(shard)
-	for _, s.kind = range t.kinds {
-		if s.kind == Kind_ENTERED && !t.query.Entered {
+	s.selector.tags.reset(shard)
+	for _, kind := range t.kinds {
+		if kind == Kind_ENTERED && !t.query.Entered {
 			continue
 		}
-		for b, err := range shard.Blocks(s.kind, bounds[0], bounds[len(bounds)-1]) {
+		for b, err := range shard.Blocks(kind, bounds[0], bounds[len(bounds)-1]) {
 			if err == nil {
-				err = s.scanBlock(b)
+				err = s.scanBlock(b, kind)
 			}
 			if err != nil {
 				return err
@@ -76,188 +80,167 @@ func (s *Scanner) Scan(shard Shard) error {
 				break
 			}
 		}
-		s.flush()
 	}
 	return s.candidates.moveTo(t, shard)
 }
 
 // scanBlock counts the part of a block in each interval.
-func (s *Scanner) scanBlock(b *Block) error {
+func (s *Scanner) scanBlock(b *Block, kind Kind) error {
 	q := s.table.query
 	for from := b.search(q.Bounds[0]); from < b.rows; {
-		n, in := interval(q.Bounds, b.columns[colAt].at(int32(from)))
+		n, in := interval(q.Bounds, b.columns[colAt].at(from))
 		if !in {
 			return nil
 		}
-		if n != s.interval || s.buffered >= maxBuffered {
-			s.flush()
-			s.interval = n
+		if n != s.interval || kind != s.kind || s.buffered >= minBuffered+2*s.table.buckets {
+			s.Flush()
+			s.interval, s.kind = n, kind
 		}
 		before := b.search(q.Bounds[n+1])
 		if q.By != By_HOUR || q.wants(hourKey(q.Hours[n])) {
-			if err := s.selectFacts(b, s.kind, from, before); err != nil {
+			s.batch.reset(b, kind, from, before)
+			if err := s.selector.decide(&s.batch); err != nil {
 				return err
 			}
-			s.count(b)
+			s.count(&s.batch)
 		}
 		from = before
 	}
 	return nil
 }
 
-// count adds the selected facts to their cells.
-func (s *Scanner) count(b *Block) {
-	q, metric := s.table.query, s.table.metric
-	for _, f := range s.selected {
-		c := &s.cells[f.cell]
-		if c.facts == 0 {
-			s.touched = append(s.touched, f.cell)
+// count adds the facts to their cells.
+func (s *Scanner) count(b *batch) {
+	metric := s.table.metric
+	missing := len(s.selector.keys) + 1 - len(s.cells)
+	s.cells = append(s.cells, make([]cell, missing)...)
+	b.read(colValue)
+	if b.kind.isWeighted() {
+		for n, cell := range b.cells {
+			s.cells[cell+1].facts[1] += uint64(b.values[n])
 		}
-		c.facts++
-	}
-	switch {
-	case s.kind.isWeighted():
-		for _, f := range s.selected {
-			s.cells[f.cell].counted += uint64(b.columns[colValue].at(f.row))
-		}
-	case metric.within:
-		s.countInTime(b)
-	case !metric.isCounted(s.kind) && !q.Missed:
-	case metric.Unit == Count || metric.Unit == Share:
-		s.countGood(b)
-	default:
-		s.countValues(b)
-	}
-}
-
-// countGood counts the facts whose value is high enough.
-func (s *Scanner) countGood(b *Block) {
-	q, metric := s.table.query, s.table.metric
-	values, isCounted, names := &b.columns[colValue], metric.isCounted(s.kind), q.Conversations > 0
-	for _, f := range s.selected {
-		good := isCounted && values.at(f.row) >= metric.good
-		s.cells[f.cell].counted += oneIf(good)
-		if names && good != q.Missed {
-			s.name(b, f, 0)
-		}
-	}
-}
-
-// countInTime counts the waits within the threshold of the service level.
-func (s *Scanner) countInTime(b *Block) {
-	q := s.table.query
-	values, isCounted, names := &b.columns[colValue], s.table.metric.isCounted(s.kind), q.Conversations > 0
-	for _, f := range s.selected {
-		c, wait, threshold := &s.cells[f.cell], values.at(f.row), q.Within
-		if threshold <= 0 {
-			threshold = s.threshold(b, f.row)
-		}
-		c.threshold = joinThresholds(c.threshold, threshold)
-		inTime := isCounted && wait >= 0
-		if q.BusinessHours {
-			wait = s.openFor(b, f.row, wait)
-		}
-		hit := oneIf(inTime) & oneIf(wait <= threshold)
-		c.counted += hit
-		switch {
-		case !names:
-		case q.Missed && hit == 0:
-			s.name(b, f, wait)
-		case !q.Missed && hit == 1:
-			s.name(b, f, 0)
-		}
-	}
-}
-
-// countValues collects durations or lengths.
-func (s *Scanner) countValues(b *Block) {
-	q, unit := s.table.query, s.table.metric.Unit
-	values, extra, agents := &b.columns[colValue], &b.columns[colExtra], &b.columns[colAgent]
-	ownPart, names := s.kind == Kind_RESPONDED && q.ofAgents(), q.Conversations > 0
-	for _, f := range s.selected {
-		value := values.at(f.row)
-		if value < 0 { // a clock was set back
-			continue
-		}
-		if unit == Messages || ownPart && agents.at(f.row) != 0 {
-			value = extra.at(f.row)
-		}
-		if q.BusinessHours && unit == Duration {
-			value = s.openFor(b, f.row, value)
-		}
-		c := &s.cells[f.cell]
-		c.counted++
-		c.values = append(c.values, value)
-		if names {
-			s.name(b, f, value)
-		}
-	}
-	s.buffered += len(s.selected)
-}
-
-// oneIf compiles to an instruction without a branch, which the processor could not predict.
-func oneIf(condition bool) uint64 {
-	if condition {
-		return 1
-	}
-	return 0
-}
-
-// threshold returns the threshold that the queue of a fact had. See Table.threshold.
-func (s *Scanner) threshold(b *Block, row int32) int64 {
-	code := b.columns[colQueue].at(row)
-	known := &s.thresholds[code]
-	if known.present == 0 {
-		*known = s.table.thresholds.of(s.queueOf(code))
-	}
-	if len(known.past) == 0 {
-		return known.present
-	}
-	return known.at(max(b.columns[colAt].at(row), b.columns[colExtra].at(row)))
-}
-
-func (s *Scanner) openFor(b *Block, row int32, ms int64) int64 {
-	return s.table.openFor(s.queueOf(b.columns[colQueue].at(row)), b.columns[colAt].at(row), ms)
-}
-
-// name offers the conversation of a fact to the answer.
-func (s *Scanner) name(b *Block, f selected, value int64) {
-	if len(s.cells[f.cell].keys) == 0 {
 		return
 	}
-	s.candidates.add(candidate{
-		value: value, at: b.columns[colAt].at(f.row), ordinal: uint32(b.columns[colOrdinal].at(f.row)),
-		abandoned: s.table.query.Missed && s.kind == Kind_ABANDONED,
-	})
-}
-
-// flush adds the cells to the rows of the table, and empties them.
-func (s *Scanner) flush() {
-	for _, n := range s.touched {
-		c := &s.cells[n]
-		s.addCell(c)
-		*c = cell{keys: c.keys, values: c.values[:0]}
+	if metric.isCounted(b.kind) {
+		b.hitFrom(metric.good)
+	} else {
+		clear(b.hits)
 	}
-	s.touched, s.buffered = s.touched[:0], 0
+	hasValues := metric.Unit == Duration || metric.Unit == Messages
+	if hasValues || metric.within {
+		s.adjustValues(b)
+	}
+	if metric.within {
+		s.checkThresholds(b)
+	}
+	cells, hits := s.cells, b.hits[:len(b.cells)]
+	for n, cell := range b.cells {
+		cells[cell+1].facts[hits[n]&1]++
+	}
+	if hasValues {
+		s.collectValues(b)
+	}
+	if s.table.query.Conversations > 0 {
+		s.name(b, hasValues)
+	}
 }
 
-func (s *Scanner) addCell(c *cell) {
+// adjustValues does what Table.value does.
+func (s *Scanner) adjustValues(b *batch) {
+	q := s.table.query
+	if s.table.metric.Unit == Messages {
+		b.read(colExtra)
+		return
+	}
+	if b.kind == Kind_RESPONDED && q.ofAgents() {
+		for n := range b.values {
+			if b.at(colAgent, n) != 0 {
+				b.values[n] = b.at(colExtra, n)
+			}
+		}
+	}
+	for n := 0; q.BusinessHours && n < len(b.cells); n++ {
+		if b.cells[n] != dropped {
+			b.values[n] = s.table.openFor(s.selector.queueOf(b.at(colQueue, n)), b.at(colAt, n), b.values[n])
+		}
+	}
+}
+
+// checkThresholds takes the hits from the waits that were too long. See Table.threshold.
+func (s *Scanner) checkThresholds(b *batch) {
+	for n, cell := range b.cells {
+		if cell == dropped {
+			continue
+		}
+		thresholds := &s.thresholds[b.at(colQueue, n)]
+		threshold := thresholds.present
+		if len(thresholds.past) > 0 {
+			threshold = thresholds.at(max(b.at(colAt, n), b.at(colExtra, n)))
+		}
+		c := &s.cells[cell+1]
+		if c.threshold != severalThresholds {
+			c.threshold = joinThresholds(c.threshold, threshold)
+		}
+		b.hits[n] &= oneIf(b.values[n] <= threshold)
+	}
+}
+
+func (s *Scanner) collectValues(b *batch) {
+	cells, hits, values := s.cells, b.hits[:len(b.cells)], b.values[:len(b.cells)]
+	for n, cell := range b.cells {
+		if cell != dropped && hits[n] == 1 {
+			c := &cells[cell+1]
+			c.values = append(c.values, values[n])
+		}
+	}
+	s.buffered += len(b.cells)
+}
+
+// name offers the conversations of the facts to the answer.
+func (s *Scanner) name(b *batch, hasValues bool) {
+	missed := s.table.query.Missed
+	withValue := hasValues && !missed || s.table.metric.within && missed
+	for n := len(b.cells) - 1; n >= 0; n-- { // the newest first, which the others mostly cannot displace
+		cell := b.cells[n]
+		if cell == dropped || b.hits[n] == oneIf(missed) || len(s.selector.keys[cell]) == 0 {
+			continue
+		}
+		one := candidate{at: b.at(colAt, n), ordinal: uint32(b.at(colOrdinal, n)), abandoned: missed && b.kind == Kind_ABANDONED}
+		if withValue {
+			one.value = b.values[n]
+		}
+		s.candidates.add(one)
+	}
+}
+
+// Flush adds the cells to the rows of the table, and empties them.
+func (s *Scanner) Flush() {
+	for n := range s.cells {
+		c := &s.cells[n]
+		if c.facts == [2]uint64{} {
+			continue
+		}
+		if n > 0 {
+			s.addCell(c, s.selector.keys[n-1])
+		}
+		*c = cell{values: c.values[:0]}
+	}
+	s.buffered = 0
+}
+
+func (s *Scanner) addCell(c *cell, keys []string) {
 	t, q := s.table, s.table.query
-	from, keys := q.Bounds[s.interval], c.keys
+	from, all := q.Bounds[s.interval], c.facts[0]+c.facts[1]
 	if q.By == By_HOUR {
 		from, keys = q.Bounds[0], []string{hourKey(q.Hours[s.interval])}
 	}
-	var of uint64
-	switch {
-	case s.kind.isWeighted():
-		of = c.counted
-	case slices.Contains(t.metric.of, s.kind):
-		of = c.facts
-	}
+	isCompared := s.kind.isWeighted() || slices.Contains(t.metric.of, s.kind)
 	for _, key := range keys {
 		r := t.row(from, key)
-		r.Count += c.counted
-		r.Of += of
+		r.Count += c.facts[1]
+		if isCompared {
+			r.Of += all
+		}
 		r.AddThreshold(c.threshold)
 		t.addValues(r, c.values...)
 	}
@@ -266,7 +249,7 @@ func (s *Scanner) addCell(c *cell) {
 	}
 	for _, reason := range reasons[t.metric.counts] { // each is compared with all
 		if q.wants(reason) && !slices.Contains(keys, reason) {
-			t.row(from, reason).Of += c.facts
+			t.row(from, reason).Of += all
 		}
 	}
 }

@@ -1,33 +1,39 @@
 package report
 
 import (
-	"encoding/binary"
 	"slices"
 	"strings"
 
 	"parley/engine/id"
 )
 
-// A verdict on a code is one of these, or the number of a later cell.
+// A verdict on a fact is the number of its cell, or dropped. Each column that a query looks at has one, and they
+// are joined by a bitwise or. Only one column groups; the others say plainCell or dropped.
 const (
-	undecided = iota
-	dropped
-	plainCell // has the empty key; also the verdict of a column that does not group
+	dropped   = -1
+	plainCell = 0 // has the empty key
 )
 
-// verdicts decides on each code of a dimension when it is first seen.
-type verdicts struct {
-	known  []int32
-	decide func(code int64) int32
+// verdicts has one for each code of a dimension. It is nil if all are plainCell.
+type verdicts []int32
+
+func verdictsOn(values []string, decide func(code int64) int32) verdicts {
+	all, isPlain := make(verdicts, len(values)), true
+	for code := range all {
+		all[code] = decide(int64(code))
+		isPlain = isPlain && all[code] == plainCell
+	}
+	if isPlain {
+		return nil
+	}
+	return all
 }
 
-func (v *verdicts) on(code int64) int32 {
-	verdict := v.known[code]
-	if verdict == undecided {
-		verdict = v.decide(code)
-		v.known[code] = verdict
+func (v verdicts) on(code int64) int32 {
+	if v == nil {
+		return plainCell
 	}
-	return verdict
+	return v[code]
 }
 
 func passIf(condition bool) int32 {
@@ -37,61 +43,58 @@ func passIf(condition bool) int32 {
 	return dropped
 }
 
-// selected is a fact that has passed the filters so far.
-type selected struct{ row, cell int32 }
-
 // selector applies the filters and the grouping of a query to blocks.
 type selector struct {
 	table      *Table
 	dictionary *Dictionary
 
-	queues, seen    verdicts
-	classes         verdicts // only if the query needs them, as the next ones
-	agents, members verdicts // in queues that the viewer sees, and in others
-	tags            tagVerdicts
+	queues, seen, classes verdicts
+	agents, members       verdicts // in queues that the viewer sees, and in others
+	tags                  tagVerdicts
 
-	cells    []cell
+	keys     [][]string       // of the rows for which each cell counts
 	cellOfID map[string]int32 // by its joined keys
-	selected []selected
 }
 
-func (s *selector) prepare(t *Table, d *Dictionary) {
+func newSelector(t *Table, d *Dictionary) *selector {
 	q := t.query
-	s.table, s.dictionary = t, d
-	s.cells, s.cellOfID = []cell{plainCell: {keys: []string{""}}}, map[string]int32{"": plainCell}
-	on := func(dim int, decide func(code int64) int32) verdicts {
-		return verdicts{make([]int32, len(d[dim])), decide}
-	}
-	s.queues = on(dimQueue, s.decideQueue)
-	s.seen = on(dimQueue, func(code int64) int32 { return passIf(t.seen(s.queueOf(code))) })
+	s := &selector{table: t, dictionary: d, keys: [][]string{plainCell: {""}}, cellOfID: map[string]int32{"": plainCell}}
+	s.seen = verdictsOn(d[dimQueue], func(code int64) int32 { return passIf(t.seen(s.queueOf(code))) })
+	s.queues = verdictsOn(d[dimQueue], s.decideQueue)
 	byClass := slices.Contains([]By{By_TOPIC, By_STYLE, By_INBOX, By_CHANNEL, By_PRIORITY, By_POLICY}, q.By)
 	if byClass || t.metric.policy || len(q.Inbox) > 0 {
-		s.classes = on(dimClass, func(code int64) int32 { return s.decideClass(code, byClass) })
+		s.classes = verdictsOn(d[dimClass], func(code int64) int32 { return s.decideClass(code, byClass) })
 	}
 	if q.ofAgents() {
-		s.agents = on(dimAgent, func(code int64) int32 { return s.decideAgents(true, code) })
-		s.members = on(dimAgent, func(code int64) int32 { return s.decideAgents(false, code) })
+		s.agents = verdictsOn(d[dimAgent], func(code int64) int32 { return s.decideAgents(true, code) })
+	}
+	if q.ofAgents() && s.seen != nil {
+		s.members = verdictsOn(d[dimAgent], func(code int64) int32 { return s.decideAgents(false, code) })
 	}
 	if q.needsTags() {
-		s.tags = tagVerdicts{
-			needed: on(dimTag, func(code int64) int32 { return passIf(q.needsTag(d[dimTag][code])) }),
-			decide: s.decideTags, known: map[string]int32{},
-		}
+		needed := verdictsOn(d[dimTag], func(code int64) int32 { return passIf(q.needsTag(d[dimTag][code])) })
+		s.tags = tagVerdicts{needed: needed, decide: s.decideTags, known: map[string]int32{}}
 	}
+	return s
 }
 
-// cellOf returns the cell for the rows with some keys, of which the query may want none.
+// cellOf returns the cell for the rows with some keys, or dropped if the query wants none of them.
 func (s *selector) cellOf(keys ...string) int32 {
 	keys = slices.DeleteFunc(keys, func(key string) bool { return !s.table.query.wants(key) })
 	if len(keys) == 0 {
 		return dropped
 	}
-	joined := strings.Join(keys, "\x00")
-	if s.cellOfID[joined] == undecided {
-		s.cellOfID[joined] = int32(len(s.cells))
-		s.cells = append(s.cells, cell{keys: keys})
+	return s.internCell(strings.Join(keys, "\x00"), keys)
+}
+
+func (s *selector) internCell(name string, keys []string) int32 {
+	cell, known := s.cellOfID[name]
+	if !known {
+		cell = int32(len(s.keys))
+		s.cellOfID[name] = cell
+		s.keys = append(s.keys, keys)
 	}
-	return s.cellOfID[joined]
+	return cell
 }
 
 func (s *selector) queueOf(code int64) id.ID {
@@ -105,7 +108,7 @@ func (s *selector) queueOf(code int64) id.ID {
 func (s *selector) decideQueue(code int64) int32 {
 	q, queue := s.table.query, s.queueOf(code)
 	switch {
-	case len(q.Queue) > 0 && id.FromBytes(q.Queue) != queue, !q.ofAgents() && !s.table.seen(queue):
+	case len(q.Queue) > 0 && id.FromBytes(q.Queue) != queue, !q.ofAgents() && s.seen.on(code) == dropped:
 		return dropped
 	case q.By == By_QUEUE:
 		return s.cellOf(id.Format(id.Queue, queue))
@@ -153,8 +156,8 @@ func (s *selector) decideAgents(seen bool, codes ...int64) int32 {
 func (s *selector) decideTags(codes varints) int32 {
 	q := s.table.query
 	var tags Tags
-	for len(codes) > 0 {
-		tags = append(tags, s.dictionary[dimTag][codes.next()])
+	for _, code := range codes.all() {
+		tags = append(tags, s.dictionary[dimTag][code])
 	}
 	switch {
 	case !tags.pass(q.Attributes):
@@ -165,91 +168,46 @@ func (s *selector) decideTags(codes varints) int32 {
 	return plainCell
 }
 
-// selectFacts leaves in selected those of some rows of a block that the query counts. Errors: those of the shard.
-func (s *selector) selectFacts(b *Block, kind Kind, from, before int) error {
+// decide sets the cells of a batch of facts. Errors: those of the shard.
+func (s *selector) decide(b *batch) error {
 	q := s.table.query
-	s.selectByQueue(b, int32(from), int32(before))
-	if s.classes.known != nil {
-		s.narrowBy(&b.columns[colClass], &s.classes)
-	}
-	values := &b.columns[colValue]
+	clear(b.cells)
+	b.join(colQueue, s.queues)
+	b.join(colClass, s.classes)
 	switch {
-	case kind == Kind_ABANDONED:
-		s.narrow(func(row int32) int32 { return passIf(values.at(row) >= q.Short) })
-	case kind == Kind_CONTACTED:
-		s.narrow(func(row int32) int32 { return passIf(values.at(row) != refused) })
-	case kind == Kind_ENTERED && !q.OfQueues():
-		s.narrow(func(row int32) int32 { return passIf(!s.seesAny(b.list(row))) })
+	case b.kind == Kind_ABANDONED:
+		b.refine(func(n int) int32 { return passIf(b.at(colValue, n) >= q.Short) })
+	case b.kind == Kind_CONTACTED:
+		b.refine(func(n int) int32 { return passIf(b.at(colValue, n) != refused) })
+	case b.kind == Kind_ENTERED && !q.OfQueues():
+		b.refine(func(n int) int32 { return passIf(!s.seesAny(b.list(n))) })
 	}
-	if q.ofAgents() {
-		s.narrowByAgents(b, kind)
+	hasSeveralAgents := b.kind != Kind_ENTERED && b.hasLists()
+	switch {
+	case !q.ofAgents():
+	case s.seen == nil && !hasSeveralAgents:
+		b.join(colAgent, s.agents)
+	default:
+		b.refine(func(n int) int32 { return s.decideAgentsOf(b, n) })
 	}
 	if q.By == By_REASON {
-		s.groupByReason(values, kind)
+		s.groupByReason(b)
 	}
 	if q.needsTags() {
-		ordinals := &b.columns[colOrdinal]
-		s.narrow(func(row int32) int32 { return s.tags.on(ordinals.at(row)) })
+		b.refine(func(n int) int32 { return s.tags.on(b.at(colOrdinal, n)) })
 	}
 	return s.tags.err
 }
 
-func (s *selector) selectByQueue(b *Block, from, before int32) {
-	queues, kept := &b.columns[colQueue], slices.Grow(s.selected[:0], int(before-from))
-	for row := from; row < before; row++ {
-		code := queues.at(row)
-		verdict := s.queues.known[code]
-		if verdict == undecided {
-			verdict = s.queues.on(code)
-		}
-		if verdict != dropped {
-			kept = append(kept, selected{row, verdict})
-		}
+func (s *selector) decideAgentsOf(b *batch, n int) int32 {
+	seen := s.seen.on(b.at(colQueue, n)) != dropped
+	switch {
+	case b.kind != Kind_ENTERED && b.at(colList, n) != 0:
+		return s.decideAgents(seen, b.list(n).all()...)
+	case seen:
+		return s.agents.on(b.at(colAgent, n))
 	}
-	s.selected = kept
-}
-
-// narrow applies a verdict to each selected fact.
-func (s *selector) narrow(decide func(row int32) int32) {
-	kept := s.selected[:0]
-	for _, f := range s.selected {
-		verdict := decide(f.row)
-		if verdict != dropped {
-			kept = append(kept, selected{f.row, max(f.cell, verdict)})
-		}
-	}
-	s.selected = kept
-}
-
-// narrowBy is narrow for the codes of a column, without a call for each fact.
-func (s *selector) narrowBy(codes *column, v *verdicts) {
-	kept := s.selected[:0]
-	for _, f := range s.selected {
-		code := codes.at(f.row)
-		verdict := v.known[code]
-		if verdict == undecided {
-			verdict = v.on(code)
-		}
-		if verdict != dropped {
-			kept = append(kept, selected{f.row, max(f.cell, verdict)})
-		}
-	}
-	s.selected = kept
-}
-
-func (s *selector) narrowByAgents(b *Block, kind Kind) {
-	queues, agents := &b.columns[colQueue], &b.columns[colAgent]
-	hasSeveral := kind != Kind_ENTERED // whose lists have queues
-	s.narrow(func(row int32) int32 {
-		seen := s.seen.on(queues.at(row)) != dropped
-		if hasSeveral && b.columns[colList].at(row) != 0 {
-			return s.decideAgents(seen, b.list(row).all()...)
-		}
-		if seen {
-			return s.agents.on(agents.at(row))
-		}
-		return s.members.on(agents.at(row))
-	})
+	return s.members.on(b.at(colAgent, n))
 }
 
 func (s *selector) seesAny(queues varints) bool {
@@ -261,62 +219,20 @@ func (s *selector) seesAny(queues varints) bool {
 	return false
 }
 
-// groupByReason drops no fact, because each reason is compared with all. Those without a wanted reason go to
-// the cell dropped, which has no keys.
-func (s *selector) groupByReason(values *column, kind Kind) {
-	cells := map[int64]int32{}
-	for value, reason := range reasons[kind] {
-		if kind == s.table.metric.counts {
+// groupByReason drops no fact, because each reason is compared with all.
+// Those without a wanted reason get a cell that has no rows.
+func (s *selector) groupByReason(b *batch) {
+	cells, other := map[int64]int32{}, s.internCell("\x00", nil)
+	for value, reason := range reasons[b.kind] {
+		if b.kind == s.table.metric.counts && s.table.query.wants(reason) {
 			cells[value] = s.cellOf(reason)
 		}
 	}
-	for n, f := range s.selected {
-		s.selected[n].cell = max(cells[values.at(f.row)], dropped)
-	}
-}
-
-// tagVerdicts decides on the conversations of a shard by their present tags, a page at a time.
-type tagVerdicts struct {
-	needed verdicts
-	decide func(codes varints) int32
-	known  map[string]int32 // by the codes of the needed tags
-
-	shard Shard
-	pages []*[TagPageSize]int32
-	err   error // the first one of the shard
-}
-
-func (v *tagVerdicts) reset(shard Shard) { v.shard, v.pages = shard, nil }
-
-func (v *tagVerdicts) on(ordinal int64) int32 {
-	n := int(ordinal / TagPageSize)
-	if n >= len(v.pages) || v.pages[n] == nil {
-		v.load(n)
-	}
-	return v.pages[n][ordinal%TagPageSize]
-}
-
-func (v *tagVerdicts) load(n int) {
-	data, err := v.shard.TagPage(uint32(n))
-	if v.err == nil {
-		v.err = err
-	}
-	page, rest := new([TagPageSize]int32), varints(data)
-	var needed []byte
-	for i := range page {
-		needed = needed[:0]
-		for codes := varints(rest.nextBytes()); len(codes) > 0; {
-			code := codes.next()
-			if v.needed.on(int64(code)) != dropped {
-				needed = binary.AppendUvarint(needed, code)
-			}
+	b.refine(func(n int) int32 {
+		cell, isWanted := cells[b.at(colValue, n)]
+		if !isWanted {
+			return other
 		}
-		page[i] = v.known[string(needed)]
-		if page[i] == undecided {
-			page[i] = v.decide(needed)
-			v.known[string(needed)] = page[i]
-		}
-	}
-	v.pages = append(v.pages, make([]*[TagPageSize]int32, max(n+1-len(v.pages), 0))...)
-	v.pages[n] = page
+		return cell
+	})
 }

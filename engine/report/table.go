@@ -44,7 +44,9 @@ type Table struct {
 
 	thresholds Thresholds
 	extraBits  uint32 // precision of the histograms
-	pending    int    // values of all rows that are not in their histograms yet
+	counter    bucketCounter
+	buckets    int // in all histograms
+	pending    int // values of all rows that are not in their histograms yet
 }
 
 type rowKey struct {
@@ -359,6 +361,9 @@ func compareRows(a, b *Row) int {
 
 // Merge adds up the answers of several nodes to a query.
 func Merge(q *Query, answers ...*Answer) *Answer {
+	if len(answers) == 1 {
+		return answers[0]
+	}
 	all, t := &Answer{}, &Table{query: q, rows: map[rowKey]*row{}, extraBits: min(q.ExtraBits, MaxExtraBits)}
 	for _, a := range answers {
 		all.Shards, all.Conversations = append(all.Shards, a.Shards...), append(all.Conversations, a.Conversations...)

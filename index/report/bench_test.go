@@ -95,15 +95,13 @@ func BenchmarkLargeCentre(b *testing.B) {
 func (m *madeCentre) fill(b *testing.B, x *reportindex.Index, shard uint16, days int) {
 	const shards = id.DefaultShards - 1
 	must(b, x.Drop(shard))
-	var changes []feed.Change
-	for n := int(shard) - 1; n < days*perDay; n += shards {
-		inDay := time.Duration(n%perDay) * (16 * time.Hour / perDay)
-		l := m.conversation(n, firstDay.AddDate(0, 0, n/perDay).Add(6*time.Hour+inDay))
-		changes = append(changes, l.change(0, len(l.events)))
-		if len(changes) == 1000 {
-			must(b, x.Apply(shard, 0, changes))
-			changes = changes[:0]
-		}
+	var day []report.Recounted
+	for n := int(shard) - 1; n < perDay; n += shards {
+		l := m.conversation(n, firstDay.Add(6*time.Hour+time.Duration(n)*(16*time.Hour/perDay)))
+		day = append(day, report.RecountConversation(l.ref.ID, l.events))
+	}
+	for n := range days {
+		must(b, x.PutMeasured(shard, day, time.Duration(n)*24*time.Hour))
 	}
 	var shifts feed.Change
 	for n := int(shard) - 1; n < benchAgents; n += shards {
@@ -114,5 +112,5 @@ func (m *madeCentre) fill(b *testing.B, x *reportindex.Index, shard uint16, days
 		shifts.Entity = id.Ref{Kind: id.Agent, ID: madeID(madeAgent, n)}
 		must(b, x.Apply(shard, 0, []feed.Change{shifts}))
 	}
-	must(b, x.Apply(shard, 1, changes))
+	must(b, x.Apply(shard, 1, nil))
 }

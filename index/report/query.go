@@ -56,6 +56,7 @@ func (x *Index) report(q *report.Query, held *store.Query, a *report.Answer) (er
 			a.Shards = append(a.Shards, n)
 		}
 	}
+	scanner.Flush()
 	counted := table.Answer()
 	a.Conversations = counted.Conversations
 	a.Rows = counted.Rows[:min(len(counted.Rows), q.RowLimit()+1)] // one more shows that there are too many

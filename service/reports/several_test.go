@@ -1,0 +1,86 @@
+package reports_test
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"parley/gateway/protocol"
+	"parley/service"
+	. "parley/service/internal/servicetest"
+)
+
+func TestSeveralReportsArePagedTogether(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		boss := r.As(service.Supervisor)
+		putAttribute(r, protocol.Attribute{Key: "reason", Type: "choice", Choices: []string{"a", "B", "c", "gone"}})
+		startWith(r, 1, protocol.Values{"reason": "gone"})
+		startWith(r, 2, protocol.Values{"reason": "c"})
+		r.Pass(time.Second)
+		since := time.Now().UnixMilli()
+		for n, reason := range []string{"a", "B", "B", "c", "c", "c"} {
+			conv := startWith(r, byte(10+n), protocol.Values{"reason": reason})
+			if n == 1 {
+				Do[protocol.Empty](r.Visitor(11), "end", protocol.OfConv{Conv: conv})
+			}
+		}
+		ask := func(change func(*protocol.Reports)) (got protocol.ReportsOK, order string) {
+			q := protocol.Reports{
+				Metrics: []string{"volume", "abandoned"}, By: "attribute", Attribute: "reason",
+				Since: since, Until: since + 3_600_000, Previous: &protocol.ReportPeriod{Until: since},
+			}
+			change(&q)
+			got = Do[protocol.ReportsOK](boss, "reports", q)
+			for _, g := range got.Groups {
+				order += g.Key + " "
+			}
+			return got, order
+		}
+		for want, change := range map[string]func(*protocol.Reports){
+			"c B a gone ": func(*protocol.Reports) {},
+			"gone a B c ": func(q *protocol.Reports) { q.Ascending = true },
+			"a B c gone ": func(q *protocol.Reports) { q.Sort, q.Ascending = "name", true },
+			"B a c gone ": func(q *protocol.Reports) { q.Sort, q.Ascending = "abandoned", true }, // the others have no share
+			"B a ":        func(q *protocol.Reports) { q.Limit, q.Offset = 2, 1 },
+			"":            func(q *protocol.Reports) { q.Offset = 9 },
+		} {
+			got, order := ask(change)
+			if order != want || got.Total != 4 {
+				t.Errorf("%q of %d, want %q of 4", order, got.Total, want)
+			}
+		}
+		page, _ := ask(func(q *protocol.Reports) { q.Limit = 1 })
+		if counts(page.Reports[0].Rows) != "c:3" || counts(page.Reports[1].Rows) != "" || counts(page.Previous[0].Rows) != "c:1" {
+			t.Errorf("the first page: %+v", page)
+		}
+		all, _ := ask(func(*protocol.Reports) {})
+		alone := Do[protocol.ReportOK](boss, "report", protocol.Report{
+			Metric: "abandoned", By: "attribute", Attribute: "reason", Since: since, Until: since + 3_600_000,
+		})
+		if !reflect.DeepEqual(all.Reports[1], alone) {
+			t.Errorf("%+v, but alone %+v", all.Reports[1], alone)
+		}
+	})
+}
+
+func TestSeveralReportsRefuseWhatMakesNoSense(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		volume, hours := []string{"volume"}, (600 * time.Hour).Milliseconds()
+		for says, q := range map[string]protocol.Reports{
+			"Name 1 to 10 metrics":    {Until: 1},
+			"The value of metric":     {Metrics: []string{"volume", "profit"}, Until: 1},
+			"Only groups can be":      {Metrics: volume, Limit: 5, Until: 1},
+			"A page has 1 to":         {Metrics: volume, By: "queue", Limit: -1, Until: 1},
+			"cannot be negative":      {Metrics: volume, By: "queue", Offset: -1, Until: 1},
+			"Sort by name":            {Metrics: volume, By: "queue", Sort: "waiting", Until: 1},
+			"has to end after":        {Metrics: volume, Until: 1, Previous: &protocol.ReportPeriod{}},
+			"These reports have 1200": {Metrics: []string{"volume", "waiting"}, Interval: "hour", Until: hours},
+		} {
+			a := r.As(service.Supervisor).Call("reports", q)
+			if a.Code() != protocol.Invalid || !strings.Contains(string(a.Body), says) {
+				t.Errorf("%+v: %s", q, a.Body)
+			}
+		}
+	})
+}
