@@ -36,6 +36,25 @@ func (v verdicts) on(code int64) int32 {
 	return v[code]
 }
 
+// passAny reports whether one of some codes passes.
+func (v verdicts) passAny(codes varints) bool {
+	for len(codes) > 0 {
+		if v.on(int64(codes.next())) != dropped {
+			return true
+		}
+	}
+	return false
+}
+
+// passFew reports whether at most one code in eight passes.
+func (v verdicts) passFew() bool {
+	passing := 0
+	for _, verdict := range v {
+		passing += int(oneIf(verdict != dropped))
+	}
+	return v != nil && passing*8 <= len(v)
+}
+
 func passIf(condition bool) int32 {
 	if condition {
 		return plainCell
@@ -51,6 +70,7 @@ type selector struct {
 	queues, seen, classes verdicts
 	agents, members       verdicts // in queues that the viewer sees, and in others
 	tags                  tagVerdicts
+	fewQueues, fewAgents  bool
 
 	keys     [][]string       // of the rows for which each cell counts
 	cellOfID map[string]int32 // by its joined keys
@@ -69,8 +89,14 @@ func newSelector(t *Table, d *Dictionary) *selector {
 		s.agents = verdictsOn(d[dimAgent], func(code int64) int32 { return s.decideAgents(true, code) })
 	}
 	if q.ofAgents() && s.seen != nil {
-		s.members = verdictsOn(d[dimAgent], func(code int64) int32 { return s.decideAgents(false, code) })
+		s.members = verdictsOn(d[dimAgent], func(code int64) int32 {
+			if s.agents.on(code) == dropped {
+				return dropped
+			}
+			return s.decideAgents(false, code)
+		})
 	}
+	s.fewQueues, s.fewAgents = s.queues.passFew(), s.agents.passFew()
 	if q.needsTags() {
 		needed := verdictsOn(d[dimTag], func(code int64) int32 { return passIf(q.needsTag(d[dimTag][code])) })
 		s.tags = tagVerdicts{needed: needed, decide: s.decideTags, known: map[string]int32{}}
@@ -171,6 +197,13 @@ func (s *selector) decideTags(codes varints) int32 {
 // decide sets the cells of a batch of facts. Errors: those of the shard.
 func (s *selector) decide(b *batch) error {
 	q := s.table.query
+	hasSeveralAgents := b.kind != Kind_ENTERED && b.hasLists()
+	switch {
+	case s.fewQueues:
+		b.keep(colQueue, s.queues, false)
+	case s.fewAgents:
+		b.keep(colAgent, s.agents, hasSeveralAgents)
+	}
 	clear(b.cells)
 	b.join(colQueue, s.queues)
 	b.join(colClass, s.classes)
@@ -180,9 +213,8 @@ func (s *selector) decide(b *batch) error {
 	case b.kind == Kind_CONTACTED:
 		b.refine(func(n int) int32 { return passIf(b.at(colValue, n) != refused) })
 	case b.kind == Kind_ENTERED && !q.OfQueues():
-		b.refine(func(n int) int32 { return passIf(!s.seesAny(b.list(n))) })
+		b.refine(func(n int) int32 { return passIf(!s.seen.passAny(b.list(n))) })
 	}
-	hasSeveralAgents := b.kind != Kind_ENTERED && b.hasLists()
 	switch {
 	case !q.ofAgents():
 	case s.seen == nil && !hasSeveralAgents:
@@ -203,20 +235,14 @@ func (s *selector) decideAgentsOf(b *batch, n int) int32 {
 	seen := s.seen.on(b.at(colQueue, n)) != dropped
 	switch {
 	case b.kind != Kind_ENTERED && b.at(colList, n) != 0:
+		if !s.agents.passAny(b.list(n)) {
+			return dropped
+		}
 		return s.decideAgents(seen, b.list(n).all()...)
 	case seen:
 		return s.agents.on(b.at(colAgent, n))
 	}
 	return s.members.on(b.at(colAgent, n))
-}
-
-func (s *selector) seesAny(queues varints) bool {
-	for len(queues) > 0 {
-		if s.seen.on(int64(queues.next())) != dropped {
-			return true
-		}
-	}
-	return false
 }
 
 // groupByReason drops no fact, because each reason is compared with all.

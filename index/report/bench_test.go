@@ -89,6 +89,9 @@ func BenchmarkLargeCentre(b *testing.B) {
 	wall := query(report.By_QUEUE, "service_level")
 	wall.Viewer, wall.Bounds = m.teamLead.Bytes(), []int64{now.AddDate(0, 0, -1).UnixMilli(), now.UnixMilli()}
 	run("a day on the dashboard of one queue", wall)
+	ratings := wall.CloneFor(shards)
+	ratings.Metric, ratings.Team = "satisfaction", madeID(madeTeam, 0).Bytes()
+	run("a day on the dashboard of one team", ratings)
 }
 
 // fill writes the conversations and the agents of a shard. The cursor stays 0 until the end.

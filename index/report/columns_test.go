@@ -23,7 +23,7 @@ func oneOf[T any](dice *rand.Rand, values ...T) T { return values[dice.IntN(len(
 // an import has them, and their ratings, labels and erasures come after their blocks were sealed.
 func TestAnyQueryIsThatOfTheRecount(t *testing.T) {
 	const conversations, contacts, shards = 5000, 300, 2
-	m := newMadeCentre(seedtest.First(), 4, 40)
+	m := newMadeCentre(seedtest.First(), 8, 40)
 	var logs []*madeLog
 	var all []report.Recounted
 	for n := range conversations {
