@@ -1,4 +1,5 @@
 import type { Action, Row } from '@parley/client';
+import { useState } from 'react';
 import { useProperties } from '../conversation/properties/Labels';
 import { statusWord } from '../conversation/StatusMark';
 import { useLiveState } from '../session/context';
@@ -6,6 +7,8 @@ import { useAgents } from '../session/useAgents';
 import { useActiveQueues } from '../session/useQueues';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
+import { isOutdated, keyAndValue, same, valueIn, withValue } from './actions';
+import { AttributeValue, checkedText } from './AttributeValue';
 import { t } from './locales';
 
 const STATUSES = ['pending', 'on_hold', 'snoozed', 'resolved'] as const;
@@ -16,28 +19,26 @@ const PRIORITIES = { urgent: 'doUrgent', high: 'doHigh', normal: 'doNormal', low
 const OF_RULES = {
   require_skill: 'doSkill',
   set_style: 'doStyle',
-  set_attribute: 'doAttribute',
   reply: 'doReply',
   note: 'doNote',
   notify: 'doNotify',
 } as const;
-
-const same = (a: Action) => (b: Action) => a.do === b.do && a.value === b.value;
-
-/** Adds the actions that a list does not have yet. */
-export const withActions = (list: readonly Action[], more: readonly Action[]) => [
-  ...list,
-  ...more.filter((a) => !list.some(same(a))),
-];
 
 /** The names of actions, and the objects that they can refer to. */
 export function useNames(actions: readonly Action[]) {
   const ids = actions.filter((a) => a.do === 'assign').map((a) => a.value);
   const { agents } = useAgents(ids.length > 0 ? { ids } : null);
   const queues = useLiveState((s) => s.centre?.queues) ?? [];
-  const { labels } = useProperties();
+  const { labels, attributes } = useProperties();
+  const valueName = (pair: string): string => {
+    const [key, value] = keyAndValue(pair);
+    const { name = key, type } = attributes.find((a) => a.key === key) ?? {};
+    if (value === '') return t('doClear', { name });
+    return t('doValue', { name, value: type === 'checkbox' ? checkedText(value) : value });
+  };
   const name = ({ do: what, value }: Action): string => {
-    if (what in OF_RULES) return t(OF_RULES[what as keyof typeof OF_RULES], { name: value.split('=')[0]! });
+    if (what in OF_RULES) return t(OF_RULES[what as keyof typeof OF_RULES], { name: value });
+    if (what === 'set_attribute') return valueName(value);
     if (what === 'set_status')
       return t('doStatus', { status: statusWord({ status: value as Row['status'], route: 'idle' }) });
     if (what === 'assign') return t('doAssign', { name: agents.find((a) => a.id === value)?.name ?? '' });
@@ -45,7 +46,7 @@ export function useNames(actions: readonly Action[]) {
     if (what === 'set_priority') return t(PRIORITIES[value as keyof typeof PRIORITIES]);
     return t(what === 'add_label' ? 'doLabel' : 'doUnlabel', { name: labels.find((l) => l.id === value)?.name ?? '' });
   };
-  return { queues: useActiveQueues(), labels, name };
+  return { queues: useActiveQueues(), labels, attributes, name };
 }
 
 /** The actions that will run; each can be removed. */
@@ -62,7 +63,9 @@ export function ActionChips({
     <ul className="actchips" aria-label={t('whenSent')}>
       {actions.map((a) => (
         <li key={`${a.do} ${a.value}`} className="chip acc">
-          <bdi>{name(a)}</bdi>
+          <bdi className="cut" title={name(a)}>
+            {name(a)}
+          </bdi>
           <button
             type="button"
             aria-label={t('withoutAction', { name: name(a) })}
@@ -87,7 +90,10 @@ export function ActionEditor({
   actions: readonly Action[];
   set: (actions: readonly Action[]) => void;
 }) {
-  const { queues, labels, name } = useNames(actions);
+  const { queues, labels, attributes, name } = useNames(actions);
+  const settable = attributes.filter((a) => a.subject === 'conversation' && !a.archived);
+  // An attribute can have 200 choices, so its value is chosen in a second step.
+  const [attribute, setAttribute] = useState<(typeof settable)[number]>();
   const { agents } = useAgents({ can_reply: true });
   const finder = useAgentSearch('', (value) => set([...actions, { do: 'assign', value }]), { can_reply: true });
   const all: Action[] = [
@@ -100,22 +106,35 @@ export function ActionEditor({
     ...agents.map(({ id: value }): Action => ({ do: 'assign', value })),
     ...queues.map(({ id: value }): Action => ({ do: 'transfer', value })),
   ];
+  const choose = (value: string) => {
+    const chosen = settable.find((a) => a.id === value);
+    setAttribute(chosen);
+    if (chosen) return;
+    const action = all[Number(value)];
+    if (action) set([...actions, action]);
+    else finder.change(value);
+  };
   return (
     <>
       <label htmlFor={id}>{t('whenSent')}</label>
       <ActionChips actions={actions} set={set} />
-      <select
-        id={id}
-        className="in"
-        value=""
-        onChange={({ target: { value } }) =>
-          all[Number(value)] ? set([...actions, all[Number(value)]!]) : finder.change(value)
-        }
-      >
+      {actions
+        .filter((a) => isOutdated(a, attributes))
+        .map((a) => (
+          <p key={a.value} className="t-bad">
+            <bdi>{name(a)}</bdi>. {t('valueUnusable')}
+          </p>
+        ))}
+      <select id={id} className="in" value="" onChange={(e) => choose(e.target.value)}>
         <option value="">{t('addAction')}</option>
         {finder.search.map((entry) => (
           <option key={entry.id} value={entry.id}>
             {entry.name}
+          </option>
+        ))}
+        {settable.map((a) => (
+          <option key={a.id} value={a.id}>
+            {t('doAttribute', { name: a.name })}
           </option>
         ))}
         {all.map(
@@ -127,6 +146,14 @@ export function ActionEditor({
             ),
         )}
       </select>
+      {attribute && (
+        <AttributeValue
+          key={attribute.id}
+          of={attribute}
+          value={valueIn(actions, attribute.key)}
+          set={(value) => set(withValue(actions, attribute.key, value))}
+        />
+      )}
       {finder.sheet}
     </>
   );

@@ -1,6 +1,7 @@
+import { keyAndValue } from '../canned/actions';
 import { Clause, type Invalid, Rows, Select, ValueInput } from './controls';
 import { list, t } from './locales';
-import { type Action, keyAndValue, maySetStyle, type Rule } from './rule';
+import { type Action, maySetStyle, type Rule } from './rule';
 import { actionName } from './sentence';
 import { TextVersions } from '../settings/TextVersions';
 import type { Draft } from './useDraft';

@@ -1,6 +1,7 @@
+import { keyAndValue } from '../canned/actions';
 import { idsIn, unusable } from '../history/versions';
 import type { Config } from '../settings/model/config';
-import { type Action, type Condition, type Entry, type Fault, keyAndValue } from './rule';
+import { type Action, type Condition, type Entry, type Fault } from './rule';
 
 /** Returns the change that turns the draft into a version. It keeps the draft's id and its place in the list. */
 export function changeTo<T extends Entry>(draft: T, version: T): Partial<T> {

@@ -1,4 +1,5 @@
 import { Refusal } from '@parley/client';
+import { keyAndValue } from '../canned/actions';
 import type { components } from '../../client/gen/api';
 import { blank } from '../../kit/blank';
 import { locale, number } from '../i18n';
@@ -54,12 +55,6 @@ export function faultOf(error: unknown): Fault {
   // The translation of this code is general. Only the English message says what is wrong with a pattern.
   const text = error.code === 'invalid' && locale() !== 'en' ? `${said} (${error.message})` : said;
   return { field, index, text };
-}
-
-/** Splits the value of set_attribute. */
-export function keyAndValue(pair: string): [key: string, value: string] {
-  const [key = '', ...value] = pair.split('=');
-  return [key, value.join('=')];
 }
 
 export const nameFaults = ({ name }: Entry): Fault[] => (blank(name) ? [{ field: 'name', text: t('nameNeeded') }] : []);

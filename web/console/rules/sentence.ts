@@ -1,9 +1,10 @@
+import { keyAndValue } from '../canned/actions';
 import { shorten } from '../../kit/shorten';
 import type { Part } from '../conversation/timeline/activity';
 import { t as settings } from '../settings/locales';
 import { spanWords } from '../settings/model/span';
 import { list, t } from './locales';
-import { type Action, type Condition, type Entry, keyAndValue, type Policy, type Rule, TARGETS } from './rule';
+import { type Action, type Condition, type Entry, type Policy, type Rule, TARGETS } from './rule';
 import { splitVersions } from '../settings/model/versions';
 import { type Input, valueName, type Vocabulary } from './vocabulary';
 

@@ -11,7 +11,8 @@ import {
 } from 'react';
 import { flushSync } from 'react-dom';
 import type { Emoji } from '../../../kit/emojilist';
-import { ActionChips, withActions } from '../../canned/ActionEditor';
+import { ActionChips } from '../../canned/ActionEditor';
+import { withActions } from '../../canned/actions';
 import { CannedList, slashWord } from '../../canned/cannedList';
 import { t } from '../../canned/locales';
 import { useScope } from '../../canned/useScope';
