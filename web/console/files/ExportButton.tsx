@@ -20,17 +20,18 @@ export function ExportButton({ of }: { of: Source }) {
   useEffect(() => () => running.current?.abort(), []);
   const run = async () => {
     const { signal } = (running.current = new AbortController());
-    const { head, groupBy, load } = tableOf(of, live, zone);
+    const table = tableOf(of, live, zone);
     setProgress({ done: 0, total: 0 });
     try {
-      const rows = await readPages(load, (done, total) => setProgress({ done, total }), signal);
+      const rows = await readPages(table.load, (done, total) => setProgress({ done, total }), signal);
       if (rows === 'partial') live.toast(t('exportPartial'), { bad: true });
-      else if (rows === 'tooLong') live.toast(t('exportTooLong', { most: number(MOST_ROWS) }), { bad: true });
+      else if (rows === 'tooLong')
+        live.toast(t('exportTooLong', { most: number(MOST_ROWS), command: 'parley tables' }), { bad: true });
       else if (rows !== 'stopped')
         saveCsv(
           live,
           `conversations ${wallTime(live.now(), zone).replace('T', ' ').replace(':', '')}.csv`,
-          csv([head, ...grouped(rows, groupBy)]),
+          csv([table.head, ...grouped(rows, table.groupBy)]),
         );
     } catch (error) {
       if (!signal.aborted) live.toast(errorText(error), { bad: true });

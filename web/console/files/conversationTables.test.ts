@@ -1,6 +1,8 @@
+import { Refusal } from '@parley/client';
 import { expect, test } from 'vitest';
 import { loadNamespace } from '../i18n';
 import { tableOf } from './conversationTables';
+import { csv } from './csv';
 import { grouped } from './exportPages';
 
 test.each([
@@ -30,8 +32,9 @@ test.each([
   const live = { store: { state }, countLimit: () => ({}), connection: { call: async () => ({ rows }) } };
   const table = tableOf({ list: { column: 'inbox' } }, live as never, 'UTC');
   const cells = (await table.load(undefined)).rows.map((row) => row.cells);
-  expect(table.head.at(-1)).toBe(head);
-  expect(grouped(cells, table.groupBy).map((row) => `${row[0]},${row.at(-1)}`)).toEqual(want);
+  const last = table.head.indexOf('Wait time (s)') - 1;
+  expect(table.head[last]).toBe(head);
+  expect(grouped(cells, table.groupBy).map((row) => `${row[0]},${row[last]}`)).toEqual(want);
 });
 
 test('the conversations behind a metric have their inbox in a centre with several', async () => {
@@ -41,4 +44,45 @@ test('the conversations behind a metric have their inbox in a centre with severa
   const live = { store: { state }, connection: { call: async () => answer } };
   const table = tableOf({ report: { metric: 'volume' } as never, total: 1 }, live as never, 'UTC');
   expect([table.head.at(-1), (await table.load(undefined)).rows[0]!.cells.at(-1)]).toEqual(['Inbox', 'Shop']);
+});
+
+async function exported(call: (command: string, body: { details?: boolean }) => Promise<object>): Promise<string[]> {
+  await Promise.all([loadNamespace('files'), loadNamespace('lists')]);
+  const attributes = [
+    { key: 'reason', name: '=Reason', subject: 'conversation' },
+    { key: 'gift', name: 'Gift', subject: 'conversation', archived: true },
+    { key: 'constructor', name: 'Size', subject: 'conversation' },
+    { key: 'plan', name: 'Plan', subject: 'contact' },
+  ];
+  const state = { properties: { labels: [], inboxes: [], attributes } };
+  const table = tableOf(
+    { list: {} },
+    { store: { state }, countLimit: () => ({}), connection: { call } } as never,
+    'UTC',
+  );
+  const { rows } = await table.load(undefined);
+  const lines = [table.head, ...rows.map((row) => row.cells)].map((cells) => cells.slice(17));
+  return csv(lines, { separator: ',', decimal: '.' }).trimEnd().split('\r\n');
+}
+
+const open = { status: 'open', queue: { name: 'Sales' } };
+
+test('a list has the durations, the topic and the attributes of its conversations', async () => {
+  const rows = [
+    { waiting_ms: 0, first_response_ms: 7_900, handling_ms: 60_000, topic: 'Billing', attributes: { reason: '=1+1' } },
+    { abandoned_ms: 3_000, attributes: { gift: false, constructor: -1.5 } },
+  ].map((details) => ({ ...open, details }));
+  expect(await exported(async () => ({ rows }))).toEqual([
+    "SLA breached,Wait time (s),Abandoned after (s),First reply (s),Handle time (s),Topic,'=Reason,Gift,Size",
+    "0,0,,7,60,Billing,'=1+1,,",
+    '0,,3,,,,,0,-1.5',
+  ]);
+});
+
+test.each(['cluster_version', 'unknown_field'])('during an upgrade the file lacks these columns: %s', async (code) => {
+  const lines = await exported(async (_, { details }) => {
+    if (details) throw new Refusal({ code, message: '' } as never);
+    return { rows: [open] };
+  });
+  expect(lines).toEqual(['SLA breached', '0']);
 });

@@ -1,4 +1,4 @@
-import type { BodyOf } from '@parley/client';
+import { type BodyOf, Refusal } from '@parley/client';
 import { PRIORITIES } from '../conversation/properties/Labels';
 import { rated } from '../conversation/rows';
 import { statusWord } from '../conversation/StatusMark';
@@ -6,15 +6,22 @@ import { wallTime } from '../format/snooze';
 import { CHANNELS } from '../lists/channels';
 import type { ListQuery, ListRow } from '../lists/listTypes';
 import { t as lists } from '../lists/locales';
+import { scoreOf } from '../reports/scoreOf';
 import { inboxName, shownInboxes } from '../session/inboxes';
 import type { Live } from '../session/live';
+import type { Attribute } from '../settings/model/config';
 import { type Cells, MOST_ROWS, type Page } from './exportPages';
 import { list, t } from './locales';
 
 /** A list of conversations: by filters, the results of a search, or those behind the figure of a report. */
 export type Source = { list: ListQuery } | { search: string } | { report: BodyOf<'report'>; total: number };
 
+type Column = [heading: string, cell: (row: ListRow) => Cells[number]];
+
+const ratingText = (score: ListRow['score']) => (score ? rated(score) : '');
+
 export interface Table {
+  /** It is final after the first page. */
   head: string[];
   /** The column by which the rows are grouped. */
   groupBy?: number;
@@ -64,6 +71,7 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
     const { metric, missed } = source.report;
     // A chat that missed the service level has a wait, and was either answered or abandoned.
     const waits = metric === 'service_level' && missed;
+    const ratings = metric?.endsWith('satisfaction');
     return {
       head: [
         'number',
@@ -73,7 +81,7 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
         ...(waits ? ['abandoned'] : []),
       ]
         .map((c) => names[c]!)
-        .concat(withInbox ? t('convInbox') : []),
+        .concat(withInbox ? t('convInbox') : [], ratings ? [t('rating'), names['comment']!] : []),
       async load(after) {
         const {
           conversations = [],
@@ -91,6 +99,7 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
             timed ? Math.floor((c.took_ms ?? 0) / 1000) : (c.messages ?? ''),
             ...(waits ? [c.abandoned ? 1 : 0] : []),
             ...(withInbox ? [inboxOf(c)] : []),
+            ...(ratings ? [ratingText(scoreOf(c)), c.comment ?? ''] : []),
           ],
         }));
         return { rows, total: source.total, next, partial };
@@ -98,7 +107,7 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
     };
   }
   const labels = new Map(store.state.properties?.labels.map((l) => [l.id, l.name]));
-  const columns: [string, (row: ListRow) => Cells[number]][] = [
+  const columns: Column[] = [
     [names['number']!, (r) => r.number],
     [names['customer']!, (r) => r.name],
     [t('email'), (r) => r.email ?? ''],
@@ -110,7 +119,7 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
     [names['start']!, (r) => time(r.started_at)],
     [names['end']!, (r) => time(r.ended_at)],
     [names['seconds']!, (r) => (r.ended_at ? Math.floor((r.ended_at - r.started_at) / 1000) : '')],
-    [t('rating'), (r) => (r.score ? rated(r.score) : '')],
+    [t('rating'), (r) => ratingText(r.score)],
     [names['comment']!, (r) => r.comment ?? ''],
     [names['subject']!, (r) => r.subject ?? ''],
     [names['last']!, (r) => (r.last?.deleted ? '' : (r.last?.text ?? ''))],
@@ -121,23 +130,63 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
   if (withInbox) columns.push([t('convInbox'), inboxOf]);
   // In any other order a conversation that changes meanwhile could move to a page that was read before.
   const { column, descending: _, ...filters } = source.list;
+  const page = (after: string | undefined, details: true | undefined) =>
+    connection.call('list', {
+      ...filters,
+      ...live.countLimit(after === undefined ? MOST_ROWS + 1 : 1),
+      details,
+      sort: 'started',
+      limit: 200,
+      after,
+    });
+  const detailed = [...columns, ...detailColumns(store.state.properties?.attributes ?? [])];
+  let saved = detailed;
   return {
-    head: columns.map(([name]) => name),
+    get head() {
+      return saved.map(([name]) => name);
+    },
     groupBy: withInbox && column === 'inbox' ? columns.length - 1 : undefined,
     async load(after) {
-      const { rows, total, more, partial } = await connection.call('list', {
-        ...filters,
-        ...live.countLimit(after === undefined ? MOST_ROWS + 1 : 1),
-        sort: 'started',
-        limit: 200,
-        after,
-      });
+      const { rows, total, more, partial } = await page(after, saved === detailed || undefined).catch(
+        (error: unknown) => {
+          if (after !== undefined || !lacksDetails(error)) throw error;
+          saved = columns;
+          return page(after, undefined);
+        },
+      );
       return {
-        rows: rows.map((row) => ({ key: row.conv, cells: columns.map(([, cell]) => cell(row)) })),
+        rows: rows.map((row) => ({ key: row.conv, cells: saved.map(([, cell]) => cell(row)) })),
         total,
         next: more ? rows.at(-1)?.cursor : undefined,
         partial,
       };
     },
   };
+}
+
+/** Whether a cluster has refused `details` because it is not upgraded yet. The file then has the other columns. */
+function lacksDetails(error: unknown): boolean {
+  return error instanceof Refusal && (error.code === 'cluster_version' || error.code === 'unknown_field');
+}
+
+/** The durations of the reports, the topic, and each attribute of conversations. Archived ones keep their values. */
+function detailColumns(attributes: readonly Attribute[]): Column[] {
+  const names = list('exportColumns');
+  const seconds = (ms: number | undefined) => (ms === undefined ? '' : Math.floor(ms / 1000));
+  const ofAttribute = ({ key, name }: Attribute): Column => [
+    name,
+    ({ details }) => {
+      const values = details?.attributes ?? {};
+      const value = Object.hasOwn(values, key) ? (values[key] as string | number | boolean) : '';
+      return typeof value === 'boolean' ? Number(value) : value;
+    },
+  ];
+  return [
+    [names['wait']!, (r) => seconds(r.details?.waiting_ms)],
+    [names['abandonedAfter']!, (r) => seconds(r.details?.abandoned_ms)],
+    [names['firstReply']!, (r) => seconds(r.details?.first_response_ms)],
+    [names['handling']!, (r) => seconds(r.details?.handling_ms)],
+    [names['topic']!, (r) => r.details?.topic ?? ''],
+    ...attributes.filter((a) => a.subject === 'conversation').map(ofAttribute),
+  ];
 }

@@ -2,7 +2,7 @@ import { type CSSProperties, Suspense, useRef, useState } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router';
 import { InboxTag } from '../conversation/InboxTag';
 import { Chips } from '../conversation/properties/lazyProperties';
-import { nameOf, writer } from '../conversation/rows';
+import { nameOf, rated, writer } from '../conversation/rows';
 import { RatingMark, StatusMark } from '../conversation/StatusMark';
 import { NewTicket } from '../conversation/TicketSheet';
 import { Export } from '../files/lazyExport';
@@ -22,7 +22,7 @@ import { allPath, searchPath } from './buckets';
 import { ListActions } from './bulk/ListActions';
 import { type Picked, toggled } from './bulk/selection';
 import { ColumnHeads, useColumns } from './ColumnHeads';
-import { type Column, gridOf } from './columns';
+import { type Column, gridOf, isByRating } from './columns';
 import { Filters, useQuery, Whose } from './Filters';
 import { writeOn } from './listHooks';
 import type { ListRow } from './listTypes';
@@ -121,7 +121,13 @@ function All({ current }: { current?: string }) {
           <ColumnHeads columns={columns} />
         </div>
       )}
-      <div className="grow lrows" style={style} role="region" aria-label={t('allConversations')} tabIndex={0}>
+      <div
+        className="grow lrows"
+        style={style}
+        role="region"
+        aria-label={t(wide ? 'allConversations' : 'results')}
+        tabIndex={0}
+      >
         <PagedList
           query={query}
           beside={{ current, open }}
@@ -151,6 +157,7 @@ function All({ current }: { current?: string }) {
                   current={row.conv === current}
                   columns={wide ? columns : undefined}
                   due={query.sort === 'due' || query.sla === 'overdue'}
+                  byRating={isByRating(search)}
                 />
               </div>
             </>
@@ -197,6 +204,7 @@ function Line({
   current,
   columns,
   due,
+  byRating,
 }: {
   row: ListRow;
   to: string;
@@ -204,6 +212,8 @@ function Line({
   columns: readonly Column[] | undefined;
   /** The list is sorted or filtered by the time left. */
   due: boolean;
+  /** The list is filtered by ratings, so it shows their comments also beside a conversation. */
+  byRating: boolean;
 }) {
   const { session } = useLive();
   const has = (id: string) => columns?.some((c) => c.id === id);
@@ -224,7 +234,7 @@ function Line({
         )}
         {columns && !has('served') && <InboxTag id={row.inbox} />}
       </span>
-      <span className="sub cut" dir="auto">
+      <span className="sub cut last" dir="auto">
         {due && <TimeLeft row={row} />}
         {by && <bdi>{by}</bdi>}
         {row.last?.file && (
@@ -246,9 +256,19 @@ function Line({
       <span className="sub st">
         <span className="row" style={{ gap: 6 }}>
           <StatusMark row={row} />
-          {row.score && <RatingMark score={row.score} />}
+          {row.score && (
+            <span className={has('rating') ? 'row off' : 'row'}>
+              <RatingMark score={row.score} />
+            </span>
+          )}
         </span>
       </span>
+      {has('rating') && row.score && <span className={`sub cut ra ${row.score}`}>{rated(row.score)}</span>}
+      {(columns ? has('comment') : byRating) && row.comment && (
+        <span className="cm" dir="auto" title={row.comment}>
+          {row.comment}
+        </span>
+      )}
       {has('email') && <span className="sub cut em">{row.email ? <bdi>{row.email}</bdi> : t('noEmail')}</span>}
       {has('started') && <When at={row.started_at} className="sub num su" />}
       {has('duration') && <Lasted row={row} />}

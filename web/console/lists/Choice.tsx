@@ -4,13 +4,13 @@ import { Icon } from '../ui/Icon';
 import { PopItem, PopMenu } from '../ui/PopMenu';
 import { useChange } from '../ui/useTyped';
 
-/** One filter: its current value and a menu to change it. `with` is a field that is cleared when the value changes. */
+/** One filter: its current value and a menu to change it. The fields `with` are cleared by a change. */
 export function Choice({
   field,
   all,
   of,
   missing,
-  with: also,
+  with: also = [],
   set,
 }: {
   field: string;
@@ -18,7 +18,7 @@ export function Choice({
   of: readonly { id: string; name: string }[];
   /** The name of a choice in the address that is not offered any more. */
   missing?: string;
-  with?: string;
+  with?: readonly string[];
   /** Gets the choice, which otherwise goes to the address. */
   set?: (id: string) => void;
 }) {
@@ -29,7 +29,7 @@ export function Choice({
   const choose = (id: string) => {
     setOpen(false);
     if (set) set(id);
-    else change({ [field]: id, ...(also && { [also]: '' }) });
+    else change({ [field]: id, ...Object.fromEntries(also.map((name) => [name, ''])) });
   };
   const name = at === null ? all : (of.find((o) => o.id === at)?.name ?? missing ?? at);
   return (

@@ -7,14 +7,14 @@ import { masksContacts } from '../session/role';
 import { Icon } from '../ui/Icon';
 import { Sheet } from '../ui/Sheet';
 import { useChange } from '../ui/useTyped';
-import { type Column, COLUMNS, columnsOf } from './columns';
+import { type Column, COLUMNS, columnsIn, columnsOf } from './columns';
 import { t } from './locales';
 
 /** The columns of the list that the address stands for. */
 export function useColumns(): readonly Column[] {
   const [search] = useSearchParams();
   const saved = useLiveState((s) => s.saved);
-  return columnsOf(search.get('columns'), saved?.columns ?? []);
+  return columnsOf(columnsIn(search), saved?.columns ?? []);
 }
 
 /** The names of the columns. Pressing one sorts by it, and then in the opposite order. */
@@ -66,12 +66,13 @@ function Choose({ columns: initial, close }: { columns: readonly Column[]; close
   const live = useLive();
   const [search] = useSearchParams();
   const change = useChange();
+  const inAddress = columnsIn(search) !== null;
   // While the agent chooses, the result of an earlier click must not undo a later one.
   const [columns, setColumns] = useState(initial);
   const set = (next: readonly Column[]) => {
     setColumns(next);
     const ids = next.map((c) => c.id);
-    if (search.has('columns')) return change({ columns: ids.join() });
+    if (inAddress) return change({ columns: ids.join() });
     const before = live.store.state.saved;
     live.store.set({ saved: { views: before?.views ?? [], columns: ids } });
     live.connection.call('set_columns', { columns: ids }).catch((error: unknown) => {
@@ -85,7 +86,7 @@ function Choose({ columns: initial, close }: { columns: readonly Column[]; close
   return (
     <Sheet label={t('columns')} close={close}>
       <h2>{t('columns')}</h2>
-      {!search.has('columns') && <p className="meta">{t('columnsMean')}</p>}
+      {!inAddress && <p className="meta">{t('columnsMean')}</p>}
       <ul className="colpick">
         {[...columns, ...COLUMNS.filter((c) => !columns.includes(c) && !(c.id === 'email' && masksContacts()))].map(
           (c, i) => (

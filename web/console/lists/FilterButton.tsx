@@ -4,7 +4,7 @@ import { t } from '../i18n';
 import { useLiveState } from '../session/context';
 import { Icon } from '../ui/Icon';
 import { PopItem, PopLine, PopMenu } from '../ui/PopMenu';
-import { allPath, type Bucket, bucketOf, BUCKETS, convPath, listPath, searchPath } from './buckets';
+import { besidePath, type Bucket, bucketOf, BUCKETS, convPath, listPath } from './buckets';
 
 export interface Filter {
   bucket: Bucket | undefined;
@@ -21,13 +21,7 @@ export function useFilter(): Filter {
   const [search] = useSearchParams();
   const bucket = bucketOf(params.bucket ?? search.get('in'));
   const queue = search.get('queue') ?? undefined;
-  const beside = search.get('in');
-  const list =
-    beside === 'all'
-      ? allPath(search)
-      : beside === 'search'
-        ? searchPath(search.get('q') ?? '')
-        : listPath(bucket, queue);
+  const list = besidePath(search) ?? listPath(bucket, queue);
   return useMemo(
     () => ({ bucket, queue, list, conv: (number, id) => convPath(number, bucket, queue, id) }),
     [list, bucket, queue],

@@ -2,7 +2,6 @@ import { type ReactNode, useId, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { losesDigits } from '../../kit/number';
 import { PRIORITIES, useProperties } from '../conversation/properties/Labels';
-import { number } from '../i18n';
 import { periodOf } from '../reports/report';
 import { useLiveState, useNow, useZone } from '../session/context';
 import { allowsSupervisor } from '../session/role';
@@ -18,7 +17,7 @@ import { CHANNELS } from './channels';
 import { Choice } from './Choice';
 import { COLUMNS } from './columns';
 import { queryOf } from './filterQuery';
-import { COUNT_LIMIT, type Counts } from './listing';
+import { type Counts, shownCount } from './listing';
 import type { ListQuery } from './listTypes';
 import { type Key, t } from './locales';
 
@@ -51,9 +50,18 @@ const PERIODS: typeof STATUSES = [
   ['today', 'startedToday'],
   ['yesterday', 'startedYesterday'],
   ['week', 'startedWeek'],
+  ['last_week', 'startedLastWeek'],
   ['month', 'startedMonth'],
+  ['this_month', 'startedThisMonth'],
+  ['last_month', 'startedLastMonth'],
   ['year', 'startedYear'],
   ['days', 'startedDays'],
+];
+const SCORES: typeof STATUSES = [
+  ['bad', 'ratedBad'],
+  ['fine', 'ratedFine'],
+  ['good', 'ratedGood'],
+  ['any', 'hasRating'],
 ];
 const SLA_STATES: typeof STATUSES = [
   ['breached', 'slaBreached'],
@@ -64,15 +72,13 @@ const named = (of: typeof STATUSES) => of.map(([id, name]) => ({ id, name: t(nam
 /**
  * These are shown when somebody asks for more, or when they are set. Where there is little room, this holds for all.
  */
-const FURTHER = ['sla', 'channel', 'priority', 'period', 'style', 'attribute'];
-const ALL = ['status', 'kind', 'inbox', 'queue', 'team', 'owner', 'label', ...FURTHER, 'by'];
+const FURTHER = ['comment', 'sla', 'channel', 'priority', 'style', 'attribute'];
+const ALL = ['status', 'kind', 'inbox', 'queue', 'team', 'owner', 'label', 'period', 'score', ...FURTHER, 'by'];
 
 /** The query that the address stands for. */
 export function useQuery(search: URLSearchParams): ListQuery {
   return queryOf(search, useProperties().attributes, { now: useNow(60_000), zone: useZone() });
 }
-
-const shownCount = (n: number) => (n < COUNT_LIMIT ? number(n) : `${number(COUNT_LIMIT)}+`);
 
 /** The list of the agent's own conversations, of those that nobody has, or of all, each with its number. */
 export function Whose({ counts }: { counts: Counts | undefined }) {
@@ -153,18 +159,20 @@ export function Filters({ beside, children }: { beside: boolean; children: React
       {shows('label') && properties.labels.length > 0 && (
         <Choice field="label" all={t('anyLabel')} of={properties.labels} />
       )}
+      {shows('period') && <Choice field="period" all={t('startedAnyTime')} of={named(PERIODS)} />}
+      {search.get('period') === 'days' && <Days />}
+      {shows('score') && <Choice field="score" all={t('anyRating')} of={named(SCORES)} />}
+      {(shows('comment') || (search.has('score') && !beside)) && <Commented />}
       {shows('sla') && <Choice field="sla" all={t('anySla')} of={named(SLA_STATES)} />}
       {shows('channel') && <Choice field="channel" all={t('anyChannel')} of={named(Object.entries(CHANNELS))} />}
       {shows('priority') && <Choice field="priority" all={t('anyPriority')} of={named(Object.entries(PRIORITIES))} />}
-      {shows('period') && <Choice field="period" all={t('startedAnyTime')} of={named(PERIODS)} />}
-      {search.get('period') === 'days' && <Days />}
       {shows('style') && <Choice field="style" all={t('anyStyle')} of={named(STYLES)} />}
       {shows('attribute') && attributes.length > 0 && (
         <Choice
           field="attribute"
           all={t('anyAttribute')}
           of={attributes.map(({ key, name }) => ({ id: key, name }))}
-          with="value"
+          with={['value', 'unset']}
         />
       )}
       {attribute && <Value key={attribute.key} of={attribute} />}
@@ -230,6 +238,23 @@ function Typed({
   );
 }
 
+/** Switches the filter for ratings with a comment. */
+function Commented() {
+  const on = useSearchParams()[0].has('comment');
+  const change = useChange();
+  return (
+    <button
+      type="button"
+      className={`chip ${on ? 'acc' : ''}`}
+      aria-pressed={on}
+      onClick={() => change({ comment: on ? '' : 'yes' })}
+    >
+      {on && <Icon name="check" />}
+      {t('hasComment')}
+    </button>
+  );
+}
+
 /** The first and the last day on which the conversations started. */
 function Days() {
   const [search] = useSearchParams();
@@ -257,6 +282,9 @@ function Days() {
   );
 }
 
+/** The value of the option for conversations without the attribute. No choice is blank. */
+const UNSET = ' ';
+
 /** The value of the chosen attribute. */
 function Value({ of: { name, type, choices = [] } }: { of: Attribute }) {
   const [search] = useSearchParams();
@@ -264,9 +292,12 @@ function Value({ of: { name, type, choices = [] } }: { of: Attribute }) {
   const label = t('attributeIs', { name });
   if (type !== 'choice' && type !== 'checkbox')
     return <Typed field="value" label={label} type={type === 'link' ? 'url' : type} />;
+  const value = search.get('value') ?? '';
+  // A choice that was renamed or removed stays in its conversations, and a report can link to it.
+  const offered = value === '' || choices.includes(value) ? choices : [...choices, value];
   const options =
     type === 'choice'
-      ? choices.map((c) => [c, c])
+      ? offered.map((c) => [c, c])
       : [
           ['true', t('isChecked')],
           ['false', t('notChecked')],
@@ -275,8 +306,10 @@ function Value({ of: { name, type, choices = [] } }: { of: Attribute }) {
     <select
       className="in"
       aria-label={label}
-      value={search.get('value') ?? ''}
-      onChange={(e) => change({ value: e.target.value })}
+      value={value || (search.has('unset') ? UNSET : '')}
+      onChange={({ target }) =>
+        change(target.value === UNSET ? { value: '', unset: '1' } : { value: target.value, unset: '' })
+      }
     >
       <option value="">{label}</option>
       {options.map(([id, text]) => (
@@ -284,6 +317,7 @@ function Value({ of: { name, type, choices = [] } }: { of: Attribute }) {
           {text}
         </option>
       ))}
+      <option value={UNSET}>{t('valueNotSet')}</option>
     </select>
   );
 }

@@ -1,10 +1,11 @@
 import { type ReactNode, useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { Virtualizer, type VirtualizerHandle } from 'virtua';
-import { useCommand } from '../keyboard/KeyListener';
 import { Skeleton } from '../ui/Placeholders';
 import { RowBoundary } from '../ui/RowBoundary';
+import { shownCount } from './listing';
 import type { ListQuery, ListRow } from './listTypes';
 import { t } from './locales';
+import { Steps } from './Steps';
 import { useListing } from './useListing';
 import { useStableRows } from './useStableRows';
 
@@ -33,43 +34,34 @@ interface Props {
 
 /** A list of conversations from the server, in the server's order. */
 export function PagedList({ query, counted, first, children, empty, beside }: Props) {
-  const [listing, { rows: listed, more, partial, failed, gone }] = useListing(query, counted);
+  const [listing, { rows: listed, total, more, partial, failed, gone }] = useListing(query, counted);
   const latest = useRef(first);
   latest.current = first;
   const rows = useMemo(() => listed && headed(listed, latest.current), [listed]);
-  const step = (by: number) => () => {
-    const at = rows!.findIndex((r) => r.conv === beside.current);
-    beside.open(rows![at < 0 ? 0 : Math.max(0, Math.min(rows!.length - 1, at + by))]!);
-  };
-  const steps = rows !== null && rows.length > 0;
-  useCommand('next', steps ? step(1) : null);
-  useCommand('previous', steps ? step(-1) : null);
   const hands = useStableRows(
     listing.hold,
     useMemo(() => (rows ?? []).map((r) => r.conv).join(), [rows]),
   );
   if (rows === null) return failed ? <Failed again={listing.refresh} /> : <Skeleton rows={5} height={60} />;
+  const further = more ? listing.further : undefined;
   return (
-    <div {...hands}>
-      {partial && (
-        <p className="meta lnote" role="status">
-          {t('partMissing')}
-        </p>
-      )}
-      {rows.length === 0 ? (
-        empty
-      ) : (
-        <Rows
-          rows={rows}
-          current={beside.current}
-          gone={gone}
-          look={listing.look}
-          further={more ? listing.further : undefined}
-        >
-          {children}
-        </Rows>
-      )}
-    </div>
+    <>
+      <Steps rows={rows} total={shownCount(total)} further={further} {...beside} />
+      <div {...hands}>
+        {partial && (
+          <p className="meta lnote" role="status">
+            {t('partMissing')}
+          </p>
+        )}
+        {rows.length === 0 ? (
+          empty
+        ) : (
+          <Rows rows={rows} current={beside.current} gone={gone} look={listing.look} further={further}>
+            {children}
+          </Rows>
+        )}
+      </div>
+    </>
   );
 }
 

@@ -13,6 +13,7 @@ import { RowBoundary } from '../ui/RowBoundary';
 import { useFilter } from './FilterButton';
 import { inNoQueue } from './groups';
 import { List } from './List';
+import { StepsSlot } from './stepsSlot';
 
 const conversation = () => import('../conversation/Conversation');
 const Conversation = lazyComponent('main', conversation, (m) => m.Conversation);
@@ -28,6 +29,11 @@ const SearchBeside = lazyComponent(
   () => import('./search/SearchPage'),
   (m) => m.SearchBeside,
 );
+const ReportBeside = lazyComponent(
+  'reports',
+  () => import('../reports/DrillDownBeside'),
+  (m) => m.DrillDownBeside,
+);
 const Gone = lazyComponent(
   'lists',
   () => import('../conversation/Gone'),
@@ -41,7 +47,11 @@ const Home = lazyComponent(
 const Beside = lazyComponent('lists', card, (m) => m.Beside);
 
 /** Lists that stay beside a conversation that was opened from them, by their name in the address. */
-const BESIDE: Partial<Record<string, typeof AllBeside>> = { all: AllBeside, search: SearchBeside };
+const BESIDE: Partial<Record<string, typeof AllBeside>> = {
+  all: AllBeside,
+  search: SearchBeside,
+  report: ReportBeside,
+};
 
 /** The main page: the list, the conversation in the address and the customer's card. */
 export function Work() {
@@ -59,6 +69,7 @@ export function Work() {
   const row = useLiveState((s) => (conv === undefined ? undefined : s.rows.get(conv)));
   const beside = search.get('beside') ?? undefined;
   const Results = BESIDE[search.get('in') ?? ''];
+  const [steps, setSteps] = useState<HTMLElement | null>(null);
   const cardOpen = search.get('card') === '1' || beside !== undefined;
   const missing = useMissing(number, conv, row !== undefined, online);
   const shown = useRef({ number: '', conv: '' });
@@ -103,7 +114,9 @@ export function Work() {
     <div className={`work ${number === undefined ? '' : 'has-conv'} ${cardOpen ? 'card-open' : ''}`}>
       {Results ? (
         <Suspense fallback={<section className="listpane" />}>
-          <Results current={conv} quiet={phone} />
+          <StepsSlot value={steps}>
+            <Results current={conv} quiet={phone} />
+          </StepsSlot>
         </Suspense>
       ) : (
         <List current={conv} quiet={phone && number !== undefined} />
@@ -113,6 +126,7 @@ export function Work() {
         data-pane
         aria-label={row ? t('convNumber', { number: row.number }) : t('conversation')}
       >
+        {Results && <div className="lsteps" ref={setSteps} />}
         {row ? (
           <Suspense fallback={<div aria-busy="true" className="pane" />}>
             <Conversation key={row.conv} row={row} found={Number(search.get('seq')) || undefined} toggleCard={toggle} />

@@ -55,6 +55,8 @@ export const OF_LIST = [
   'of',
   'text',
   'label',
+  'score',
+  'comment',
   'status',
   'kind',
   'inbox',
@@ -67,6 +69,7 @@ export const OF_LIST = [
   'style',
   'attribute',
   'value',
+  'unset',
   'period',
   'first',
   'last',
@@ -80,4 +83,18 @@ export function allPath(at: URLSearchParams, row?: { number: number; conv: strin
   for (const name of OF_LIST) if (at.has(name)) search.set(name, at.get(name)!);
   const text = search.toString();
   return `${row ? `/c/${row.number}` : '/all'}${text ? `?${text}` : ''}`;
+}
+
+/** The page of the list that an address shows beside a conversation; undefined for the agent's own work. */
+export function besidePath(at: URLSearchParams): string | undefined {
+  switch (at.get('in')) {
+    case 'all':
+      return allPath(at);
+    case 'search':
+      return searchPath(at.get('q') ?? '');
+    case 'report':
+      return `/reports?${at.get('from') ?? ''}`;
+    default:
+      return undefined;
+  }
 }

@@ -7,6 +7,7 @@ const attributes = [
   { key: 'size', type: 'number' },
   { key: 'paid', type: 'checkbox' },
   { key: 'city', type: 'text' },
+  { key: 'reason', type: 'choice' },
 ] as Attribute[];
 const query = (search: string) => queryOf(new URLSearchParams(search), attributes, { now, zone: 'Europe/Berlin' });
 
@@ -22,6 +23,11 @@ test.each([
   ['attribute=size&value=large', { attributes: { size: 'large' } }],
   ['attribute=paid&value=false', { attributes: { paid: false } }],
   ['attribute=city&value=Berlin', { attributes: { city: 'Berlin' } }],
+  ['attribute=reason&value=%3D1%2B1', { attributes: { reason: ['=1+1'] } }],
+  ['attribute=reason&unset=1', { attributes: { reason: [''] } }],
+  ['attribute=paid&unset=1', { attributes: { paid: [''] } }],
+  ['score=bad&comment=yes', { score: 'bad', commented: true }],
+  ['score=any&by=rating', { rated: true, column: 'rating', descending: false }],
   ['attribute=city', {}],
   ['attribute=gone&value=1', {}],
   ['period=today', { since: Date.parse('2026-12-20T23:00Z'), until: Date.parse('2026-12-21T23:00Z') }],

@@ -47,6 +47,11 @@ export function queryOf(search: URLSearchParams, attributes: readonly Attribute[
   const attribute = attributes.find((a) => a.key === search.get('attribute'));
   const value = search.get('value');
   if (attribute && value) query.attributes = { [attribute.key]: attributeValue(attribute, value) };
+  else if (attribute && search.has('unset')) query.attributes = { [attribute.key]: [''] };
+  const score = search.get('score');
+  if (score === 'any') query.rated = true;
+  else if (score) query.score = score as ListQuery['score'];
+  if (search.has('comment')) query.commented = true;
   const of = search.get('of');
   if (of === 'mine' || of === 'unassigned') query[of] = true;
   const by = search.get('by');
@@ -59,7 +64,8 @@ export function queryOf(search: URLSearchParams, attributes: readonly Attribute[
  * Converts a typed value to the type of its attribute. A value that a number attribute cannot have stays a text, so
  * that it finds nothing. A rounded number would find other conversations.
  */
-function attributeValue({ type }: Attribute, text: string): string | number | boolean {
+function attributeValue({ type }: Attribute, text: string): string | string[] | number | boolean {
+  if (type === 'choice') return [text]; // a list matches exactly, as reports do
   if (type === 'checkbox') return text === 'true';
   const isNumber = type === 'number' && !Number.isNaN(Number(text)) && !losesDigits(text);
   return isNumber ? Number(text) : text;

@@ -1,4 +1,5 @@
 import type { AnswerOf, Refusal, SendCommand } from '@parley/client';
+import { number } from '../i18n';
 import type { Result, Subscription, Subscriptions } from '../session/subscriptions';
 import type { Became, ListQuery, ListRow } from './listTypes';
 import { matchesQuery } from './matchesQuery';
@@ -30,6 +31,8 @@ const AROUND = 15;
 export const SCROLL_MS = 300;
 /** Counts stop here, because the server would otherwise read all that a list selects. */
 export const COUNT_LIMIT = 10_000;
+
+export const shownCount = (n: number): string => (n < COUNT_LIMIT ? number(n) : `${number(COUNT_LIMIT)}+`);
 
 /** Sends a command. Errors: Refusal. */
 export type Ask = SendCommand<'list' | 'view'>;

@@ -22,6 +22,9 @@ test.each<[ListQuery, Partial<Became>]>([
   [{ attributes: { city: 'Berlin', paid: true } }, { attributes: { city: 'Berlin', paid: false } }],
   [{ priority: 'normal' }, { priority: 'high' }],
   [{ priority: 'high' }, {}],
+  [{ attributes: { reason: ['Late'] } }, { attributes: { reason: 'late' } }],
+  [{ attributes: { paid: [''] } }, { attributes: { paid: false } }],
+  [{ commented: true }, { score: 'bad' }],
   [{ sla: 'overdue' }, { resolve_due: 101 }],
   [{ score: 'bad' }, { score: 'good' }],
   [{ status: 'open' }, { status: 'snoozed' }],
@@ -43,6 +46,7 @@ test.each<[ListQuery, Partial<Became>]>([
   [{ sla: 'overdue' }, { reply_due: 100, resolve_due: 200 }],
   [{ text: ' Zoe  TENT ' }, {}],
   [{ deleted: true }, { deleted_at: 1 }],
+  [{ attributes: { reason: ['Late', ''], paid: ['false'] } }, { attributes: { paid: false } }],
   [{ attributes: { city: 'berlin', paid: true } }, { attributes: { city: 'Berlin', paid: true } }],
   [{ since: 1, until: 2, style: 'messaging', contact: 'ctc_1', column: 'idle' }, {}],
 ])('a conversation that is only further down in the list %j', (query, change) => {

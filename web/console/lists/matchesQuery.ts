@@ -18,10 +18,8 @@ export function matchesQuery(query: ListQuery, row: Became, self: string, now: n
   // Whoever took part in a conversation has it in this list again when it ends.
   if (query.mine && !ended && owner?.id !== self && !participants.some((p) => p.id === self)) return false;
   if (query.labels?.some((l) => !labels.includes(l))) return false;
-  if (
-    Object.entries(query.attributes ?? {}).some(([key, value]) => fold(String(attributes[key])) !== fold(String(value)))
-  )
-    return false;
+  if (Object.entries(query.attributes ?? {}).some(([key, wanted]) => !hasValue(attributes[key], wanted))) return false;
+  if (query.commented && !row.comment) return false;
   const text = fold([row.name, row.email, `#${row.number}`, row.subject, row.last?.text].join('\n'));
   if (
     fold(query.text ?? '')
@@ -33,4 +31,10 @@ export function matchesQuery(query: ListQuery, row: Became, self: string, now: n
   return (['queue', 'owner', 'status', 'kind', 'score'] as const).every(
     (name) => query[name] === undefined || query[name] === of[name],
   );
+}
+
+/** Whether the value of an attribute is the wanted one, or in a list of them, in which '' means not set. */
+function hasValue(value: unknown, wanted: unknown): boolean {
+  if (!Array.isArray(wanted)) return fold(String(value)) === fold(String(wanted));
+  return wanted.includes(String((value as string | boolean | undefined) ?? ''));
 }

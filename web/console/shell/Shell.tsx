@@ -424,6 +424,7 @@ function WorkLinks() {
     beside !== 'new' &&
     beside !== 'all' &&
     beside !== 'search' &&
+    beside !== 'report' &&
     (pathname.startsWith('/work') || pathname.startsWith('/c/'));
   // The counts are right-aligned. The key creates a new element for each value, because a longer number would otherwise
   // count as a layout shift.

@@ -4,7 +4,7 @@ export const words = {
   exportPartial:
     'Nichts wurde gespeichert, weil ein Teil des Clusters nicht antwortet. Versuchen Sie es gleich noch einmal.',
   exportTooLong:
-    'Höchstens {most} Gespräche lassen sich auf einmal exportieren. Wählen Sie eine kürzere Zeit oder eine Warteschlange.',
+    'Höchstens {most} Gespräche lassen sich auf einmal exportieren. Wählen Sie eine kürzere Zeit oder eine Warteschlange. Ein Administrator kann mit {command} beliebig viele exportieren.',
   exportColumns: {
     number: 'Nummer',
     customer: 'Kunde',
@@ -23,6 +23,11 @@ export const words = {
     time: 'Zeit',
     text: 'Text',
     messages: 'Nachrichten',
+    wait: 'Wartezeit (s)',
+    abandonedAfter: 'Abgebrochen nach (s)',
+    firstReply: 'Erste Antwort (s)',
+    handling: 'Bearbeitungszeit (s)',
+    topic: 'Thema',
   },
   encoding: 'Zeichenkodierung',
   encodingAssumed: 'Die Datei nennt ihre Kodierung nicht. Wenn unten Buchstaben falsch sind, wählen Sie eine andere.',

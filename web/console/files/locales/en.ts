@@ -3,7 +3,8 @@ export const words = {
   exportList: 'Export list',
   exportStop: 'Stop export',
   exportPartial: 'Nothing was saved, because a part of the cluster does not answer. Try again in a moment.',
-  exportTooLong: 'At most {most} conversations can be exported at once. Choose a shorter time or one queue.',
+  exportTooLong:
+    'At most {most} conversations can be exported at once. Choose a shorter time or one queue. An administrator can export any number with {command}.',
   exportColumns: {
     number: 'Number',
     customer: 'Customer',
@@ -22,6 +23,11 @@ export const words = {
     time: 'Time',
     text: 'Text',
     messages: 'Messages',
+    wait: 'Wait time (s)',
+    abandonedAfter: 'Abandoned after (s)',
+    firstReply: 'First reply (s)',
+    handling: 'Handle time (s)',
+    topic: 'Topic',
   } as Record<string, string>,
   encoding: 'Character encoding',
   encodingAssumed: 'The file does not state its encoding. If letters below are wrong, choose another one.',

@@ -3,7 +3,7 @@ export const words = {
   exportStop: 'Detener la exportación',
   exportPartial: 'No se guardó nada porque una parte del clúster no responde. Inténtalo de nuevo en un momento.',
   exportTooLong:
-    'Se pueden exportar como máximo {most} conversaciones a la vez. Elige un periodo más corto o una cola.',
+    'Se pueden exportar como máximo {most} conversaciones a la vez. Elige un periodo más corto o una cola. Un administrador puede exportar cualquier cantidad con {command}.',
   exportColumns: {
     number: 'Número',
     customer: 'Cliente',
@@ -22,6 +22,11 @@ export const words = {
     time: 'Hora',
     text: 'Texto',
     messages: 'Mensajes',
+    wait: 'Tiempo de espera (s)',
+    abandonedAfter: 'Abandonada tras (s)',
+    firstReply: 'Primera respuesta (s)',
+    handling: 'Tiempo de atención (s)',
+    topic: 'Tema',
   },
   encoding: 'Codificación de caracteres',
   encodingAssumed: 'El archivo no indica su codificación. Si abajo hay letras incorrectas, elige otra.',

@@ -3,7 +3,7 @@ export const words = {
   exportStop: 'Arrêter l’export',
   exportPartial: 'Rien n’a été enregistré, car une partie du cluster ne répond pas. Réessayez dans un instant.',
   exportTooLong:
-    'Au plus {most} conversations peuvent être exportées à la fois. Choisissez une période plus courte ou une file.',
+    'Au plus {most} conversations peuvent être exportées à la fois. Choisissez une période plus courte ou une file. Un administrateur peut en exporter davantage avec {command}.',
   exportColumns: {
     number: 'Numéro',
     customer: 'Client',
@@ -22,6 +22,11 @@ export const words = {
     time: 'Heure',
     text: 'Texte',
     messages: 'Messages',
+    wait: 'Temps d’attente (s)',
+    abandonedAfter: 'Abandonnée après (s)',
+    firstReply: 'Première réponse (s)',
+    handling: 'Temps de traitement (s)',
+    topic: 'Sujet',
   },
   encoding: 'Encodage des caractères',
   encodingAssumed:

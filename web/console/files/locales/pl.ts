@@ -2,7 +2,8 @@ export const words = {
   exportList: 'Eksportuj listę',
   exportStop: 'Przerwij eksport',
   exportPartial: 'Nic nie zapisano, bo część klastra nie odpowiada. Spróbuj ponownie za chwilę.',
-  exportTooLong: 'Naraz można wyeksportować najwyżej {most} rozmów. Wybierz krótszy czas lub jedną kolejkę.',
+  exportTooLong:
+    'Naraz można wyeksportować najwyżej {most} rozmów. Wybierz krótszy czas lub jedną kolejkę. Administrator może wyeksportować dowolną liczbę poleceniem {command}.',
   exportColumns: {
     number: 'Numer',
     customer: 'Klient',
@@ -21,6 +22,11 @@ export const words = {
     time: 'Data',
     text: 'Tekst',
     messages: 'Wiadomości',
+    wait: 'Czas oczekiwania (s)',
+    abandonedAfter: 'Porzucona po (s)',
+    firstReply: 'Pierwsza odpowiedź (s)',
+    handling: 'Czas obsługi (s)',
+    topic: 'Temat rozmowy',
   },
   encoding: 'Kodowanie znaków',
   encodingAssumed: 'Plik nie podaje swojego kodowania. Jeśli litery poniżej są błędne, wybierz inne.',

@@ -6,8 +6,7 @@ import { useProperties } from '../../conversation/properties/Labels';
 import { StatusMark } from '../../conversation/StatusMark';
 import { Export } from '../../files/lazyExport';
 import { stamp } from '../../format/clock';
-import { t as main } from '../../i18n';
-import { useCommand } from '../../keyboard/KeyListener';
+import { number, t as main } from '../../i18n';
 import { Offers } from '../../offers/Offers';
 import { dateOf, plus } from '../../reports/report';
 import { useLiveState, useNow, useZone } from '../../session/context';
@@ -23,6 +22,7 @@ import { When } from '../../ui/When';
 import { RowBoundary } from '../../ui/RowBoundary';
 import { searchPath } from '../buckets';
 import { count, type Key, t } from '../locales';
+import { Steps } from '../Steps';
 import { VisibilityHint } from '../VisibilityHint';
 import { atMatches, EXAMPLE, type Filter, FILTERS, type Found, valuesFor, withFilter, withValue } from './search';
 import { useSearch } from './useSearch';
@@ -91,13 +91,7 @@ function Results({ current }: { current?: string | undefined }) {
   const { search, found, busy } = useSearch(query, current !== undefined);
   const hits = found.hits ?? [];
 
-  const open = (hit: Hit | undefined) => hit && void navigate(searchPath(query, hit), { state: { stay: true } });
-  const step = (by: number) => () => {
-    const at = hits.findIndex((h) => h.conv === current);
-    open(hits[at < 0 ? 0 : Math.max(0, Math.min(hits.length - 1, at + by))]);
-  };
-  useCommand('next', hits.length > 0 ? step(1) : null);
-  useCommand('previous', hits.length > 0 ? step(-1) : null);
+  const open = (hit: Hit) => void navigate(searchPath(query, hit), { state: { stay: true } });
 
   const type = (next: string) => (setText(next), field.current?.focus());
   const keys = (e: KeyboardEvent<HTMLElement>) => {
@@ -133,6 +127,13 @@ function Results({ current }: { current?: string | undefined }) {
         {text !== '' && <Filters text={text} set={type} />}
       </div>
       <Strips />
+      <Steps
+        rows={hits}
+        total={number(Math.max(found.total ?? 0, hits.length))}
+        current={current}
+        open={open}
+        further={found.next && !found.error ? search.more : undefined}
+      />
       <div
         className="grow"
         style={{ overflow: 'auto' }}
