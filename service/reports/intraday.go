@@ -45,8 +45,12 @@ func intraday(ctx context.Context, x *service.Exec, b *protocol.Intraday) (*prot
 	return d.ok, nil
 }
 
-// firstYear is the first year whose days, and the weeks before them, have positive Unix times.
-const firstYear = 1971
+const (
+	// firstYear is the first year whose days, and the weeks before them, have positive Unix times.
+	firstYear = 1971
+	// forecastWithin limits the time for reading four weeks. After it, the day is returned without a forecast.
+	forecastWithin = 10 * time.Second
+)
 
 // pastDay is the execution of intraday.
 type pastDay struct {
@@ -94,6 +98,8 @@ func (d *pastDay) eachRow(ctx context.Context, q *report.Query, add func(*protoc
 
 // addForecast adds the expected arrivals. It adds none from an incomplete history.
 func (d *pastDay) addForecast(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, forecastWithin)
+	defer cancel()
 	past, _, err := d.demand(ctx, d.day(-7*planning.ForecastWeeks), d.now)
 	if err != nil {
 		d.ok.Partial = true
