@@ -116,6 +116,11 @@ const Staffing = lazyPage(
   () => import('./planning/Staffing'),
   (m) => m.Staffing,
 );
+const Intraday = lazyPage(
+  'planning',
+  () => loadNamespace('settings', import('./planning/Intraday')),
+  (m) => m.Intraday,
+);
 const Settings = lazyPage(
   'settings',
   () => import('./settings'),
@@ -297,6 +302,7 @@ function Signed({
           <Route path="/wall" element={guarded('/wall', <Wall />)} />
           <Route path="/reports" element={guarded('/reports', <Reports />)} />
           <Route path="/reports/staffing" element={guarded('/reports', <Staffing />)} />
+          <Route path="/reports/intraday" element={guarded('/reports', <Intraday />)} />
           <Route path="/settings/*" element={guarded('/settings', <Settings />)} />
           <Route path="/me" element={<MePage leave={leave} />} />
           <Route path="*" element={<Navigate to={home(session.agent.role)} replace />} />

@@ -1,14 +1,20 @@
-// Planning with the demo's history: a supervisor tries a change of a queue before saving it, and reads the staffing of next week.
+// Planning with the demo's history: a supervisor tries a change of a queue before saving it, reads the staffing, and looks
+// for the worst half hour.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { centre } from './lib/centre.mjs';
+import { chooseWorstDay } from './lib/intraday.mjs';
+import { until } from './lib/listen.mjs';
 import { administrator } from './lib/rest.mjs';
 
-let place;
+let place, admin, ines;
 before(async () => {
   place = await centre({ history: true });
+  admin = await administrator(place.demo);
+  ines = await place.supervisor();
+  ines.page.setDefaultTimeout(60_000);
 });
 after(() => place.close(/status of 500/));
 
@@ -28,12 +34,9 @@ async function look(one, name, part) {
 }
 
 test('what if a queue had another limit, and how many agents it needs next week', async () => {
-  const admin = await administrator(place.demo);
   const { queues, version } = await admin.call('config');
   const support = queues.find((q) => q.name === 'Support').id;
-  const ines = await place.supervisor();
   const { page } = ines;
-  page.setDefaultTimeout(60_000);
 
   await page.goto(`${place.demo.base}/settings/queues/${support}`);
   await page.getByLabel('Agent capacity in this queue').fill('1');
@@ -70,7 +73,7 @@ test('what if a queue had another limit, and how many agents it needs next week'
   await page.getByRole('link', { name: 'Staffing' }).click();
   await look(ines, 'staffing-failed', page.getByRole('button', { name: 'Try again' }));
   await page.getByRole('button', { name: 'Try again' }).click();
-  await page.locator('.staffing-week').waitFor();
+  await page.locator('.staffing-queues').waitFor();
   await page.getByRole('combobox', { name: /^Queue/ }).selectOption('Support');
   await page.getByLabel('Service level').selectOption('95');
   await page.getByLabel('Answered within').selectOption('20');
@@ -87,11 +90,14 @@ test('what if a queue had another limit, and how many agents it needs next week'
   assert.ok(chats > 0 && agents > 0, `${chats} chats, ${agents} agents`);
   assert.equal(scheduled, 2 * agents);
 
-  for (const [name, shown] of [
-    ['Export CSV', 1],
-    ['Export all queues', queues.length],
+  for (const [name, shown, part] of [
+    ['Support', 1, '.staffing-basis'],
+    ['All queues', queues.length, '.staffing-queues'],
   ]) {
-    const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
+    await page.getByRole('combobox', { name: /^Queue/ }).selectOption(name);
+    await page.locator(part).waitFor();
+    const save = page.getByRole('button', { name: 'Export CSV' });
+    const [file] = await Promise.all([page.waitForEvent('download'), save.click()]);
     const text = await readFile(await file.path(), 'utf8');
     assert.match(text, /^\uFEFFQueue,Half hour,Expected chats,Agents online,Agents to schedule,.*,Shrinkage \(%\),/);
     // The page shows one decimal place, and the file two.
@@ -102,4 +108,65 @@ test('what if a queue had another limit, and how many agents it needs next week'
     );
     assert.equal(text.trim().split('\n').length, 1 + shown * 7 * 48);
   }
+});
+
+test('how many agents all queues need on Thursday of this week', async () => {
+  const { queues } = await admin.call('config');
+  const { page } = ines;
+  await page.goto(`${place.demo.base}/reports/staffing?shrinkage=0&occupancy=100&slowdown=0`);
+  await page.getByRole('button', { name: 'This week' }).click();
+  await page.getByRole('heading', { name: 'Agents needed this week' }).waitFor();
+
+  const needed = [];
+  for (const { id: queue } of queues) {
+    const { intervals, zone } = await admin.call('staffing', { queue, week: 'this' });
+    assert.ok(intervals[0].from <= Date.now());
+    intervals
+      .filter((i) => new Date(i.from).toLocaleDateString('en', { timeZone: zone, weekday: 'long' }) === 'Thursday')
+      .forEach((i, n) => (needed[n] = (needed[n] ?? 0) + i.agents));
+  }
+  const total = page.getByRole('row', { name: /^All queues/ });
+  assert.equal(Number(await total.getByRole('cell').nth(3).textContent()), Math.max(...needed));
+  await look(ines, 'staffing-total', total);
+  await page.getByRole('link', { name: 'Support', exact: true }).click();
+  await page.getByRole('heading', { name: 'Basis of the forecast' }).waitFor();
+  await page.getByRole('heading', { name: 'Agents needed this week' }).waitFor();
+});
+
+test('why the worst half hour was bad', async () => {
+  const { page } = ines;
+  await page.goto(`${place.demo.base}/reports`);
+  await page.getByRole('link', { name: 'Intraday' }).click();
+  await chooseWorstDay(page);
+
+  const { intervals, zone } = await admin.call('intraday', { date: new URL(page.url()).searchParams.get('day') });
+  const heading = page.getByRole('heading', { name: /^Worst half hour/ });
+  const [time] = (await heading.textContent()).match(/\d\d:\d\d/);
+  const worst = intervals.find((i) => new Date(i.from).toLocaleTimeString('de', { timeZone: zone }).startsWith(time));
+  const { rows } = await admin.call('report', {
+    metric: 'service_level',
+    since: worst.from,
+    until: worst.from + 1_800_000,
+  });
+  await page.getByText(`Late or abandoned: ${rows[0].of - rows[0].count} of ${rows[0].of}`).waitFor();
+  assert.ok(worst.agents > 0 && worst.expected.mean > 0, JSON.stringify(worst));
+  await page.getByText('Show as a table').click();
+  const cells = page.getByRole('row', { name: new RegExp(`^${time}`) }).getByRole('cell');
+  assert.equal(Number(await cells.nth(2).textContent()), worst.arrivals);
+  await look(ines, 'intraday', page.locator('.intraday-chart'));
+  await page.getByRole('combobox', { name: 'Half hour' }).selectOption({ index: 0 });
+  await page.getByRole('combobox', { name: 'Half hour' }).selectOption(`${time} · Worst half hour`);
+  await heading.waitFor();
+
+  await admin.changeQueue('Support', { limit: 1 });
+  const change = page.getByRole('listitem').filter({ hasText: /Support · Agent capacity in this queue: from .* to 1/ });
+  await until(async () => (await admin.call('intraday')).changes.some((c) => c.changes?.[0].to === 1), 'the change');
+  await page.getByRole('button', { name: /^Today/ }).click();
+  await look(ines, 'intraday-changes', change);
+  await page.getByRole('combobox', { name: /^Queue/ }).selectOption('Sales');
+  await change.waitFor({ state: 'detached' });
+  await page.getByRole('heading', { name: 'Changes of settings' }).waitFor();
+  assert.equal(await change.count(), 0);
+  await page.getByLabel('Day', { exact: true }).fill('2001-01-01');
+  await page.getByText('This day has no chats.').waitFor();
 });

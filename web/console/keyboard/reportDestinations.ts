@@ -13,5 +13,6 @@ export function reportDestinations(): Destination[] {
       path: `/reports?figure=${metric}`,
     })),
     { ...common, id: '/reports/staffing', name: t('staffing'), path: '/reports/staffing' },
+    { ...common, id: '/reports/intraday', name: t('intraday'), path: '/reports/intraday' },
   ];
 }

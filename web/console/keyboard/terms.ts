@@ -6,6 +6,7 @@ export const TERMS: Readonly<Record<string, string>> = {
   '/wall': 'wallboard, dashboard, real-time, monitor, live view, agent status',
   '/reports': 'analytics, explore, statistics, insights, metrics, kpi',
   '/reports/staffing': 'forecast, workforce management, wfm, erlang, shifts',
+  '/reports/intraday': 'worst hour, half hour, interval, forecast, arrivals',
   '/contacts': 'contacts, users, end users, people, visitors, gdpr, export customer data',
   '/mentions': 'notifications',
   '/all': 'tickets, views, archives, chat history',

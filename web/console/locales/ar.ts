@@ -713,6 +713,7 @@ export const words = {
   convsNotLoaded: { other: 'محادثات تعذّر تحميلها: {n}' },
   wall: 'لوحة المتابعة',
   staffing: 'احتياجات التوظيف',
+  intraday: 'سير اليوم',
   reports: 'التقارير',
   queue: 'قائمة الانتظار',
   allConversations: 'كل المحادثات',

@@ -718,6 +718,7 @@ export const words = {
   },
   wall: 'Live-Dashboard',
   staffing: 'Personalbedarf',
+  intraday: 'Tagesverlauf',
   reports: 'Berichte',
   queue: 'Warteschlange',
   allConversations: 'Alle Gespräche',

@@ -594,6 +594,7 @@ export const words = {
   convsNotLoaded: { one: '{n} conversation could not be loaded', other: '{n} conversations could not be loaded' },
   wall: 'Live dashboard',
   staffing: 'Staffing',
+  intraday: 'Intraday',
   reports: 'Reports',
   queue: 'Queue',
   allConversations: 'All conversations',

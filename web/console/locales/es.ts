@@ -709,6 +709,7 @@ export const words = {
   },
   wall: 'Panel en vivo',
   staffing: 'Dotación de personal',
+  intraday: 'Intradía',
   reports: 'Informes',
   queue: 'Cola',
   allConversations: 'Todas las conversaciones',

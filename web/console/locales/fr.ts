@@ -715,6 +715,7 @@ export const words = {
   },
   wall: 'Tableau de bord en direct',
   staffing: 'Effectifs',
+  intraday: 'Suivi de la journée',
   reports: 'Rapports',
   queue: 'File d’attente',
   allConversations: 'Toutes les conversations',

@@ -726,6 +726,7 @@ export const words = {
   convsNotLoaded: { other: 'Niewczytane rozmowy: {n}' },
   wall: 'Pulpit na żywo',
   staffing: 'Obsada',
+  intraday: 'Przebieg dnia',
   reports: 'Raporty',
   queue: 'Kolejka',
   allConversations: 'Wszystkie rozmowy',

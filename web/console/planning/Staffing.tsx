@@ -1,5 +1,4 @@
-import { type AnswerOf, type BodyOf, Refusal } from '@parley/client';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { durationText, percent } from '../format/units';
 import { number } from '../i18n';
@@ -10,34 +9,34 @@ import { Strips } from '../shell/Strips';
 import { Icon } from '../ui/Icon';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
-import { type Assumed, assumedIn, parametersOf } from './assumptions';
-import { t } from './locales';
-import { simulate } from './simulate';
+import { assumedIn, parametersOf } from './assumptions';
+import { list, t } from './locales';
 import { StaffingAssumptions } from './StaffingAssumptions';
 import { StaffingDays } from './StaffingDays';
 import { saveStaffing } from './staffingFile';
-import { StaffingBasis, StaffingSummary } from './StaffingSummary';
+import { StaffingQueues } from './StaffingQueues';
+import { StaffingBasis, StaffingSummary, StaffingWarnings } from './StaffingSummary';
+import { totalOf } from './staffingTotal';
+import { useForecasts } from './useForecasts';
 import './staffing.css';
 
-type Forecast = AnswerOf<'staffing'>;
-type Target = Omit<BodyOf<'staffing'>, 'queue'>;
-interface Queue {
-  id: string;
-  name: string;
-}
-
 const LEVELS = [70, 80, 85, 90, 95] as const;
+/** Stands for all queues in the address. */
+const ALL = 'all';
+/** Up to this number of queues, the page opens with their total. Each queue is a simulation of its own. */
+const FEW_QUEUES = 10;
 
-const noHistory = (error: unknown) => error instanceof Refusal && error.code === 'no_history';
-
-/** The expected chats of a queue and the agents that they need, for each half hour of next week (F91). */
+/** The expected chats of one or all queues and the agents that they need, for each half hour of a week (F91). */
 export function Staffing() {
   const live = useLive();
   const [search] = useSearchParams();
   const set = useChange();
   useEffect(() => live.watch('queues'), [live]);
   const queues = useLiveState((s) => s.queues);
-  const queue = queues?.find((q) => q.id === search.get('queue')) ?? queues?.[0];
+  const asked = search.get('queue') ?? (queues && queues.length > 1 && queues.length <= FEW_QUEUES ? ALL : '');
+  const queue = asked === ALL ? undefined : (queues?.find((q) => q.id === asked) ?? queues?.[0]);
+  const planned = queue ? [queue] : queues;
+  const week = search.get('week') === 'this' ? 'this' : 'next';
   const level = LEVELS.find((n) => String(n) === search.get('level'));
   const within = LIMITS.find((s) => String(s) === search.get('within')) ?? 0;
   const assumed = assumedIn(search);
@@ -47,21 +46,15 @@ export function Staffing() {
     within_ms: within * 1000,
     ...parameters,
   };
-  const [attempt, setAttempt] = useState(0);
-  const question = queue && target && JSON.stringify({ queue: queue.id, ...target });
-  const [answer, setAnswer] = useState<{ question: string; forecast?: Forecast; error?: unknown }>();
-  const online = useLiveState((s) => s.net.kind === 'online');
-  useEffect(() => {
-    if (!question || !online) return undefined;
-    const request = new AbortController();
-    simulate(live, 'staffing', JSON.parse(question) as BodyOf<'staffing'>, request.signal).then(
-      (forecast) => setAnswer({ question, forecast }),
-      (error: unknown) => request.signal.aborted || setAnswer({ question, error }),
-    );
-    return () => request.abort();
-  }, [live, online, question, attempt]);
-  const again = () => (setAnswer(undefined), setAttempt(attempt + 1));
-  const { forecast, error: failure } = (answer?.question === question && answer) || {};
+  const { done, forecasts, error, again } = useForecasts(
+    target && planned?.map(({ id }) => ({ queue: id, week, ...target })),
+  );
+  const total = useMemo(() => (forecasts?.size ? totalOf([...forecasts.values()]) : undefined), [forecasts]);
+  const forecast = queue && forecasts?.get(queue.id);
+  const save = () => {
+    const named = planned!.flatMap((q) => (forecasts!.has(q.id) ? [[q.name, forecasts!.get(q.id)!] as const] : []));
+    saveStaffing(live, named, assumed);
+  };
   const select = (label: string, name: string, value: string | number, options: ReactNode) => (
     <label>
       <span>{label}</span>
@@ -82,12 +75,7 @@ export function Staffing() {
           <Icon name="cleft" />
         </Link>
         <h1 className="grow">{t('staffing')}</h1>
-        <button
-          type="button"
-          className="btn sm"
-          disabled={!forecast}
-          onClick={() => saveStaffing(live, [[queue!.name, forecast!]], assumed)}
-        >
+        <button type="button" className="btn sm" disabled={!total} onClick={save}>
           <Icon name="down" className="sm" />
           {t('staffingSave')}
         </button>
@@ -96,12 +84,20 @@ export function Staffing() {
       <div className="staffing" role="region" aria-label={t('staffing')} tabIndex={0}>
         <div className="card staffing-choice">
           <div className="staffing-fields">
-            {select(
-              t('queue'),
-              'queue',
-              queue?.id ?? '',
+            {select(t('queue'), 'queue', queue?.id ?? ALL, [
+              option(ALL, t('allQueues')),
               queues?.map((q) => option(q.id, q.name)),
-            )}
+            ])}
+            <div className="staffing-weeks" role="group" aria-labelledby="staffing-week">
+              <span id="staffing-week">{t('staffingWeek')}</span>
+              <div className="seg">
+                {(['this', 'next'] as const).map((w) => (
+                  <button key={w} type="button" aria-pressed={w === week} onClick={() => set({ week: w })}>
+                    {list('staffingWeeks')[w]}
+                  </button>
+                ))}
+              </div>
+            </div>
             {select(t('staffingTarget'), 'level', level ?? '', [
               option('', t('staffingOwnGoal')),
               ...LEVELS.map((n) => option(n, percent(n / 100))),
@@ -110,17 +106,18 @@ export function Staffing() {
               option('', t('staffingOwnLimit')),
               ...LIMITS.map((s) => option(s, durationText(s * 1000))),
             ])}
-            {queues && queues.length > 1 && <SaveAll queues={queues} target={target} assumed={assumed} />}
           </div>
           <StaffingAssumptions assumed={assumed} />
         </div>
-        {forecast ? (
+        {total ? (
           <>
-            <StaffingSummary forecast={forecast} />
+            {forecast && <StaffingWarnings forecast={forecast} />}
+            <StaffingSummary plan={forecast ?? total} />
+            {!forecast && <StaffingQueues total={total} queues={planned!} forecasts={forecasts!} />}
             <section className="card staffing-week">
               <div>
-                <h2>{t('staffingNextWeek')}</h2>
-                {forecast.handle_ms > 0 && (
+                <h2>{t(week === 'this' ? 'staffingThisWeek' : 'staffingNextWeek')}</h2>
+                {forecast && forecast.handle_ms > 0 && (
                   <p>
                     {t('staffingMeans', {
                       share: percent(forecast.service_level),
@@ -130,16 +127,16 @@ export function Staffing() {
                   </p>
                 )}
               </div>
-              <StaffingDays forecast={forecast} />
+              <StaffingDays plan={forecast ?? total} />
             </section>
-            <StaffingBasis forecast={forecast} />
+            {forecast && <StaffingBasis forecast={forecast} />}
           </>
         ) : !target ? (
           <Empty icon="warn" title={t('replayNeedsValid')} />
-        ) : noHistory(failure) || queues?.length === 0 ? (
-          <Empty icon="chart" title={t('staffingNoHistory')} />
-        ) : failure ? (
-          <Empty icon="warn" title={errorText(failure)}>
+        ) : forecasts ? (
+          <Empty icon="chart" title={t(queue ? 'staffingNoHistory' : 'staffingNoHistoryAll')} />
+        ) : error ? (
+          <Empty icon="warn" title={errorText(error)}>
             <button type="button" className="btn" onClick={again}>
               {t('tryAgain')}
             </button>
@@ -147,63 +144,12 @@ export function Staffing() {
         ) : (
           <>
             <p className="meta" role="status">
-              {t('simulating')}
+              {t('simulating')} {done > 0 && t('staffingProgress', { n: number(done), of: number(planned!.length) })}
             </p>
             <Skeleton rows={4} height={60} />
           </>
         )}
       </div>
     </>
-  );
-}
-
-/** Asks for one queue after the other, and saves those that have a forecast. */
-function SaveAll({
-  queues,
-  target,
-  assumed,
-}: {
-  queues: readonly Queue[];
-  target: Target | undefined;
-  assumed: Assumed;
-}) {
-  const live = useLive();
-  const [running, setRunning] = useState<AbortController>();
-  const [status, setStatus] = useState('');
-  useEffect(() => () => running?.abort(), [running]);
-  const run = async () => {
-    const request = new AbortController();
-    setRunning(request);
-    const all: [string, Forecast][] = [];
-    let failure = '';
-    for (const queue of queues) {
-      setStatus(`${t('simulating')} ${queue.name}`);
-      try {
-        all.push([queue.name, await simulate(live, 'staffing', { queue: queue.id, ...target }, request.signal)]);
-      } catch (error) {
-        if (request.signal.aborted) return;
-        if (noHistory(error)) continue;
-        failure = errorText(error);
-        break;
-      }
-    }
-    if (!failure && all.length > 0) saveStaffing(live, all, assumed);
-    setStatus(failure || (all.length > 0 ? '' : t('staffingNoHistory')));
-    setRunning(undefined);
-  };
-  return (
-    <div className="row">
-      <button
-        type="button"
-        className="btn"
-        disabled={!target && !running}
-        onClick={() => (running ? (setRunning(undefined), setStatus('')) : void run())}
-      >
-        {running ? t('stopReplay') : t('staffingSaveAll')}
-      </button>
-      <span className="meta" role="status">
-        {status}
-      </span>
-    </div>
   );
 }

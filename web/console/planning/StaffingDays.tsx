@@ -1,4 +1,3 @@
-import type { AnswerOf } from '@parley/client';
 import { type ReactNode, useMemo, useState } from 'react';
 import { wallTime } from '../format/snooze';
 import { number, tag } from '../i18n';
@@ -6,17 +5,19 @@ import { ticksOf } from '../reports/axis';
 import { Icon } from '../ui/Icon';
 import { t } from './locales';
 import { decimal, highest, sum } from './staffingFigures';
+import type { Plan } from './staffingTotal';
 
-type Forecast = AnswerOf<'staffing'>;
-type Interval = Forecast['intervals'][number] & { time: string };
-type Tickets = NonNullable<Forecast['tickets']>[number];
+type Interval = Plan['intervals'][number] & { time: string };
+type Tickets = NonNullable<Plan['tickets']>[number];
 /** The ends of the value axes. */
 type Tops = Record<'chats' | 'agents', number>;
 
-const rangeText = (i: Interval) => `${number(i.arrivals_low)}–${number(i.arrivals_high)}`;
+/** Returns '' for a total, which has no range. */
+const rangeText = ({ arrivals_low: low = 0, arrivals_high: high }: Plan['intervals'][number]) =>
+  high === undefined ? '' : `${number(low)}–${number(high)}`;
 
-/** The charts of each day of a forecast. All days have the same scales. */
-export function StaffingDays({ forecast: { intervals, tickets, zone, handle_ms } }: { forecast: Forecast }) {
+/** The charts of each day of a plan. All days have the same scales. */
+export function StaffingDays({ plan: { intervals, tickets, zone, handle_ms } }: { plan: Plan }) {
   const days = useMemo(() => {
     const day = new Intl.DateTimeFormat(tag(), { timeZone: zone, weekday: 'long', day: 'numeric', month: 'long' });
     const all = new Map<string, Interval[]>();
@@ -26,8 +27,11 @@ export function StaffingDays({ forecast: { intervals, tickets, zone, handle_ms }
     }
     return [...all];
   }, [intervals, zone]);
-  const top = (of: 'arrivals_high' | 'scheduled') => ticksOf(highest(intervals, of), 'count').at(-1)!;
-  const tops = { chats: top('arrivals_high'), agents: top('scheduled') };
+  const top = (most: number) => ticksOf(most, 'count').at(-1)!;
+  const tops = {
+    chats: top(Math.max(...intervals.map((i) => i.arrivals_high ?? i.arrivals))),
+    agents: top(highest(intervals, 'scheduled')),
+  };
   const key = (className: string, text: string) => (
     <li>
       <i className={className} />
@@ -40,7 +44,7 @@ export function StaffingDays({ forecast: { intervals, tickets, zone, handle_ms }
         <div className="staffing-keys" aria-hidden="true">
           <ul>
             {key('expected', t('staffingChats'))}
-            {key('range', t('staffingRange'))}
+            {rangeText(intervals[0]!) && key('range', t('staffingRange'))}
           </ul>
           <ul>
             {key('online', t('staffingAgents'))}
@@ -62,7 +66,7 @@ function Day(props: { name: string; intervals: readonly Interval[]; tickets: Tic
   const staffed = intervals.filter((i) => i.agents > 0);
   const y = (value: number, of: keyof Tops) => 100 - (100 * value) / tops[of];
   const points = (of: 'arrivals' | 'arrivals_low' | 'arrivals_high') =>
-    intervals.map((i, x) => `${x + 0.5},${y(i[of], 'chats')}`);
+    intervals.map((i, x) => `${x + 0.5},${y(i[of] ?? i.arrivals, 'chats')}`);
   const bars = (of: 'agents' | 'scheduled') =>
     intervals.map((i, x) => `M${x + 0.1},100V${y(i[of], 'agents')}h0.8V100z`).join('');
   const total = (label: string, value: number) => (
@@ -110,7 +114,7 @@ function Day(props: { name: string; intervals: readonly Interval[]; tickets: Tic
             <tr>
               <th>{t('staffingTime')}</th>
               <th className="r">{t('staffingChats')}</th>
-              <th className="r">{t('staffingRange')}</th>
+              {rangeText(intervals[0]!) && <th className="r">{t('staffingRange')}</th>}
               <th className="r">{t('staffingAgents')}</th>
               <th className="r">{t('staffingScheduled')}</th>
             </tr>
@@ -120,7 +124,7 @@ function Day(props: { name: string; intervals: readonly Interval[]; tickets: Tic
               <tr key={i.from}>
                 <td>{i.time}</td>
                 <td className="r num">{decimal(i.arrivals)}</td>
-                <td className="r num">{rangeText(i)}</td>
+                {rangeText(i) && <td className="r num">{rangeText(i)}</td>}
                 <td className="r num">{number(i.agents)}</td>
                 <td className="r num">{decimal(i.scheduled)}</td>
               </tr>
@@ -150,7 +154,7 @@ function Chart({ intervals, top, children }: { intervals: readonly Interval[]; t
             <title>
               {[
                 i.time,
-                `${t('staffingChats')}: ${decimal(i.arrivals)} (${rangeText(i)})`,
+                `${t('staffingChats')}: ${decimal(i.arrivals)}${rangeText(i) && ` (${rangeText(i)})`}`,
                 `${t('staffingAgents')}: ${number(i.agents)}`,
                 `${t('staffingScheduled')}: ${decimal(i.scheduled)}`,
               ].join('\n')}

@@ -1,18 +1,32 @@
-import type { AnswerOf } from '@parley/client';
 import { clock } from '../format/clock';
 import { percent } from '../format/units';
 import { number } from '../i18n';
 import { Icon } from '../ui/Icon';
 import { t } from './locales';
 import { dayText, decimal, highest, sum } from './staffingFigures';
+import type { Plan } from './staffingTotal';
 import { warningsOf } from './staffingWarnings';
+import type { Forecast } from './useForecasts';
 
-type Forecast = AnswerOf<'staffing'>;
-
-/** The reasons to distrust a forecast, and the totals of its week. */
-export function StaffingSummary({ forecast }: { forecast: Forecast }) {
-  const { intervals, tickets, backtest } = forecast;
+/** The reasons to distrust a forecast. */
+export function StaffingWarnings({ forecast }: { forecast: Forecast }) {
   const warnings = warningsOf(forecast, Date.now());
+  if (warnings.length === 0) return null;
+  return (
+    <div className="staffing-warnings" role="status">
+      {warnings.map((text) => (
+        <div key={text} className="bar warn">
+          <Icon name="warn" className="sm" />
+          <span>{text}</span>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** The totals of a week. */
+export function StaffingSummary({ plan }: { plan: Plan }) {
+  const { intervals, tickets, backtest } = plan;
   const figure = (name: string, value: string, detail: string) => (
     <div>
       <dt>{name}</dt>
@@ -22,51 +36,39 @@ export function StaffingSummary({ forecast }: { forecast: Forecast }) {
   );
   const whole = (n: number) => number(Math.round(n));
   return (
-    <>
-      {warnings.length > 0 && (
-        <div className="staffing-warnings" role="status">
-          {warnings.map((text) => (
-            <div key={text} className="bar warn">
-              <Icon name="warn" className="sm" />
-              <span>{text}</span>
-            </div>
-          ))}
-        </div>
+    <dl className="card staffing-totals">
+      {plan.handle_ms > 0 && (
+        <>
+          {figure(
+            t('staffingChats'),
+            whole(sum(intervals, 'arrivals')),
+            t('staffingHandle', { time: clock(plan.handle_ms) }),
+          )}
+          {figure(
+            t('staffingPeak'),
+            number(Math.ceil(highest(intervals, 'scheduled'))),
+            t('staffingOnline', { n: number(highest(intervals, 'agents')) }),
+          )}
+          {figure(
+            t('staffingChatHours'),
+            whole(sum(intervals, 'scheduled') / 2),
+            t('staffingOnline', { n: whole(sum(intervals, 'agents') / 2) }),
+          )}
+        </>
       )}
-      <dl className="card staffing-totals">
-        {forecast.handle_ms > 0 && (
-          <>
-            {figure(
-              t('staffingChats'),
-              whole(sum(intervals, 'arrivals')),
-              t('staffingHandle', { time: clock(forecast.handle_ms) }),
-            )}
-            {figure(
-              t('staffingPeak'),
-              number(Math.ceil(highest(intervals, 'scheduled'))),
-              t('staffingOnline', { n: number(highest(intervals, 'agents')) }),
-            )}
-            {figure(
-              t('staffingChatHours'),
-              whole(sum(intervals, 'scheduled') / 2),
-              t('staffingOnline', { n: whole(sum(intervals, 'agents') / 2) }),
-            )}
-          </>
+      {tickets &&
+        figure(
+          t('staffingTicketHours'),
+          decimal(sum(tickets, 'scheduled_hours')),
+          `${t('staffingTickets')}: ${whole(sum(tickets, 'tickets'))}`,
         )}
-        {tickets &&
-          figure(
-            t('staffingTicketHours'),
-            decimal(sum(tickets, 'scheduled_hours')),
-            `${t('staffingTickets')}: ${whole(sum(tickets, 'tickets'))}`,
-          )}
-        {backtest &&
-          figure(
-            t('staffingError'),
-            percent(backtest.interval_error),
-            t('staffingDayError', { share: percent(backtest.day_error) }),
-          )}
-      </dl>
-    </>
+      {backtest &&
+        figure(
+          t('staffingError'),
+          percent(backtest.interval_error),
+          t('staffingDayError', { share: percent(backtest.day_error) }),
+        )}
+    </dl>
   );
 }
 

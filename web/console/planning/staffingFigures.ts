@@ -9,3 +9,10 @@ export const decimal = (n: number) => number(n, { maximumFractionDigits: 1 });
 /** Formats a time, or a date such as 2026-12-25, which is read as its midnight in UTC. */
 export const dayText = (at: number | string, timeZone = 'UTC') =>
   new Date(at).toLocaleDateString(tag(), { timeZone, weekday: 'short', day: 'numeric', month: 'long' });
+
+/** Formats a date such as 2026-12-25 as its weekday and day of the month. */
+export const shortDayText = (date: string) =>
+  new Date(date).toLocaleDateString(tag(), { timeZone: 'UTC', weekday: 'short', day: 'numeric' });
+
+/** Formats a factor such as 1.25 as +25%. */
+export const factorText = (factor: number) => number(factor - 1, { style: 'percent', signDisplay: 'exceptZero' });

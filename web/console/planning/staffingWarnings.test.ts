@@ -37,6 +37,7 @@ test.each<[string, Partial<Forecast>, string[]]>([
   ['calls that are planned as such', { past_concurrency: 1, concurrency: 1 }, []],
   ['a quiet queue', { past_concurrency: 1, intervals: halfHours(336, 1, 1) }, []],
   ['staffed nights', { intervals: [...halfHours(130, 30, 2), ...halfHours(206, 0, 1)] }, ['103 open hours']],
+  ['a quiet last week', { recent_factor: 0.83 }, ['usual volume by -17%']],
   ['an erratic history', { backtest: { ...backtest, day_error: 0.93 } }, ['off by 93%']],
 ])('the warnings of %s', (_, part, want) => {
   expect(warningsOf({ ...sound, ...part }, 0)).toEqual(want.map((text) => expect.stringContaining(text)));

@@ -1,10 +1,10 @@
 import type { AnswerOf } from '@parley/client';
 import { percent } from '../format/units';
 import { number } from '../i18n';
+import { HALF_HOUR_MS } from './halfHours';
 import { t } from './locales';
-import { dayText, highest } from './staffingFigures';
+import { dayText, factorText, highest } from './staffingFigures';
 
-const HALF_HOUR_MS = 1_800_000;
 /** The age from which the end of the history is a warning. A long weekend is shorter. */
 const OLD_MS = 5 * 86_400_000;
 /** The past error per day above which a forecast is unreliable. */
@@ -30,10 +30,7 @@ export function warningsOf(forecast: AnswerOf<'staffing'>, now: number): string[
     !backtest && t('staffingShort', { days: number(forecast.history_days) }),
     backtest && backtest.day_error > UNRELIABLE && t('staffingUnreliable', { share: percent(backtest.day_error) }),
     now - until > OLD_MS && t('staffingOld', { day: dayText(until - 1, forecast.zone) }),
-    change &&
-      t('staffingChange', {
-        day: dayText(change.date),
-        change: number(change.factor - 1, { style: 'percent', signDisplay: 'always' }),
-      }),
+    change && t('staffingChange', { day: dayText(change.date), change: factorText(change.factor) }),
+    !!forecast.recent_factor && t('staffingRecent', { change: factorText(forecast.recent_factor) }),
   ].filter((text) => typeof text === 'string');
 }

@@ -63,6 +63,9 @@ export function Reports() {
     <>
       <div className="top">
         <h1 className="grow">{t('reports')}</h1>
+        <Link className="btn sm ghost" to="/reports/intraday">
+          {t('intraday')}
+        </Link>
         <Link className="btn sm ghost" to="/reports/staffing">
           {t('staffing')}
         </Link>

@@ -1,5 +1,6 @@
 // The states that the pictures of docs/guides show, in a demo with history.
 import { unfold } from './folds.mjs';
+import { chooseWorstDay } from './intraday.mjs';
 import { until } from './listen.mjs';
 import { administrator, stranger } from './rest.mjs';
 
@@ -135,7 +136,14 @@ export const GUIDE_PICTURES = {
   async staffing({ open }) {
     const page = await open('/reports', 'Staffing');
     await page.getByRole('link', { name: 'Staffing' }).click();
-    await page.locator('.staffing-week').waitFor({ timeout: 120_000 });
+    await page.setViewportSize(TALL);
+    await page.locator('.staffing-queues').waitFor({ timeout: 120_000 });
+    return page;
+  },
+  async intraday({ open }) {
+    const page = await open('/reports/intraday', 'Service level of the last days');
+    await page.setViewportSize(TALL);
+    await chooseWorstDay(page);
     return page;
   },
   // This one is last, because all other pages would announce its alert.

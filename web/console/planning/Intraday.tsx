@@ -1,0 +1,149 @@
+import { useEffect, useState } from 'react';
+import { Link, useSearchParams } from 'react-router';
+import { isDay } from '../format/day';
+import { percent } from '../format/units';
+import { begins, dateOf, plus } from '../reports/report';
+import { useLive, useLiveState, useNow, useZone } from '../session/context';
+import { errorText } from '../session/errorText';
+import { Strips } from '../shell/Strips';
+import { DayField } from '../ui/DayField';
+import { Icon } from '../ui/Icon';
+import { Empty, Skeleton } from '../ui/Placeholders';
+import { useChange } from '../ui/useTyped';
+import { activePart, type Day, worstOf } from './halfHours';
+import { IntradayChanges } from './IntradayChanges';
+import { IntradayChart } from './IntradayChart';
+import { IntradayFigures, IntradayTable } from './IntradayFigures';
+import { t } from './locales';
+import { shortDayText } from './staffingFigures';
+import { useAnswer } from './useAnswer';
+import './staffing.css';
+import './intraday.css';
+
+/** On a Monday, these days and today contain all of last week. */
+const PAST_DAYS = 7;
+/** How often the figures of today are loaded again. */
+const REFRESH_MS = 300_000;
+
+/** A day by half hour, with what can explain its service level. The day and the queue are in the address. */
+export function Intraday() {
+  const live = useLive();
+  const [search] = useSearchParams();
+  const set = useChange();
+  useEffect(() => live.watch('queues'), [live]);
+  const queues = useLiveState((s) => s.queues);
+  const now = useNow(60_000);
+  const today = dateOf(now, useZone());
+  const asked = search.get('day') ?? '';
+  const date = isDay(asked) && asked < today ? asked : today;
+  const queue = queues ? queues.find((q) => q.id === search.get('queue'))?.id : search.get('queue') || undefined;
+  const version = Math.floor(now / REFRESH_MS);
+  // The server knows best which day it is.
+  const body = date === today ? { queue } : { queue, date };
+  const { answer: day, error, again } = useAnswer('intraday', body, date === today ? version : 0);
+  return (
+    <>
+      <div className="top">
+        <Link className="ib" to="/reports" aria-label={t('reports')} title={t('reports')}>
+          <Icon name="cleft" />
+        </Link>
+        <h1 className="grow">{t('intraday')}</h1>
+      </div>
+      <Strips />
+      <div className="staffing" role="region" aria-label={t('intraday')} tabIndex={0}>
+        <div className="card staffing-choice intraday-choice">
+          <div className="staffing-fields">
+            <label>
+              <span>{t('queue')}</span>
+              <select className="in" value={queue ?? ''} onChange={(e) => set({ queue: e.target.value })}>
+                <option value="">{t('allQueues')}</option>
+                {queues?.map((q) => (
+                  <option key={q.id} value={q.id} dir="auto">
+                    {q.name}
+                  </option>
+                ))}
+              </select>
+            </label>
+            <label>
+              <span>{t('intradayDay')}</span>
+              <DayField required max={today} value={date} onDay={(chosen) => set({ day: chosen })} />
+            </label>
+          </div>
+          <LastDays today={today} chosen={date} queue={queue} version={version} />
+        </div>
+        {day ? (
+          <DayView key={`${date} ${queue}`} day={day} now={now} />
+        ) : error ? (
+          <Empty icon="warn" title={errorText(error)}>
+            <button type="button" className="btn" onClick={again}>
+              {t('tryAgain')}
+            </button>
+          </Empty>
+        ) : (
+          <Skeleton rows={4} height={60} />
+        )}
+      </div>
+    </>
+  );
+}
+
+/** A button for each of the last days. It shows the service level, so that a bad day is found at once. */
+function LastDays(props: { today: string; chosen: string; queue: string | undefined; version: number }) {
+  const { today, chosen, queue, version } = props;
+  const zone = useZone();
+  const set = useChange();
+  const days = Array.from({ length: PAST_DAYS + 1 }, (_, n) => plus(today, n - PAST_DAYS));
+  const period = { since: begins(days[0]!, zone), until: begins(plus(today, 1), zone) };
+  const { answer } = useAnswer('report', { metric: 'service_level', interval: 'day', queue, ...period }, version);
+  const goal = answer?.definition.goal ?? 0;
+  return (
+    <div className="intraday-days" role="group" aria-labelledby="intraday-days">
+      <span id="intraday-days">{t('intradayLastDays')}</span>
+      {days.map((day) => {
+        const { count = 0, of = 0 } = answer?.rows.find((row) => dateOf(row.from, zone) === day) ?? {};
+        const below = 100 * count < goal * of;
+        return (
+          <button key={day} type="button" className="btn" aria-pressed={day === chosen} onClick={() => set({ day })}>
+            <span>{day === today ? t('today') : shortDayText(day)}</span>{' '}
+            <b className={below ? 'num below' : 'num'}>
+              {below && <Icon name="warn" className="sm" />}
+              {of > 0 ? percent(count / of) : '–'}
+              {below && <span className="vh"> {t('intradayBelowGoal')}</span>}
+            </b>
+          </button>
+        );
+      })}
+    </div>
+  );
+}
+
+function DayView({ day, now }: { day: Day; now: number }) {
+  const [chosen, choose] = useState<number>();
+  const shown = activePart(day);
+  const past = shown.filter((i) => i.from <= now);
+  const worst = worstOf(day);
+  const busiest = past.toSorted((a, b) => b.arrivals - a.arrivals)[0];
+  const selected = past.find((i) => i.from === chosen) ?? worst ?? busiest;
+  return (
+    <>
+      {day.partial && (
+        <div className="bar warn" role="status">
+          <Icon name="warn" className="sm" />
+          <span>{t('intradayPartial')}</span>
+        </div>
+      )}
+      {selected ? (
+        <>
+          <section className="card intraday">
+            <IntradayFigures day={day} past={past} selected={selected} worst={worst} choose={choose} />
+            <IntradayChart day={day} shown={shown} selected={selected} worst={worst} choose={choose} />
+            <IntradayTable zone={day.zone} past={past} />
+          </section>
+          <IntradayChanges day={day} />
+        </>
+      ) : (
+        <Empty icon="chart" title={t('intradayEmpty')} />
+      )}
+    </>
+  );
+}

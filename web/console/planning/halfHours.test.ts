@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { activePart, type Change, HALF_HOUR_MS, type HalfHour, handleOf, worstOf } from './halfHours';
+
+const EMPTY = { arrivals: 0, agents: 0, handled: 0, handle_ms: 0, waits: 0, in_time: 0 };
+const day = (...all: Partial<HalfHour>[]): HalfHour[] =>
+  all.map((i, n) => ({ ...EMPTY, from: n * HALF_HOUR_MS, ...i }));
+
+test('the worst half hour has the most missed chats among those below the goal', () => {
+  const intervals = day({ waits: 1 }, { waits: 20, in_time: 10 }, { waits: 200, in_time: 180 });
+  expect(worstOf({ intervals, goal: 80 })).toBe(intervals[1]);
+  expect(worstOf({ intervals })).toBe(intervals[2]);
+  expect(worstOf({ intervals: day({}, { waits: 5, in_time: 5 }), goal: 80 })).toBeUndefined();
+});
+
+test('the handle time of a day is weighted by chats', () => {
+  expect(handleOf(day({ handled: 3, handle_ms: 100 }, { handled: 1, handle_ms: 500 }, {}))).toBe(200);
+  expect(handleOf(day({}))).toBe(0);
+});
+
+test('the chart has the whole hours with chats, agents or changes', () => {
+  const intervals = day({}, {}, {}, { arrivals: 1 }, {}, {}, {}, {});
+  expect(activePart({ intervals, changes: [] })).toEqual(intervals.slice(2, 4));
+  expect(activePart({ intervals, changes: [{ at: 4 * HALF_HOUR_MS } as Change] })).toEqual(intervals.slice(2, 6));
+  expect(activePart({ intervals: day({}, {}), changes: [] })).toEqual([]);
+});
