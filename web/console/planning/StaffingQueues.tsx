@@ -56,7 +56,11 @@ export function StaffingQueues({
               return (
                 <tr key={id}>
                   <th scope="row">
-                    <Link className="link" to={`?${new URLSearchParams({ ...Object.fromEntries(search), queue: id })}`} dir="auto">
+                    <Link
+                      className="link"
+                      to={`?${new URLSearchParams({ ...Object.fromEntries(search), queue: id })}`}
+                      dir="auto"
+                    >
                       {name}
                     </Link>{' '}
                     {warnings && (
