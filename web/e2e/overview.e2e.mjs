@@ -32,7 +32,7 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
   }, 'the index has the whole history');
   await page.getByRole('link', { name: /^Occupancy [\d.]+% \S+ points previous: [\d.]+%$/ }).waitFor();
   assert.equal(await page.locator('.ov-heat tbody tr').count(), 7);
-  assert.equal(await agents.getByRole('row').count(), 1 + 8);
+  assert.equal(await agents.locator('tbody tr:has(a)').count(), 8);
   await accessible(ines, 'the overview');
   await page.setViewportSize({ width: 1440, height: 1350 });
   await shot('overview');

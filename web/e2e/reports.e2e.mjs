@@ -48,7 +48,10 @@ test('everyday: figures with their definition, by time and by queue, and as a fi
     page.getByRole('button', { name: 'Export CSV' }).click(),
   ]);
   assert.match(file.suggestedFilename(), /^volume .*\.csv$/);
-  assert.match(await readFile(await file.path(), 'utf8'), /^\uFEFFQueue,Count\r\n(.*\r\n)*Sales,\d+\r\n/);
+  assert.match(
+    await readFile(await file.path(), 'utf8'),
+    /^\uFEFFQueue,Count,Previous count,.*\r\n(.*\r\n)*Sales,(\d+),0,\2,\r\n/,
+  );
 
   await choose(page, 'Service level');
   await page.getByRole('combobox', { name: 'Threshold' }).selectOption('20');
@@ -57,11 +60,11 @@ test('everyday: figures with their definition, by time and by queue, and as a fi
   await until(
     () =>
       one.line
-        .sent('report')
+        .sent('reports')
         .some((body) => body.within_ms === 20_000 && body.short_ms === 10_000 && body.business_hours),
     'a report with these options',
   );
-  await page.getByRole('columnheader', { name: 'Share' }).waitFor();
+  await page.getByRole('columnheader', { name: 'Share', exact: true }).waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/limit.png` });
 
   await choose(page, 'Messages per conversation');
@@ -85,7 +88,7 @@ test('everyday: figures with their definition, by time and by queue, and as a fi
   assert.match(text, / 00:00,2,2,2,2,1,/);
 
   await choose(page, 'Wait time');
-  await page.getByRole('columnheader', { name: 'Median' }).waitFor();
+  await page.getByRole('columnheader', { name: 'Median', exact: true }).waitFor();
   await page.getByRole('combobox', { name: 'Period', exact: true }).selectOption('Last 12 months');
   await page.getByLabel('Group by').selectOption('15 minutes');
   await page.getByText(/This report would have \d\d,\d{3} rows/).waitFor();
@@ -107,7 +110,7 @@ test('reports group and filter by inbox, sort by a heading, and draw the goal', 
   await page.getByRole('combobox', { name: /^Inbox/ }).selectOption('Nordlicht advice');
   await until(async () => (await counts()).length === 1, 'one inbox');
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /CSV/ }).click()]);
-  assert.match(await readFile(await file.path(), 'utf8'), /^\uFEFFInbox,Count\r\nNordlicht advice,\d+\r\n$/);
+  assert.match(await readFile(await file.path(), 'utf8'), /^\uFEFFInbox,Count,.*\r\nNordlicht advice,\d+,.*\r\n$/);
   await page.goto(`${one.url}/reports?figure=service_level`);
   await page.locator('.rep-legend', { hasText: 'Goal: 80%' }).waitFor();
   await choose(page, 'Overview');
@@ -175,31 +178,22 @@ test('the service level opens the chats that met it, and those that missed it', 
   await one.leave();
 });
 
-test('the overview shows the figures that it has, tries again, and compares equal times after a reconnect', async () => {
+test('the overview shows the cards that it has, tries again, and compares equal times after a reconnect', async () => {
   const one = await place.open('/reports?period=today', {
     self: 'Ines',
     before: (_, line) =>
-      line.refuse.set('report', ({ metric, by }) => {
-        if (by === 'agent') return { code: 'invalid', message: 'Too many', details: { rows: 1001, most: 1000 } };
-        return metric === 'first_response' && { code: 'internal', message: 'Something went wrong' };
-      }),
+      line.refuse.set('reports', ({ by }) => by === 'agent' && { code: 'internal', message: 'Something went wrong' }),
   });
   const { page, line } = one;
-  const figure = (name) => page.locator('.ov-main .kpi', { hasText: name }).locator('.v');
-  await figure('Conversations').getByText(/\d/).waitFor();
-  assert.doesNotMatch(await figure('First reply time').textContent(), /\d/);
-  await page.getByRole('region', { name: 'Agents' }).getByText('Choose a queue or a team.').waitFor();
-  assert.equal(line.sent('report').filter((r) => r.by === 'agent').length, 2);
+  const agents = page.getByRole('region', { name: 'Agents' });
+  await page.getByRole('link', { name: /^Conversations \d/ }).waitFor();
+  await agents.getByRole('alert').waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/overview-failed.png` });
   line.refuse.clear();
   await page.getByRole('button', { name: 'Try again' }).click();
-  await figure('First reply time').getByText(/\d/).waitFor();
+  await agents.getByRole('row', { name: /^Marta/ }).waitFor();
 
-  const yesterday = () =>
-    line
-      .sent('report')
-      .filter((r) => r.metric === 'first_response' && !r.by)
-      .at(-1);
+  const yesterday = () => line.sent('reports').findLast((body) => body.previous).previous;
   const compared = yesterday();
   line.cut();
   await until(() => yesterday().since === compared.since && yesterday().until > compared.until, 'a longer yesterday');

@@ -86,7 +86,7 @@ test('ci: a team is made in the settings, and chosen on the wall, in lists, in r
   await page.getByRole('row', { name: /^Days/ }).waitFor({ state: 'detached' });
   await page.getByRole('row', { name: /^Night shift/ }).waitFor();
   await check('report');
-  const earlier = one.line.sent('report').length;
+  const earlier = one.line.sent('reports').length;
   await page.getByRole('link', { name: 'Overview' }).click();
   await page.locator('.ov-main').waitFor();
   await page
@@ -97,7 +97,7 @@ test('ci: a team is made in the settings, and chosen on the wall, in lists, in r
   assert.deepEqual(
     new Set(
       one.line
-        .sent('report')
+        .sent('reports')
         .slice(earlier)
         .map((body) => body.team),
     ),

@@ -210,7 +210,8 @@ test('today begins at midnight of the centre, on the wall and in what it opens',
     assert.equal(await page.locator('.rep-figure .total').textContent(), share);
     await page.goBack();
   }
-  const asked = [...line.sent('report').map((q) => q.since), ...line.sent('list').flatMap((q) => q.rated_since ?? [])];
+  const reports = [...line.sent('report'), ...line.sent('reports')];
+  const asked = [...reports.map((q) => q.since), ...line.sent('list').flatMap((q) => q.rated_since ?? [])];
   assert.deepEqual(
     [...new Set(asked.filter((at) => at < one.centre.now() - 2 * 3_600_000))],
     [midnight],

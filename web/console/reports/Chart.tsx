@@ -22,8 +22,9 @@ const MOST_LABELS = 8;
 /** A bar for each row. The table below has the same values, so the drawing is hidden from screen readers. */
 export function Chart({ bars, unit, grouped }: { bars: readonly Bar[]; unit: Unit; grouped: boolean }) {
   const ticks = ticksOf(Math.max(...bars.flatMap((bar) => [bar.value ?? 0, bar.goal ?? 0])), unit);
-  const height = (value: number) => `${(100 * value) / ticks.at(-1)!}%`;
-  const short = (value: number) => (unit === 'share' && value >= 0.1 ? percent(value) : valueText(value, unit));
+  const top = ticks.at(-1)!;
+  const height = (value: number) => `${(100 * value) / top}%`;
+  const short = (value: number) => (unit === 'share' && value >= 0.1 ? percent(value) : valueText(value, unit, top));
   const goals = [...new Set(bars.map((bar) => bar.goal))].filter((goal) => goal !== undefined);
   const every = grouped ? 1 : Math.ceil(bars.length / MOST_LABELS);
   return (
@@ -35,7 +36,7 @@ export function Chart({ bars, unit, grouped }: { bars: readonly Bar[]; unit: Uni
       )}
       <div className="rep-ticks">
         {ticks.toReversed().map((tick) => (
-          <span key={tick}>{valueText(tick, unit)}</span>
+          <span key={tick}>{valueText(tick, unit, top)}</span>
         ))}
       </div>
       <div className="rep-plot">
@@ -43,7 +44,7 @@ export function Chart({ bars, unit, grouped }: { bars: readonly Bar[]; unit: Uni
           <hr key={tick} style={{ bottom: height(tick) }} />
         ))}
         {bars.map(({ name, label, value, goal, incomplete }, i) => (
-          <div key={i} className="rep-bar" title={`${name}: ${valueText(value, unit)}`}>
+          <div key={i} className="rep-bar" title={`${name}: ${valueText(value, unit, top)}`}>
             {goal !== undefined && <hr style={{ bottom: height(goal) }} />}
             {value !== undefined && (
               <i className={incomplete ? 'part' : undefined} style={{ height: height(value) }}>

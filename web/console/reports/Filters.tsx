@@ -6,12 +6,14 @@ import { useTeams } from '../session/useTeams';
 import { DayField } from '../ui/DayField';
 import { useAgentSearch } from '../ui/FindAgent';
 import type { useChange } from '../ui/useTyped';
+import { attributeName, reportable, useAttribute, valueName, valuesOf } from './attributes';
 import { groupNames } from './columns';
 import { list, t } from './locales';
 import {
   ALL_ABANDONED,
   type Choice,
   filtersByAgent,
+  filtersByAttribute,
   filtersByInbox,
   filtersByTeam,
   isInterval,
@@ -20,7 +22,11 @@ import {
   shortOf,
   shownOf,
   TIMED,
+  whereOf,
 } from './report';
+
+/** In the list of groupings, an attribute is its key behind this prefix. */
+const BY_ATTRIBUTE = 'attribute:';
 
 /** The period, the grouping, the options and the filters of a report. */
 export function Filters({ choice, set }: { choice: Choice; set: ReturnType<typeof useChange> }) {
@@ -29,6 +35,9 @@ export function Filters({ choice, set }: { choice: Choice; set: ReturnType<typeo
   const finder = useAgentSearch(choice.agent, (agent) => set({ agent }), { deactivated: true });
   const teams = useTeams();
   const inboxes = useInboxes();
+  const attributes = reportable(useLiveState((s) => s.properties?.attributes) ?? []);
+  const where = whereOf(choice);
+  const [grouping, filtering] = [useAttribute(choice.attribute), useAttribute(where.key)];
   const unused = [teams.length === 0 && 'team', inboxes.length === 0 && 'inbox'];
   const groups = shownOf(choice.metric).filter((by) => !unused.includes(by) || by === choice.by);
   const shorts = shortOf(choice.metric);
@@ -44,6 +53,13 @@ export function Filters({ choice, set }: { choice: Choice; set: ReturnType<typeo
         {name}
       </option>
     ));
+  // An address may name an attribute that reports cannot use. The list shows it, and the report says what is wrong.
+  const attributeOptions = (prefix: string, key: string, name = key) => (
+    <>
+      {people(attributes.map((a) => ({ id: prefix + a.key, name: attributeName(a) })))}
+      {key && !attributes.some((a) => a.key === key) && people([{ id: prefix + key, name }])}
+    </>
+  );
   const select = (
     label: string,
     name: string,
@@ -85,7 +101,28 @@ export function Filters({ choice, set }: { choice: Choice; set: ReturnType<typeo
         ))}
       {choice.metric !== 'states' &&
         choice.metric !== 'overview' &&
-        select(t('groupedBy'), 'by', choice.by, names(groups, groupNames(choice)))}
+        select(
+          t('groupedBy'),
+          'by',
+          choice.attribute ? BY_ATTRIBUTE + choice.attribute : choice.by,
+          <>
+            {names(
+              groups.filter((by) => by !== 'attribute'),
+              groupNames(choice),
+            )}
+            {groups.includes('attribute') && (attributes.length > 0 || choice.attribute) && (
+              <optgroup label={list('groupNames')['attribute']}>
+                {attributeOptions(BY_ATTRIBUTE, choice.attribute, grouping?.name)}
+              </optgroup>
+            )}
+          </>,
+          (by) =>
+            set(
+              by.startsWith(BY_ATTRIBUTE)
+                ? { by: 'attribute', attribute: by.slice(BY_ATTRIBUTE.length) }
+                : { by, attribute: '' },
+            ),
+        )}
       {choice.metric === 'service_level' &&
         select(
           t('limitOfLevel'),
@@ -169,6 +206,32 @@ export function Filters({ choice, set }: { choice: Choice; set: ReturnType<typeo
             {people([...finder.search, ...(centre?.agents ?? []), ...former])}
           </>,
           finder.change,
+        )}
+      {filtersByAttribute(choice.metric) &&
+        (attributes.length > 0 || where.key !== '') &&
+        select(
+          list('groupNames')['attribute']!,
+          'where',
+          where.key,
+          <>
+            <option value="">{t('noAttributeFilter')}</option>
+            {attributeOptions('', where.key, filtering?.name)}
+          </>,
+        )}
+      {where.key !== '' &&
+        select(
+          filtering?.name ?? where.key,
+          'where',
+          choice.where,
+          <>
+            <option value={where.key}>{t('everyValue')}</option>
+            {people(
+              [...new Set([...valuesOf(filtering), where.value ?? '', ''])].map((value) => ({
+                id: `${where.key}:${value}`,
+                name: valueName(filtering, value),
+              })),
+            )}
+          </>,
         )}
       {finder.sheet}
     </div>

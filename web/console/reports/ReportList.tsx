@@ -8,13 +8,34 @@ import type { Metric } from './report';
 export const REPORT_GROUPS = {
   service: ['service_level', 'waiting', 'first_response', 'abandoned', 'satisfaction'],
   sla: ['sla_attainment', 'first_reply_target', 'next_reply_target', 'resolution_target'],
-  conversations: ['volume', 'resolution', 'messages', 'reopened', 'transfers', 'overflow_out', 'overflow_in'],
+  conversations: [
+    'volume',
+    'resolution',
+    'messages',
+    'reopened',
+    'repeat_contacts',
+    'transfers',
+    'overflow_out',
+    'overflow_in',
+  ],
   agents: ['handling', 'occupancy', 'states'],
   automation: ['deflected', 'bot_resolved', 'bot_handovers', 'bot_satisfaction', 'rule_runs', 'program_replies'],
 } satisfies Record<string, Metric[]>;
 
 /** The parameters of the address that stay when another report is chosen. */
-const KEPT = new Set(['period', 'first', 'last', 'inbox', 'queue', 'team', 'agent', 'by', 'hours']);
+const KEPT = new Set([
+  'period',
+  'first',
+  'last',
+  'inbox',
+  'queue',
+  'team',
+  'agent',
+  'where',
+  'by',
+  'attribute',
+  'hours',
+]);
 
 /** The reports by subject. In a narrow window a button unfolds the list. */
 export function ReportList({ current }: { current: Metric }) {

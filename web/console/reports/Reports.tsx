@@ -1,23 +1,26 @@
-import type { BodyOf } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { csv, saveCsv } from '../files/csv';
-import { useLive, useLiveState, useNow, useZone } from '../session/context';
+import { useLive, useNow, useZone } from '../session/context';
 import { useInboxName } from '../session/useInboxes';
 import { Strips } from '../shell/Strips';
-import { Icon } from '../ui/Icon';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
 import { AccessNote, useNoAccess } from './Access';
+import { useAttribute } from './attributes';
 import { csvLines } from './columns';
+import { previousOf } from './comparison';
 import { Figure } from './Figure';
 import { Filters } from './Filters';
+import { loadWithTotal } from './load';
 import { t } from './locales';
 import { Overview } from './Overview';
-import { choiceOf, CLOSED, fileName, metricOf, type Query, queryOf, type Report, wholeOf } from './report';
+import { choiceOf, CLOSED, fileName, metricOf, queryOf } from './report';
 import { ReportList } from './ReportList';
+import { SaveButton } from './SaveButton';
 import type { States } from './states';
 import { saveStates, StatesOfAgents } from './StatesOfAgents';
+import { useReports } from './useReports';
 import { whyNot } from './whyNot';
 import './reports.css';
 
@@ -27,38 +30,26 @@ export function Reports() {
   const zone = useZone();
   const [search] = useSearchParams();
   const choice = choiceOf(search, useNow(60_000), zone);
-  const query = JSON.stringify(queryOf(choice, zone));
-  const [answer, setAnswer] = useState<{ query: string; report?: Report; whole?: Report; why?: string } | null>(null);
+  const query = queryOf(choice, zone);
   const [states, setStates] = useState<States>();
-  const online = useLiveState((s) => s.net.kind === 'online');
   useEffect(() => live.watch('queues'), [live]);
   const noAccess = useNoAccess(choice);
   const ofAgents = choice.metric === 'states';
   const overview = choice.metric === 'overview';
-  useEffect(() => {
-    if (!online || ofAgents || overview) return undefined;
-    let outdated = false;
-    const show = (next: { report?: Report; whole?: Report; why?: string }) => outdated || setAnswer({ query, ...next });
-    const ask = (of: Query) => live.connection.request('report', of as BodyOf<'report'>);
-    const of = JSON.parse(query) as Query;
-    Promise.all([ask(of), ask(wholeOf(of))]).then(
-      ([report, whole]) => show({ report, whole }),
-      (error: unknown) => show({ why: whyNot(error, of.by !== undefined) }),
-    );
-    return () => {
-      outdated = true;
-    };
-  }, [live, online, query, ofAgents, overview]);
+  const { result } = useReports([query, choice.period], async (ask, now) =>
+    ofAgents || overview ? undefined : loadWithTotal(ask, query, previousOf(choice, now, zone)),
+  );
   const set = useChange();
   // The figure is that of the browser's address: the page may not have drawn the previous choice yet.
   const choose: typeof set = (change) =>
     set({ figure: metricOf(new URLSearchParams(location.search)), ...change, ...CLOSED });
-  const report = answer?.query === query ? answer.report : undefined;
+  const report = result?.value?.report;
   const inbox = useInboxName(choice.inbox);
+  const attribute = useAttribute(choice.attribute);
   const save = () =>
     ofAgents
       ? saveStates(live, states!, choice, zone)
-      : saveCsv(live, fileName(choice.metric, choice, inbox), csv(csvLines(report!, choice)));
+      : saveCsv(live, fileName(choice.metric, choice, inbox), csv(csvLines(report!, choice, attribute)));
   return (
     <>
       <div className="top">
@@ -70,15 +61,7 @@ export function Reports() {
           {t('staffing')}
         </Link>
         {!overview && (
-          <button
-            type="button"
-            className="btn sm"
-            disabled={noAccess || !(ofAgents ? states?.agents : report?.rows)?.length}
-            onClick={save}
-          >
-            <Icon name="down" className="sm" />
-            {t('saveReport')}
-          </button>
+          <SaveButton disabled={noAccess || !(ofAgents ? states?.agents : report?.rows)?.length} save={save} />
         )}
       </div>
       <Strips />
@@ -91,18 +74,12 @@ export function Reports() {
             <Overview choice={choice} zone={zone} />
           ) : ofAgents ? (
             <StatesOfAgents choice={choice} zone={zone} got={setStates} />
-          ) : answer?.query !== query ? (
+          ) : !result ? (
             <Skeleton rows={4} height={60} />
-          ) : report ? (
-            <Figure
-              key={query}
-              report={report}
-              whole={answer.whole?.rows[0]}
-              choice={choice}
-              query={JSON.parse(query) as Query}
-            />
+          ) : result.value ? (
+            <Figure key={JSON.stringify(query)} {...result.value} choice={choice} query={query} at={result.at} />
           ) : (
-            <Empty icon="warn" title={answer.why!} />
+            <Empty icon="warn" title={whyNot(result.error)} />
           )}
         </div>
       </div>

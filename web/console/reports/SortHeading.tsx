@@ -8,11 +8,11 @@ export interface Sorting extends Sort {
   toggle: (column: string) => void;
 }
 
-/** Returns the order of a table, which is kept in the address under this name. */
-export function useSort(name: string, columns: readonly string[], usual: Sort): Sorting {
+/** Returns the order of a table, which is kept in the address under this name. `rising` is as in `toggled`. */
+export function useSort(name: string, columns: readonly string[], usual: Sort, rising?: readonly string[]): Sorting {
   const sort = sortOf(useSearchParams()[0].get(name), columns, usual);
   const set = useChange();
-  return { ...sort, toggle: (column) => set({ [name]: toggled(sort, column) }) };
+  return { ...sort, toggle: (column) => set({ [name]: toggled(sort, column, rising) }) };
 }
 
 /** The heading of a column, with a button that sorts by it. */

@@ -1,7 +1,5 @@
 import { type BodyOf, Refusal } from '@parley/client';
 import { Fragment, Suspense, useEffect, useState } from 'react';
-import { clock } from '../format/clock';
-import { lasted as inUnits } from '../format/units';
 import { csv, saveCsv } from '../files/csv';
 import { wallTime } from '../format/snooze';
 import { tag } from '../i18n';
@@ -16,9 +14,12 @@ import { begins, type Choice, queryOf } from './report';
 import { SortHeading, useSort } from './SortHeading';
 import { NAME, sorted } from './sorting';
 import { type AgentStates, daysOf, lasted, type Span, spansOf, type State, type States } from './states';
+import { elapsed } from './valueText';
 import { whyNot } from './whyNot';
 
 const PAGE = 100;
+/** All durations have hours. Without them, one could be read as a time of day. */
+const lasting = (ms: number) => elapsed(ms, Infinity);
 const SHOWN = ['accepting', 'not_accepting', 'break', 'call'] as const satisfies State[];
 
 const dayName = (day: string) =>
@@ -190,13 +191,13 @@ function Row({
         return (
           <td key={state} className="r num" data-of={presenceWord(state)}>
             <span>
-              {ms ? clock(ms) : UNKNOWN}
+              {ms ? lasting(ms) : UNKNOWN}
               {state === 'break' &&
                 reasons.map(([reason, part]) => (
                   <Fragment key={reason}>
                     <br />
                     <small className="meta">
-                      <bdi>{reasonWord(reason)}</bdi>, {inUnits(part)}
+                      <bdi>{reasonWord(reason)}</bdi>, {lasting(part)}
                     </small>
                   </Fragment>
                 ))}

@@ -1,20 +1,26 @@
-import { clock } from '../format/clock';
 import { wallTime } from '../format/snooze';
-import { durationText, percent } from '../format/units';
+import { percent } from '../format/units';
 import { number, tag } from '../i18n';
+import type { Attribute } from '../settings/model/config';
 import { UNKNOWN } from '../ui/Placeholders';
+import { valueName } from './attributes';
+import { changeOf, type Compared, type ComparedRow } from './comparison';
+import { changeText, signed } from './comparisonText';
 import { list, t } from './locales';
-import { type Choice, heightOf, isInterval, type Metric, ofBots, type Report, type ReportRow } from './report';
-import type { Unit } from './valueText';
+import { type Choice, heightOf, isInterval, type Metric, ofBots, type ReportRow } from './report';
+import { elapsed, longestOf, type Unit } from './valueText';
 
 /** A column of a report's table and of its CSV file. */
 export interface Column {
   id: string;
   heading: string;
-  valueOf: (row: ReportRow) => number | undefined;
+  valueOf: (row: ComparedRow) => number | undefined;
+  /** It is not used for durations, whose format is that of the table. */
   format: (value: number) => string;
   /** Its values are milliseconds, which the file has as seconds. */
   duration?: boolean;
+  /** It is about the previous period. */
+  compares?: boolean;
 }
 
 const SLA = { count: 'targetMet', missed: 'targetMissed' };
@@ -33,14 +39,36 @@ export const TARGETS: Partial<Record<Metric, { count: string; missed: string }>>
 
 const hours = (ms = 0) => Math.round(ms / 36_000) / 100;
 
-export function columnsOf({ metric, by }: Pick<Choice, 'metric' | 'by'>, unit: Unit): Column[] {
-  const names = list('columnNames');
-  const column = (id: string, valueOf: Column['valueOf'], format: Column['format'] = number, name = id): Column => ({
-    id,
-    heading: names[name]!,
-    valueOf,
-    format,
-  });
+const column = (id: string, valueOf: Column['valueOf'], format: Column['format'] = number, name = id): Column => ({
+  id,
+  heading: list('columnNames')[name]!,
+  valueOf,
+  format,
+});
+
+/** Returns the columns of a report. If its rows are compared, the previous value and the change follow the first. */
+export function columnsOf(choice: Pick<Choice, 'metric' | 'by'>, unit: Unit, rows: readonly ComparedRow[]): Column[] {
+  const [main, ...others] = presentColumns(choice, unit);
+  return [main!, ...(rows[0]?.before ? comparingColumns(main!, unit) : []), ...others];
+}
+
+function comparingColumns(main: Column, unit: Unit): Column[] {
+  const before = (row: ComparedRow) => row.before && main.valueOf(row.before);
+  const change = (row: ComparedRow) => changeOf(main.valueOf(row), before(row), unit);
+  const inPercent = (row: ComparedRow) => {
+    const share = change(row);
+    return share && Math.round(share * 100);
+  };
+  return [
+    { ...column('previous', before, main.format, `previous_${main.id}`), duration: main.duration },
+    ...(unit === 'count' ? [column('difference', (row) => row.count - (before(row) ?? 0), signed)] : []),
+    unit === 'share'
+      ? column('change', change, signed, 'changePoints')
+      : column('change', inPercent, (n) => changeText(n / 100, unit), 'changePercent'),
+  ].map((c) => ({ ...c, compares: true }));
+}
+
+function presentColumns({ metric, by }: Pick<Choice, 'metric' | 'by'>, unit: Unit): Column[] {
   const target = TARGETS[metric];
   const counted = column('count', (row) => row.count, number, target?.count);
   if (unit === 'count') return [counted];
@@ -52,7 +80,7 @@ export function columnsOf({ metric, by }: Pick<Choice, 'metric' | 'by'>, unit: U
             (row) => row.messages?.[id],
             (n) => number(n, { maximumFractionDigits: 1 }),
           )
-        : { ...column(id, (row) => (row.count ? (row[`${id}_ms`] ?? 0) : undefined), clock), duration: true },
+        : { ...column(id, (row) => (row.count ? (row[`${id}_ms`] ?? 0) : undefined)), duration: true },
     );
     return [...statistics, counted];
   }
@@ -77,12 +105,17 @@ export function columnsOf({ metric, by }: Pick<Choice, 'metric' | 'by'>, unit: U
   ];
   if (metric !== 'service_level') return all;
   if (by === 'queue') all.push(column('goal', (row) => row.goal && row.goal / 100, percent));
-  return [...all, { ...column('threshold', (row) => row.within_ms, durationText), duration: true }];
+  return [...all, { ...column('threshold', (row) => row.within_ms), duration: true }];
 }
 
-export function cellText(column: Column, row: ReportRow): string {
-  const value = column.valueOf(row);
-  return value === undefined ? UNKNOWN : column.format(value);
+/** Returns the longest duration of a table. */
+export const longestIn = (columns: readonly Column[], rows: readonly ComparedRow[]): number =>
+  longestOf(columns.flatMap(({ duration, valueOf }) => (duration ? rows.map(valueOf) : [])));
+
+/** `longest` is what `longestIn` returns for the table. */
+export function cellText({ valueOf, format, duration }: Column, row: ComparedRow, longest: number): string {
+  const value = valueOf(row);
+  return value === undefined ? UNKNOWN : duration ? elapsed(value, longest) : format(value);
 }
 
 export const groupNames = ({ metric }: Pick<Choice, 'metric'>): Record<string, string> =>
@@ -90,26 +123,38 @@ export const groupNames = ({ metric }: Pick<Choice, 'metric'>): Record<string, s
     ? { ...list('groupNames'), agent: t(ofBots(metric) ? 'byBot' : 'byRule') }
     : list('groupNames');
 
+/** The heading of the column that names the rows. */
+export const groupHeading = (choice: Choice, attribute: Attribute | undefined): string =>
+  attribute?.name ?? groupNames(choice)[choice.by]!;
+
 const DAY = { day: 'numeric', month: 'short' } as const;
 const TIME = { hour: '2-digit', minute: '2-digit' } as const;
 
-/** For each interval the format of a row's name, and of its label on an axis. */
-const FORMATS: Record<string, [name: Intl.DateTimeFormatOptions, label: Intl.DateTimeFormatOptions]> = {
-  '15m': [
-    { weekday: 'short', ...DAY, ...TIME },
-    { weekday: 'short', ...TIME },
-  ],
-  hour: [
-    { weekday: 'short', ...DAY, ...TIME },
-    { weekday: 'short', ...TIME },
-  ],
+/** The format of a row's name, and of its label on an axis. */
+type Formats = [name: Intl.DateTimeFormatOptions, label: Intl.DateTimeFormatOptions];
+
+const WITHIN_DAY: Formats = [
+  { weekday: 'short', ...DAY, ...TIME },
+  { weekday: 'short', ...TIME },
+];
+
+const FORMATS: Record<string, Formats> = {
+  '15m': WITHIN_DAY,
+  '30m': WITHIN_DAY,
+  hour: WITHIN_DAY,
   day: [{ weekday: 'short', ...DAY, year: 'numeric' }, DAY],
   week: [{ ...DAY, year: 'numeric' }, DAY],
   month: [{ month: 'long', year: 'numeric' }, { month: 'short' }],
 };
 
 /** Returns a function that names a row: by its interval on the clocks of the centre, or by its group. */
-export function namer(by: Choice['by'], zone: string, form: 'name' | 'label' = 'name'): (row: ReportRow) => string {
+export function namer(
+  by: Choice['by'],
+  zone: string,
+  attribute: Attribute | undefined,
+  form: 'name' | 'label' = 'name',
+): (row: ReportRow) => string {
+  if (by === 'attribute') return ({ key = '' }) => valueName(attribute, key);
   if (isInterval(by)) {
     const format = new Intl.DateTimeFormat(tag(), { timeZone: zone, ...FORMATS[by]![form === 'name' ? 0 : 1] });
     return (row) => format.format(row.from);
@@ -127,27 +172,33 @@ export function namer(by: Choice['by'], zone: string, form: 'name' | 'label' = '
   };
 }
 
+/** Returns the cell of a CSV file for a value. Durations are in seconds. */
+export const csvValue = (value: number | undefined, duration?: boolean): number | '' =>
+  value === undefined ? '' : duration ? Math.floor(value / 1000) : Number(value.toFixed(4));
+
 /**
- * Returns the lines of a report's CSV file. Times are those of the centre, and durations are in seconds. The last
- * column of intervals is 1 for one that is not over.
+ * Returns the lines of a report's CSV file. Times are those of the centre. The last column of intervals is 1 for one
+ * that is not over. The comparison comes last, so that the other columns are where they are in a report by time.
  */
-export function csvLines({ definition: { unit, zone }, rows }: Report, choice: Choice): (string | number)[][] {
+export function csvLines(
+  { definition: { unit, zone }, rows }: Compared,
+  choice: Choice,
+  attribute?: Attribute,
+): (string | number)[][] {
   const timed = isInterval(choice.by);
-  const columns = columnsOf(choice, unit);
-  const nameOf = timed ? (row: ReportRow) => wallTime(row.from, zone).replace('T', ' ') : namer(choice.by, zone);
-  const cell = ({ valueOf, duration }: Column, row: ReportRow) => {
-    const value = valueOf(row);
-    return value === undefined ? '' : duration ? Math.floor(value / 1000) : Number(value.toFixed(4));
-  };
+  const columns = columnsOf(choice, unit, rows).toSorted((a, b) => Number(a.compares ?? 0) - Number(b.compares ?? 0));
+  const nameOf = timed
+    ? (row: ReportRow) => wallTime(row.from, zone).replace('T', ' ')
+    : namer(choice.by, zone, attribute);
   return [
     [
-      groupNames(choice)[choice.by]!,
+      groupHeading(choice, attribute),
       ...columns.map((c) => c.heading + (c.duration ? ' (s)' : '')),
       ...(timed ? [t('notOver')] : []),
     ],
     ...rows.map((row) => [
       nameOf(row),
-      ...columns.map((c) => cell(c, row)),
+      ...columns.map((c) => csvValue(c.valueOf(row), c.duration)),
       ...(timed ? [row.incomplete ? 1 : 0] : []),
     ]),
   ];

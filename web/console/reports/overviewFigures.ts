@@ -1,5 +1,18 @@
 import { wallTime } from '../format/snooze';
-import { type Choice, heightOf, type Metric, momentsOf, monthBegins, plus, type ReportRow } from './report';
+import type { Days } from './comparison';
+import type { Answer } from './load';
+import {
+  addressOf,
+  type Choice,
+  filtersByAttribute,
+  filtersByInbox,
+  heightOf,
+  type Metric,
+  plus,
+  type ReportRow,
+  whereOf,
+} from './report';
+import type { Sort } from './sorting';
 import type { Unit } from './valueText';
 
 export interface MainFigure {
@@ -9,7 +22,7 @@ export interface MainFigure {
   better: -1 | 0 | 1;
 }
 
-export const MAIN: readonly MainFigure[] = [
+const MAIN: readonly MainFigure[] = [
   { metric: 'volume', unit: 'count', better: 0 },
   { metric: 'service_level', unit: 'share', better: 1 },
   { metric: 'sla_attainment', unit: 'share', better: 1 },
@@ -24,7 +37,7 @@ export const MAIN: readonly MainFigure[] = [
 const main = (...metrics: Metric[]) => MAIN.filter((f) => metrics.includes(f.metric));
 
 /** The main figures of agents and teams. The others are about customers who have no agent yet. */
-export const OF_AGENTS = main('sla_attainment', 'first_response', 'handling', 'satisfaction', 'occupancy');
+const OF_AGENTS = main('sla_attainment', 'first_response', 'handling', 'satisfaction', 'occupancy');
 
 const OF_QUEUES = main('volume', 'service_level', 'sla_attainment', 'waiting', 'abandoned', 'handling', 'satisfaction');
 
@@ -37,36 +50,6 @@ export const COLUMNS = {
 
 /** The figures that the heat map can show. */
 export const HEAT = main('volume', 'abandoned', 'occupancy');
-
-type Days = Pick<Choice, 'first' | 'last'>;
-
-type Period = Pick<Choice, 'period' | 'first' | 'last'>;
-
-const DAY = 86_400_000;
-
-/** Returns the days with which a period is compared: as many days before it, or those of the month before. */
-export function daysBefore({ period, first, last }: Period): Days {
-  const span = (Date.parse(last) - Date.parse(first)) / DAY;
-  const eve = plus(first, -1);
-  if (period !== 'this_month' && period !== 'last_month') return { first: plus(eve, -span), last: eve };
-  const begin = monthBegins(first, -1);
-  return { first: begin, last: period === 'last_month' ? eve : [plus(begin, span), eve].toSorted()[0]! };
-}
-
-/** Returns the time with which a period is compared. It is only as long as the part of the period that has passed. */
-export function previousOf(days: Period, now: number, zone: string): { since: number; until: number } {
-  const [period, before] = [momentsOf(days, zone), momentsOf(daysBefore(days), zone)];
-  if (now >= period.until) return before;
-  return { since: before.since, until: Math.min(before.until, before.since + Math.max(1, now - period.since)) };
-}
-
-/** The change of a share in percentage points, and of other figures as a share of the earlier value. */
-export function changeOf(now: number | undefined, before: number | undefined, unit: Unit): number | undefined {
-  if (now === undefined || before === undefined) return undefined;
-  if (unit === 'share') return (Math.round(now * 1000) - Math.round(before * 1000)) / 10; // as shown
-  const [to, from] = unit === 'duration' ? [Math.floor(now / 1000), Math.floor(before / 1000)] : [now, before]; // as shown
-  return from === 0 ? undefined : Math.round((to / from - 1) * 100) / 100;
-}
 
 /** A report has at most 1,000 hours, so the heat map of a longer period shows its end. */
 const HEAT_DAYS = 35;
@@ -91,22 +74,57 @@ export function heatOf(rows: readonly ReportRow[], unit: Unit, zone: string): (n
   return cells.map((day) => day.map((cell) => heightOf(cell, 'share')));
 }
 
+/** The number of rows on a page of the overview's tables. */
+export const OVERVIEW_PAGE = 15;
+
+export type GroupedBy = keyof typeof COLUMNS;
+
+/** Leaves out the metrics that cannot be filtered by the chosen inbox or attribute. */
+const filterable = (figures: readonly MainFigure[], choice: Choice) =>
+  figures.filter(
+    (f) =>
+      (!choice.inbox || filtersByInbox(f.metric)) &&
+      (whereOf(choice).value === undefined || filtersByAttribute(f.metric)),
+  );
+
+export const mainFigures = (choice: Choice): MainFigure[] => filterable(choice.team ? OF_AGENTS : MAIN, choice);
+
+export function tableColumns(by: GroupedBy, choice: Choice): MainFigure[] {
+  const ofAgents = COLUMNS.agent.filter((c) => by !== 'inbox' || filtersByInbox(c.metric));
+  return filterable(choice.team ? ofAgents : COLUMNS[by], choice);
+}
+
+/** Both counts of conversations are sorted as volume. */
+export const columnId = (c: MainFigure): string => (c.unit === 'count' ? 'volume' : c.metric);
+
+/** Returns the metrics that a request names for some columns, each once. */
+export const metricsOf = (columns: readonly MainFigure[]): Metric[] => [...new Set(columns.map((c) => c.metric))];
+
+/** Returns the order of a table for a request. Without `sort`, the server sorts by the count of the first metric. */
+export const orderOf = ({ column, descending }: Sort) => ({
+  ...(column !== 'volume' && { sort: column }),
+  ascending: !descending,
+});
+
 export interface Group {
+  /** It is empty for what belongs to no group. */
   key: string;
   name: string;
   values: (number | undefined)[];
 }
 
-/** Joins the rows of one report for each column. The group with the highest first value comes first. */
-export function groupsOf(columns: readonly MainFigure[], reports: readonly (readonly ReportRow[])[]): Group[] {
-  const groups = new Map<string, Group>();
-  columns.forEach(({ unit }, i) => {
-    for (const row of reports[i]!) {
-      if (!row.key) continue;
-      const values = columns.map((c) => (c.unit === 'count' ? 0 : undefined));
-      if (!groups.has(row.key)) groups.set(row.key, { key: row.key, name: row.name ?? '', values });
-      groups.get(row.key)!.values[i] = heightOf(row, unit);
-    }
-  });
-  return [...groups.values()].toSorted((a, b) => b.values[0]! - a.values[0]! || a.name.localeCompare(b.name));
+/** Returns the groups of an answer in its order, with a value for each column. */
+export function groupsOf(columns: readonly MainFigure[], { reports, groups = [] }: Answer): Group[] {
+  const rows = new Map(
+    reports.map((r) => [r.definition.metric, new Map(r.rows.map((row) => [row.key ?? '', row]))] as const),
+  );
+  return groups.map(({ key = '', name = '' }) => ({
+    key,
+    name,
+    values: columns.map((c) => heightOf(rows.get(c.metric)?.get(key) ?? { from: 0, count: 0 }, c.unit)),
+  }));
 }
+
+/** The address of the report behind a cell. That of satisfaction lists the ratings that are not good. */
+export const cellAddress = (choice: Choice, metric: Metric, by: GroupedBy, key: string): string =>
+  addressOf(choice, metric, { [by]: key, ...(metric === 'satisfaction' && { by, open: `of.${key}`, missed: '1' }) });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ticksOf } from './axis';
-import { csvLines } from './columns';
+import { cellText, columnsOf, csvLines, longestIn } from './columns';
 import { choiceOf, METRICS, queryOf, type Report } from './report';
 import { REPORT_GROUPS } from './ReportList';
 import { NAME, sorted, sortOf, toggled } from './sorting';
@@ -33,7 +33,22 @@ test('a table sorts in both directions, with missing values last', () => {
   ]);
   expect(sortOf('-colour', ['share'], usual)).toBe(usual);
   expect([toggled(usual, 'share'), toggled(usual, NAME)]).toEqual(['-share', '-name']);
+  expect(toggled(usual, 'share', ['share'])).toBe('share');
 });
+
+test('all durations of a table have the format of the longest', () => {
+  const cells = (longest_ms: number) => {
+    const before = { from: 0, count: 1, median_ms: 48_000 };
+    const row = { from: 0, count: 9, median_ms: 60_000, mean_ms: 1_946_000, p90_ms: 999, longest_ms, before };
+    const columns = columnsOf(choice('figure=waiting&by=queue'), 'duration', [row]);
+    return columns.map((c) => cellText(c, row, longestIn(columns, [row])));
+  };
+  expect(cells(3_599_999)).toEqual(['1:00', '0:48', '+25%', '32:26', '0:00', '59:59', '9']);
+  expect(cells(26_820_000)).toEqual(['0:01:00', '0:00:48', '+25%', '0:32:26', '0:00:00', '7:27:00', '9']);
+});
+
+test('a period of ten years is shown by month', () =>
+  expect(choice('figure=volume&period=days&first=2017-01-01&last=2026-12-31').by).toBe('month'));
 
 test('the inbox filters and groups every report of conversations', () => {
   const asked = (figure: string) => queryOf(choice(`figure=${figure}&inbox=inb_1&by=inbox`), 'UTC');

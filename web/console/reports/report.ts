@@ -23,6 +23,7 @@ export const METRICS = [
   'resolution',
   'messages',
   'reopened',
+  'repeat_contacts',
   'transfers',
   'overflow_out',
   'overflow_in',
@@ -51,7 +52,7 @@ export const PERIODS = [
   'year',
   'days',
 ] as const;
-const INTERVALS = ['15m', 'hour', 'day', 'week', 'month'] as const;
+const INTERVALS = ['15m', '30m', 'hour', 'day', 'week', 'month'] as const;
 /** `hours` is the hour of the day. */
 export const GROUPS = [
   'hours',
@@ -64,6 +65,7 @@ export const GROUPS = [
   'topic',
   'label',
   'style',
+  'attribute',
 ] as const;
 
 export const isInterval = (by: string): boolean => (INTERVALS as readonly string[]).includes(by);
@@ -91,6 +93,10 @@ export interface Choice {
   metric: Metric;
   period: Period;
   by: Shown;
+  /** The key of the attribute by which the report is grouped; empty with another grouping. */
+  attribute: string;
+  /** The filter by an attribute, as `whereOf` reads it. */
+  where: string;
   inbox: string;
   queue: string;
   team: string;
@@ -186,10 +192,14 @@ export function daysAsked(search: URLSearchParams, zone: string): { since?: numb
 
 const WITHOUT_AGENT = GROUPS.filter((by) => by !== 'agent');
 
-/** A conversation begins without an agent, a question that an article has solved has only a queue, occupancy is a figure of agents, and only bots have reasons. */
+/**
+ * A conversation begins without an agent, a question that an article has solved has only a queue, a repeat contact is
+ * counted for a customer, occupancy is a figure of agents, and only bots have reasons.
+ */
 const OTHER_GROUPS: Partial<Record<Metric, Shown[]>> = {
   overview: [],
   volume: WITHOUT_AGENT,
+  repeat_contacts: ['hours', 'inbox', 'queue'],
   overflow_out: WITHOUT_AGENT,
   overflow_in: WITHOUT_AGENT,
   deflected: ['hours', 'queue'],
@@ -216,6 +226,8 @@ export const filtersByAgent = (metric: Metric): boolean =>
 /** Solved questions and the time of agents belong to no inbox. */
 export const filtersByInbox = (metric: Metric): boolean => !['deflected', 'occupancy', 'states'].includes(metric);
 
+export const filtersByAttribute = (metric: Metric): boolean => filtersByInbox(metric) && metric !== 'repeat_contacts';
+
 export const filtersByTeam = (metric: Metric): boolean => metric === 'overview' || filtersByAgent(metric);
 
 /** Returns the figure of an address. One that has only a grouping shows the volume. */
@@ -226,8 +238,11 @@ export function choiceOf(search: URLSearchParams, now: number, zone: string): Ch
   const metric = metricOf(search);
   const days = periodOf(search, now, zone);
   const { period } = days;
-  const usual = period === 'today' || period === 'yesterday' ? 'hour' : period === 'year' ? 'month' : 'day';
-  const by = one(shownOf(metric), search.get('by'), usual);
+  const long = period === 'year' || Date.parse(days.last) - Date.parse(days.first) > 366 * DAY;
+  const usual = period === 'today' || period === 'yesterday' ? 'hour' : long ? 'month' : 'day';
+  const attribute = search.get('attribute') ?? '';
+  const groupings = shownOf(metric).filter((by) => by !== 'attribute' || attribute);
+  const by = one(groupings, search.get('by'), usual);
   const within = (metric === 'service_level' && LIMITS.find((s) => String(s) === search.get('within'))) || 0;
   const short = shortOf(metric).find((s) => String(s) === search.get('short')) ?? 0;
   const business = TIMED.includes(metric) && search.get('hours') === 'business';
@@ -235,6 +250,8 @@ export function choiceOf(search: URLSearchParams, now: number, zone: string): Ch
     metric,
     ...days,
     by,
+    attribute: by === 'attribute' ? attribute : '',
+    where: filtersByAttribute(metric) ? (search.get('where') ?? '') : '',
     within,
     short,
     business,
@@ -245,10 +262,30 @@ export function choiceOf(search: URLSearchParams, now: number, zone: string): Ch
   };
 }
 
-export function queryOf(
-  { metric, by, inbox, queue, team, agent, within, short, business, ...days }: Choice,
-  zone: string,
-): Query {
+/**
+ * Reads the filter by an attribute: `reason:Delivery`, or `reason:` for conversations without a value. With only
+ * `reason`, no value has been chosen yet, and all conversations count.
+ */
+export function whereOf({ where }: Pick<Choice, 'where'>): { key: string; value?: string } {
+  const colon = where.indexOf(':');
+  return colon < 0 ? { key: where } : { key: where.slice(0, colon), value: where.slice(colon + 1) };
+}
+
+/** The time and the filters that all requests for a choice have. */
+export function scopeOf(choice: Choice, zone: string): Omit<Query, 'metric'> {
+  const { inbox, queue, team } = choice;
+  const { key, value } = whereOf(choice);
+  return {
+    ...momentsOf(choice, zone),
+    ...(inbox && { inbox }),
+    ...(queue && { queue }),
+    ...(team && { team }),
+    ...(value !== undefined && { attributes: { [key]: [value] } }),
+  };
+}
+
+export function queryOf(choice: Choice, zone: string): Query {
+  const { metric, by, attribute, agent, within, short, business } = choice;
   const shown = metric === 'states' ? {} : isInterval(by) ? { interval: by } : { by: by === 'hours' ? 'hour' : by };
   const options = {
     ...(within > 0 && { within_ms: within * 1000 }),
@@ -258,32 +295,27 @@ export function queryOf(
   return {
     metric,
     ...shown,
-    ...momentsOf(days, zone),
-    ...(inbox && { inbox }),
-    ...(queue && { queue }),
-    ...(team && { team }),
+    ...(attribute && { attribute }),
+    ...scopeOf(choice, zone),
     ...(agent && { agent }),
     ...options,
   };
 }
 
-/** The filters that the overview has too. */
-export const filtersOf = ({ inbox, queue, team }: Choice) => ({
-  ...(inbox && { inbox }),
-  ...(queue && { queue }),
-  ...(team && { team }),
-});
-
 /** The address of one metric with the same period and filters. */
 export function addressOf(choice: Choice, figure: Metric, more: Record<string, string> = {}): string {
-  const { period, first, last } = choice;
+  const { period, first, last, inbox, queue, team, agent, where } = choice;
   const days = period === 'days' && { first, last };
-  return `/reports?${new URLSearchParams({ figure, period, ...days, ...filtersOf(choice), ...more })}`;
+  const all = Object.entries({ figure, period, ...days, inbox, queue, team, agent, where, ...more });
+  return `/reports?${new URLSearchParams(all.filter(([, value]) => value))}`;
 }
 
 /** The name of a CSV file. `inbox` is the name of the inbox by which it is filtered. */
-export const fileName = (subject: string, { business, first, last }: Choice, inbox?: string): string =>
-  `${[subject, inbox, business && 'business hours', first, last].filter(Boolean).join(' ')}.csv`;
+export function fileName(subject: string, choice: Choice, inbox?: string): string {
+  const { attribute, business, first, last } = choice;
+  const value = whereOf(choice).value?.replace(/^(.{40}).+/su, '$1');
+  return `${[subject, attribute, inbox, value, business && 'business hours', first, last].filter(Boolean).join(' ')}.csv`;
+}
 
 /** The body of the command `report`. */
 export interface Query {
@@ -292,6 +324,8 @@ export interface Query {
   until: number;
   interval?: string;
   by?: string;
+  attribute?: string;
+  attributes?: Record<string, string[]>;
   inbox?: string;
   queue?: string;
   team?: string;
@@ -302,7 +336,7 @@ export interface Query {
 }
 
 /** The query for the same figure of the whole time, in one row. Medians cannot be added up, and a conversation can be in several groups. */
-export function wholeOf({ by: _, interval: __, ...rest }: Query): Query {
+export function wholeOf({ by: _, interval: __, attribute: ___, ...rest }: Query): Query {
   return rest;
 }
 

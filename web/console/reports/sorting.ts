@@ -15,9 +15,12 @@ export function sortOf(text: string | null, columns: readonly string[], usual: S
   return column === NAME || columns.includes(column) ? { column, descending: column !== text } : usual;
 }
 
-/** Returns the order after a click on a heading, for the address. Numbers begin with the highest, and names with the first. */
-export function toggled(sort: Sort, column: string): string {
-  const descending = sort.column === column ? !sort.descending : column !== NAME;
+/**
+ * Returns the order after a click on a heading, for the address. Names begin with the first, the columns in `rising`
+ * with the lowest number, and all others with the highest.
+ */
+export function toggled(sort: Sort, column: string, rising: readonly string[] = []): string {
+  const descending = sort.column === column ? !sort.descending : column !== NAME && !rising.includes(column);
   return descending ? `-${column}` : column;
 }
 

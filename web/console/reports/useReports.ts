@@ -1,23 +1,20 @@
-import { type BodyOf, Refusal } from '@parley/client';
+import { Refusal } from '@parley/client';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useLive, useLiveState } from '../session/context';
-import type { Query, Report } from './report';
+import type { Ask } from './load';
 
-/** The number of reports of one list that are requested at the same time. A session may have 16 requests that read. */
-const AT_ONCE = 2;
-
-interface Answer {
-  /** One for each query, or undefined for one that has failed. */
-  reports: (Report | undefined)[];
-  /** The time at which they were requested. */
-  at: number;
-  /** The first error. */
+interface Result<T> {
+  value?: T;
   error?: unknown;
+  /** The time at which it was requested. */
+  at: number;
 }
 
-export interface Loaded {
+export interface Loaded<T> {
   /** It is undefined while the reports are loading. */
-  answer?: Answer;
+  result: Result<T> | undefined;
+  /** The latest result, which may be that of an earlier subject. */
+  latest: Result<T> | undefined;
   again: () => void;
 }
 
@@ -25,39 +22,29 @@ export interface Loaded {
 export const isInvalid = (error: unknown): boolean => error instanceof Refusal && error.code === 'invalid';
 
 /**
- * Loads several reports, and again after a reconnect. `queriesAt` returns the queries for the time of the request. A
- * query that is there twice is sent once, and none is sent after an invalid one.
+ * Loads reports whenever the JSON of `subject` changes, and again after a reconnect. `load` gets the time of the
+ * request. Once its result is no longer needed, its further requests are not sent.
  */
-export function useReports(queriesAt: (now: number) => readonly Query[]): Loaded {
+export function useReports<T>(subject: unknown, load: (ask: Ask, now: number) => Promise<T>): Loaded<T> {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
   const [attempt, setAttempt] = useState(0);
-  const key = JSON.stringify([queriesAt(0), attempt]);
-  const [answer, setAnswer] = useState<Answer & { key: string }>();
-  const bodiesAt = useEffectEvent((now: number) => queriesAt(now).map((query) => JSON.stringify(query)));
+  const key = JSON.stringify([subject, attempt]);
+  const [latest, setLatest] = useState<Result<T> & { key: string }>();
+  const start = useEffectEvent(load);
   useEffect(() => {
     if (!online) return undefined;
-    let outdated = false;
+    const needed = new AbortController();
     const at = Math.ceil(live.now());
-    const bodies = bodiesAt(at);
-    const left = [...new Set(bodies)];
-    const got = new Map<string, Report>();
-    const errors: unknown[] = [];
-    const load = async (): Promise<void> => {
-      const body = left.shift();
-      if (body === undefined || outdated || errors.some(isInvalid)) return;
-      await live.connection.call('report', JSON.parse(body) as BodyOf<'report'>).then(
-        (report) => got.set(body, report),
-        (error: unknown) => errors.push(error),
-      );
-      await load();
+    const ask: Ask = async (body) => {
+      needed.signal.throwIfAborted();
+      return live.connection.call('reports', body);
     };
-    void Promise.all(Array.from({ length: AT_ONCE }, load)).then(
-      () => outdated || setAnswer({ key, at, reports: bodies.map((body) => got.get(body)), error: errors[0] }),
+    start(ask, at).then(
+      (value) => needed.signal.aborted || setLatest({ key, at, value }),
+      (error: unknown) => needed.signal.aborted || setLatest({ key, at, error }),
     );
-    return () => {
-      outdated = true;
-    };
+    return () => needed.abort();
   }, [live, online, key]);
-  return { answer: answer?.key === key ? answer : undefined, again: () => setAttempt(attempt + 1) };
+  return { result: latest?.key === key ? latest : undefined, latest, again: () => setAttempt(attempt + 1) };
 }
