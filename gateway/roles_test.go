@@ -172,7 +172,6 @@ func TestMaskingHoldsForEveryCommandAndPush(t *testing.T) {
 			{"search", protocol.Search{Query: "thermos -zebra@new.example"}, false, true},
 			{"search", protocol.Search{Query: "thermos -status:open"}, false, false},
 			{"list", protocol.List{Text: "zoe"}, true, true},
-			{"list", protocol.List{Details: true}, true, true},
 			{"list", protocol.List{Text: "zebr"}, true, false},
 			{"list", protocol.List{Column: "email"}, true, false},
 			{"contacts", protocol.FindContacts{Query: "zebr"}, true, false},
@@ -195,7 +194,7 @@ func TestMaskingHoldsForEveryCommandAndPush(t *testing.T) {
 		p.ok(err)
 		done[protocol.HelloOK](resumed, "hello", protocol.Hello{Role: "agent", Token: strings.TrimPrefix(p.bearer, "Bearer "), Resume: []protocol.Cursor{{Conv: p.conv}}})
 		resumed.until(func(f frame) bool { return f.Ev == "started" })
-		unseen := []string{"view", "history", "list", "search", "card", "contacts", "open", "pushes", "the log"}
+		unseen := []string{"view", "history", "list", "search", "card", "contacts", "open", "an export", "pushes", "the log"}
 		check := func(what, got string) {
 			if strings.Contains(got, "zebra") {
 				p.t.Errorf("%s reveals %s", what, got)
@@ -203,6 +202,7 @@ func TestMaskingHoldsForEveryCommandAndPush(t *testing.T) {
 			unseen = slices.DeleteFunc(unseen, func(s string) bool { return s == what && strings.Contains(got, contactmask.Placeholder) })
 		}
 		p.walk(map[string][]string{"conv": {p.conv}, "contact": {p.contact}}, check)
+		check("an export", string(p.as(p.bearer, "list", protocol.List{Details: true}).body))
 		check("pushes", framesOf(p.page))
 		check("the log", framesOf(resumed))
 		if len(unseen) > 0 {
