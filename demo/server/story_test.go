@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/demo"
 	"parley/gateway/protocol"
 )
 
@@ -20,13 +21,18 @@ func checkStory(t *testing.T, monday time.Time, report func(protocol.Report) []p
 	}
 	field, _ := reflect.TypeFor[protocol.Report]().FieldByName("Metric")
 	for metric := range strings.SplitSeq(field.Tag.Get("enum"), ",") {
-		if rows := ofWeek(0, protocol.Report{Metric: metric}); metric != "repeat_contacts" && rows[0].Count == 0 {
+		if rows := ofWeek(0, protocol.Report{Metric: metric}); len(rows) != 1 || rows[0].Count == 0 {
 			t.Errorf("%s is empty: %+v", metric, rows)
 		}
 	}
 
+	byReason := protocol.Report{Metric: "volume", By: "attribute", Attribute: demo.Reason}
+	before, after := counts(ofWeek(-1, byReason)), counts(ofWeek(0, byReason))
+	if after[demo.ReasonLate] < 2*before[demo.ReasonLate] || len(after) != 9 || after[""] == 0 {
+		t.Errorf("the reasons went from %v to %v", before, after)
+	}
 	byLabel := protocol.Report{Metric: "volume", By: "label"}
-	before, after := counts(ofWeek(-1, byLabel)), counts(ofWeek(0, byLabel))
+	before, after = counts(ofWeek(-1, byLabel)), counts(ofWeek(0, byLabel))
 	if after["Fjordpost"] < 3*before["Fjordpost"] || 2*after["Alpine Express"] > 3*before["Alpine Express"] {
 		t.Errorf("the labels went from %v to %v", before, after)
 	}
