@@ -9,6 +9,8 @@ import (
 	"parley/gateway/protocol"
 )
 
+const noteText = "Checked the order and the address."
+
 // Annotate writes so many notes, into the conversations on the first page of those that have not ended. A server that is killed next has a log to
 // replay and indexes that are not on disk.
 func (h History) Annotate(ctx context.Context, notes int) error {
@@ -27,6 +29,6 @@ func (h History) Annotate(ctx context.Context, notes int) error {
 	}
 	supervisor := Chats{Token: h.Token, Patience: time.Minute}
 	return forAll("writing notes", notes, h.Progress, func(i int) error {
-		return supervisor.patiently(ctx, h.URL, "note", protocol.Send{Conv: page.Rows[i%len(page.Rows)].Conv, Text: "Checked the order and the address."}, nil)
+		return supervisor.patiently(ctx, h.URL, "note", protocol.Send{Conv: page.Rows[i%len(page.Rows)].Conv, Text: noteText}, nil)
 	})
 }

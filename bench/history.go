@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -27,16 +28,17 @@ type History struct {
 	Commit        string
 	Settings      Settings // for the report
 	Progress      func(stage string, done, of int)
+
+	// MeasureLoad and MeasureRush need these two as well.
+	Supervisors []string // tokens
+	Scope       ReportScope
 }
 
 // HistoryTarget is the longest time that a page may take at the 99th percentile, in milliseconds.
 const HistoryTarget = 100.0
 
-// ReportTarget is the same for a report over ReportSize conversations, and for a list that reads all conversations.
-const (
-	ReportTarget = 2000.0
-	ReportSize   = 100_000
-)
+// ReportTarget is the same for a report, and for a list that reads all conversations.
+const ReportTarget = 2000.0
 
 // HistoryReport is the result, as --json writes it.
 type HistoryReport struct {
@@ -56,6 +58,13 @@ type HistoryReport struct {
 	Commit        string         `json:"commit"`
 	LoadAverage   float64        `json:"load_average"`
 	Started       time.Time      `json:"started"`
+
+	Agents     int                   `json:"agents"` // with supervisors and administrators
+	Queues     int                   `json:"queues"`
+	Period     protocol.ReportPeriod `json:"period"`      // of all reports: the whole days of the history, in UTC
+	IndexBytes map[string]int64      `json:"index_bytes"` // of the files of each index, after a stop
+	Loads      []LoadTimes           `json:"report_loads"`
+	Rush       *OverviewRush         `json:"overview_rush,omitempty"`
 }
 
 // HistoryStart is the start of a node, in seconds.
@@ -93,6 +102,12 @@ func (h History) Run(ctx context.Context) (*HistoryReport, error) {
 		return nil, err
 	}
 	rep.SearchSeconds = time.Since(rep.Started).Seconds()
+	if rep.Period, err = daysOf(list); err != nil {
+		return nil, err
+	}
+	if err := h.reported(ctx, conn, rep.Period); err != nil {
+		return nil, err
+	}
 	if rep.Queries, err = h.measureLists(slices.Concat(pages, dearer), list); err != nil {
 		return nil, err
 	}
@@ -104,6 +119,7 @@ func (h History) Run(ctx context.Context) (*HistoryReport, error) {
 		rep.Queries = append(rep.Queries, q)
 	}
 	for _, q := range figures {
+		q.Since, q.Until = rep.Period.Since, rep.Period.Until
 		measured, err := h.measureReport(ctx, conn, q)
 		if err != nil {
 			return nil, fmt.Errorf("report, %s: %w", q.Metric, err)
@@ -171,14 +187,12 @@ func (h History) timed(name string, count int, target float64, ask func() (int, 
 var figures = []protocol.Report{
 	{Metric: "volume", Interval: "day"},
 	{Metric: "service_level", By: "hour"},
-	{Metric: "first_response", By: "agent", Interval: "week"},
+	{Metric: "first_response", By: "inbox", Interval: "week"},
 	{Metric: "handling", By: "label", Conversations: 50},
 }
 
-// measureReport asks for a figure of the newest ReportSize conversations, a tenth as often as for a page.
+// measureReport asks for a figure a tenth as often as for a page.
 func (h History) measureReport(ctx context.Context, conn *client.Conn, q protocol.Report) (HistoryQuery, error) {
-	span := time.Duration(float64(h.Span) * min(1, ReportSize/float64(h.Conversations)))
-	q.Since, q.Until = h.Until.Add(-span).UnixMilli(), h.Until.UnixMilli()
 	return h.timed(q.Metric, (h.Queries+9)/10, ReportTarget, func() (total int, err error) {
 		var ok protocol.ReportOK
 		err = conn.Do(ctx, "report", q, &ok)
@@ -196,6 +210,34 @@ func (h History) complete(ctx context.Context, list lister) error {
 	return h.until(ctx, "reading the log", h.Conversations, func() (int, bool, error) {
 		ok, err := list(protocol.List{})
 		return ok.Total, ok.Partial, err
+	})
+}
+
+// daysOf returns the whole days in UTC on which the conversations began or may have ended. It asks the list, because
+// an earlier run may have written them.
+func daysOf(list lister) (protocol.ReportPeriod, error) {
+	var starts []int64
+	for _, descending := range []bool{false, true} {
+		page, err := list(protocol.List{Column: "started", Descending: descending, CountLimit: 1})
+		if err != nil {
+			return protocol.ReportPeriod{}, fmt.Errorf("list: %w", err)
+		}
+		starts = append(starts, page.Rows[0].StartedAt)
+	}
+	day := (24 * time.Hour).Milliseconds()
+	first, last := slices.Min(starts), slices.Max(starts)+PastMargin.Milliseconds()
+	return protocol.ReportPeriod{Since: first / day * day, Until: (last/day + 1) * day}, nil
+}
+
+// reported waits until the reports count all conversations.
+func (h History) reported(ctx context.Context, conn *client.Conn, days protocol.ReportPeriod) error {
+	return h.until(ctx, "indexing the reports", h.Conversations, func() (total int, partial bool, err error) {
+		var ok protocol.ReportOK
+		err = conn.Do(ctx, "report", protocol.Report{Metric: "volume", Since: days.Since, Until: days.Until}, &ok)
+		for _, r := range ok.Rows {
+			total += int(r.Count)
+		}
+		return total, ok.Partial, err
 	})
 }
 
@@ -252,20 +294,24 @@ func (h History) measureSearch(name string, query func([]string) string, search 
 	})
 }
 
-// OK reports whether each kind of query met the target.
+// OK reports whether all targets were met.
 func (r *HistoryReport) OK() bool {
-	for _, q := range r.Queries {
-		if q.Page.P99 >= q.Target {
-			return false
-		}
-	}
-	return true
+	return r.Rush.OK() &&
+		!slices.ContainsFunc(r.Queries, func(q HistoryQuery) bool { return q.Page.P99 >= q.Target }) &&
+		!slices.ContainsFunc(r.Loads, func(l LoadTimes) bool { return !l.OK() })
 }
 
 // Write prints the report for people.
 func (r *HistoryReport) Write(w io.Writer) {
 	fmt.Fprintf(w, "%s: %d conversations, written in %.1f s, in the list %.1f s later, load %.2f, commit %s\n",
 		r.Settings.heading(r.Scenario), r.Conversations, r.FillSeconds, r.IndexSeconds, r.LoadAverage, r.Commit)
+	fmt.Fprintf(w, "  centre: %d agents in %d queues\n  indexes on disk:", r.Agents, r.Queues)
+	var all int64
+	for _, name := range slices.Sorted(maps.Keys(r.IndexBytes)) {
+		fmt.Fprintf(w, " %s %.1f MB,", name, float64(r.IndexBytes[name])/1e6)
+		all += r.IndexBytes[name]
+	}
+	fmt.Fprintf(w, " together %.1f MB\n", float64(all)/1e6)
 	fmt.Fprintf(w, "  search index: complete after %.1f s, %.1f MB", r.SearchSeconds, float64(r.SearchBytes)/1e6)
 	if r.TextBytes > 0 {
 		fmt.Fprintf(w, ", %.2f times the text", float64(r.SearchBytes)/float64(r.TextBytes))
@@ -278,6 +324,11 @@ func (r *HistoryReport) Write(w io.Writer) {
 	for _, q := range r.Queries {
 		fmt.Fprintf(w, "  %-15s p50 %.2f  p99 %.2f  p99.9 %.2f  CPU %.1f ms (%d queries, %d conversations selected)\n", q.Name, q.Page.P50, q.Page.P99, q.Page.P999, q.CPU, q.Count, q.Total)
 	}
+	fmt.Fprintln(w, "  time until the last answer about all conversations, the first after a start, with the server's CPU time:")
+	for _, l := range r.Loads {
+		l.write(w)
+	}
+	r.Rush.write(w)
 	if r.OK() {
 		fmt.Fprintf(w, "  each kind of page takes less than %.0f ms at the 99th percentile, and each report and each list that reads the whole history less than %.0f ms\n", HistoryTarget, ReportTarget)
 	}

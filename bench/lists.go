@@ -51,7 +51,7 @@ var pages = []listKind{
 	}},
 	{name: "closed", next: always(protocol.List{Status: "closed"})},
 	{name: "unanswered", next: always(protocol.List{Status: "new", Sort: "unanswered"})},
-	{name: "no match", next: always(protocol.List{Score: "bad"})},
+	{name: "no match", next: always(protocol.List{Score: "fine"})},
 	{name: "sorted by start", next: always(protocol.List{Column: "started"})},
 }
 

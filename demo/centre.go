@@ -130,6 +130,9 @@ func Foreign(c *centre.Config) bool {
 // Operator is the person who runs the node, the only actor that needs no sign-in.
 var Operator = event.Author{Kind: event.Actor_OPERATOR}
 
+// Configure changes the configuration as the operator.
+func Configure(ctx context.Context, to Asker, c *cfg.Command) error { return ask(ctx, to, Org, c) }
+
 // ask sends one command and waits for the result.
 func ask(ctx context.Context, to Asker, target id.Ref, body event.Message) error {
 	done := make(chan actors.Answer, 1)

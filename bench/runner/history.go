@@ -2,16 +2,17 @@ package runner
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
-	"fmt"
 	"io"
 	"time"
 
 	"parley/bench"
 	"parley/cluster/journal"
+	"parley/engine/centre"
+	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/internal/backoff"
 	"parley/node"
 	"parley/node/config"
 	"parley/node/datadir"
@@ -25,20 +26,33 @@ type HistoryOptions struct {
 	NodeOptions func(config.Config) (node.Options, error) // without listeners
 	Seed        func(context.Context, *node.Node) error   // configures an empty centre
 	Supervisor  id.ID                                     // of that centre; sends the queries
+
+	// Batches returns what stores the events of a new entity together with its state.
+	Batches func(id.Ref, *entity.Type, []event.Event) ([]*journal.Batch, error)
 }
 
 // History writes past conversations, and measures queries about them and the starts of their node. It has one round.
 func (r Runner) History(ctx context.Context, run bench.History, h HistoryOptions) (report HistoryReport, err error) {
-	if _, err := h.serve(ctx, h.Dir, !h.Again, run, func(n *node.Node, run bench.History) (err error) {
-		report, err = r.measureHistory(ctx, n, run, !h.Again)
+	if _, err := h.serve(ctx, h.Dir, !h.Again, run, func(n *node.Node, served bench.History) (err error) {
+		if report, err = r.measureHistory(ctx, n, served, h); err != nil {
+			return err
+		}
+		run.Scope = bench.ScopeOf(n.Core().Actors.Config(), report.Period)
+		run.Supervisors, err = signInAll(ctx, n, centre.Role_SUPERVISOR)
 		return err
 	}); err != nil {
+		return report, err
+	}
+	if report.IndexBytes, err = indexBytes(h.Dir); err != nil {
 		return report, err
 	}
 	if report.StartFilled, err = h.serve(ctx, h.Dir, false, run, func(_ *node.Node, served bench.History) error {
 		run.Token = served.Token
 		return served.AwaitList(ctx)
 	}); err != nil {
+		return report, err
+	}
+	if err := r.measureReports(ctx, h.Dir, run, report.HistoryReport); err != nil {
 		return report, err
 	}
 	whole, err := r.footprint(ctx, h.Dir, run)
@@ -48,7 +62,7 @@ func (r Runner) History(ctx context.Context, run bench.History, h HistoryOptions
 	if report.StartKilled, err = r.killedStart(ctx, h.Dir, run); err != nil {
 		return report, err
 	}
-	run.Conversations = (run.Conversations + 9) / 10
+	run.Conversations, run.Span = (run.Conversations+9)/10, run.Span/10
 	tenth, err := r.newFootprint(ctx, run, h)
 	if err != nil {
 		return report, err
@@ -67,7 +81,7 @@ func (r Runner) newFootprint(ctx context.Context, run bench.History, h HistoryOp
 	defer func() { err = errors.Join(err, remove()) }()
 	if _, err := h.serve(ctx, dir, true, run, func(n *node.Node, served bench.History) error {
 		run.Token = served.Token
-		if err := writePast(ctx, n, pastOf(n, served), served.Progress); err != nil {
+		if err := h.writePast(ctx, n, pastOf(n, served), served.Progress); err != nil {
 			return err
 		}
 		return served.AwaitIndexes(ctx)
@@ -79,13 +93,7 @@ func (r Runner) newFootprint(ctx context.Context, run bench.History, h HistoryOp
 
 // footprint serves a folder in another process, and measures its memory and its lists. run has a token.
 func (r Runner) footprint(ctx context.Context, dir string, run bench.History) (f bench.Footprint, err error) {
-	server, err := r.serveFolder(dir)
-	if err != nil {
-		return f, err
-	}
-	defer server.stop()
-	run.URL = server.URL
-	err = server.During(ctx, func(ctx context.Context) (err error) {
+	err = r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run bench.History) (err error) {
 		f, err = run.Footprint(ctx, server.Child, server.OpsURL)
 		return err
 	})
@@ -95,10 +103,6 @@ func (r Runner) footprint(ctx context.Context, dir string, run bench.History) (f
 func (r Runner) serveFolder(dir string) (*child, error) {
 	args, env := bench.ServeCommand(1)
 	return r.startSelf("the server", env, append(args, "--data", dir))
-}
-
-func pastOf(n *node.Node, run bench.History) *bench.Past {
-	return &bench.Past{Config: n.Core().Actors.Config(), Shards: n.Replicas().Shards(), Corpus: run.Corpus, Until: run.Until, Span: run.Span, Count: run.Conversations}
 }
 
 // HistoryReport adds the profile to the report.
@@ -113,11 +117,11 @@ func (r HistoryReport) Write(w io.Writer) {
 	r.Profile.Write(w)
 }
 
-// measureHistory asks for the conversations. With fill it writes them first.
-func (r Runner) measureHistory(ctx context.Context, n *node.Node, run bench.History, fill bool) (report HistoryReport, err error) {
+// measureHistory asks for the conversations. Unless the folder has them, it writes them first.
+func (r Runner) measureHistory(ctx context.Context, n *node.Node, run bench.History, h HistoryOptions) (report HistoryReport, err error) {
 	past, began := pastOf(n, run), time.Now()
-	if fill {
-		if err := writePast(ctx, n, past, run.Progress); err != nil {
+	if !h.Again {
+		if err := h.writePast(ctx, n, past, run.Progress); err != nil {
 			return report, err
 		}
 	}
@@ -134,6 +138,13 @@ func (r Runner) measureHistory(ctx context.Context, n *node.Node, run bench.Hist
 	if err != nil {
 		return report, err
 	}
+	// Otherwise the size of this index would be too low, and its work would count for later measurements.
+	for len(n.Core().Feed.CatchUp(ctx, "audit")) > 0 {
+		if !backoff.Sleep(ctx, 200*time.Millisecond) {
+			return report, ctx.Err()
+		}
+	}
+	report.Agents, report.Queues = len(past.Config.Agents), len(past.Config.Queues)
 	report.FillSeconds, report.TextBytes, report.SearchBytes = filled.Seconds(), past.Text, int64(n.Core().Search.Status().Bytes)
 	return report, nil
 }
@@ -201,96 +212,11 @@ func (h HistoryOptions) serve(ctx context.Context, dir string, seed bool, run be
 			return start, err
 		}
 	}
-	link, err := n.SignInLink(ctx, h.Supervisor)
-	if err != nil {
-		return start, err
-	}
 	run.URL = n.Addresses().URL
-	if run.Token, err = bench.Administrator(ctx, run.URL, link); err != nil {
+	if run.Token, err = signIn(ctx, n, h.Supervisor); err != nil {
 		return start, err
 	}
 	err = use(n, run)
 	start.List = time.Since(began).Seconds()
 	return start, err
-}
-
-// pastInFlight bounds the conversations that are being written.
-const pastInFlight = 1024
-
-// writePast writes past conversations to the log, one entry each. Actors load them only on request, so those that wait are
-// not offered to agents.
-func writePast(ctx context.Context, n *node.Node, past *bench.Past, progress func(stage string, done, of int)) error {
-	return writeSome(ctx, n, past, past.Count, progress)
-}
-
-// writeSome is writePast for the next count conversations.
-func writeSome(ctx context.Context, n *node.Node, past *bench.Past, count int, progress func(stage string, done, of int)) error {
-	results := make(chan journal.Result, pastInFlight)
-	wait := func() error {
-		select {
-		case r := <-results:
-			if r.Outcome != journal.Applied {
-				return fmt.Errorf("a conversation was not written: outcome %d", r.Outcome)
-			}
-			return nil
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
-	flying := 0
-	for done := range count {
-		c, err := past.Next()
-		if err != nil {
-			return err
-		}
-		b, err := entry(n, c)
-		if err != nil {
-			return err
-		}
-		for {
-			if flying == pastInFlight {
-				if err := wait(); err != nil {
-					return err
-				}
-				flying--
-			}
-			err = n.Replicas().Propose(journal.Proposal{Batch: b, Done: func(r journal.Result) { results <- r }})
-			if !errors.Is(err, journal.ErrBusy) || flying == 0 {
-				break
-			}
-			if err := wait(); err != nil {
-				return err
-			}
-			flying--
-		}
-		if err != nil {
-			return err
-		}
-		flying++
-		if done%1000 == 999 || done == count-1 {
-			progress("writing conversations", done+1, count)
-		}
-	}
-	for ; flying > 0; flying-- {
-		if err := wait(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// entry encodes a conversation as one entry of its shard's log.
-func entry(n *node.Node, c bench.Conversation) (*journal.Batch, error) {
-	shard := id.ShardOf(id.Conversation, c.ID, n.Replicas().Shards())
-	b := &journal.Batch{Shard: shard, Entity: id.Ref{Kind: id.Conversation, ID: c.ID}, Epoch: n.Replicas().Term(shard),
-		Rows: []journal.Row{{Sub: journal.SubNumbers, Rest: binary.BigEndian.AppendUint64(nil, c.Number)}}}
-	for i := range c.Events {
-		e := &c.Events[i]
-		data, err := event.Encode(e)
-		if err != nil {
-			return nil, err
-		}
-		b.Events = append(b.Events, journal.Event{Seq: e.Seq, Pub: e.Pub, Data: data})
-	}
-	return b, nil
 }

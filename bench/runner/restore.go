@@ -105,7 +105,7 @@ func (h HistoryOptions) backUpPast(ctx context.Context, run bench.History, logge
 	var past *bench.Past
 	if _, err := h.clustered(func(*config.Backup) {}).serve(ctx, dir, true, run, func(n *node.Node, run bench.History) error {
 		past = pastOf(n, run)
-		return writeSome(ctx, n, past, past.Count-logged, run.Progress)
+		return writeConversations(ctx, n, past, past.Count-logged, run.Progress)
 	}); err != nil {
 		return err
 	}
@@ -115,7 +115,7 @@ func (h HistoryOptions) backUpPast(ctx context.Context, run bench.History, logge
 		if err := awaitBackup(ctx, to); err != nil {
 			return err
 		}
-		if err := writeSome(ctx, n, past, logged, run.Progress); err != nil {
+		if err := writeConversations(ctx, n, past, logged, run.Progress); err != nil {
 			return err
 		}
 		backoff.Sleep(ctx, 5*time.Second) // the time within which the log has them

@@ -31,7 +31,7 @@ type benchCmd struct {
 	Idle     benchIdleCmd     `cmd:"" help:"Measure memory and CPU time for customers who are connected and write nothing."`
 	Storm    benchStormCmd    `cmd:"" help:"Measure customers who all reconnect and resume at once."`
 	Surge    benchSurgeCmd    `cmd:"" help:"Measure running conversations while more new customers arrive than the server can take."`
-	History  benchHistoryCmd  `cmd:"" help:"Measure queries of the list of all conversations after many conversations."`
+	History  benchHistoryCmd  `cmd:"" help:"Measure lists, searches and reports after many conversations of a large centre."`
 	Restore  benchRestoreCmd  `cmd:"" help:"Measure how soon many conversations are served again from a continuous backup."`
 	Articles benchArticlesCmd `cmd:"" help:"Measure how often questions find their article: in the widget, for the assistant, and on the article page."`
 

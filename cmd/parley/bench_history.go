@@ -6,10 +6,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"golang.org/x/sync/errgroup"
 
+	"parley/actors/entityactor"
 	"parley/bench"
 	"parley/bench/runner"
 	"parley/cluster/journal"
@@ -28,9 +29,6 @@ type benchHistoryCmd struct {
 	Corpus        string `help:"Dialogues that contain the messages, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
 	reportFlags
 }
-
-// pastSpan is the age of the simulated centre.
-const pastSpan = 365 * 24 * time.Hour
 
 func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 	if c.Conversations < 1 || c.Queries < 1 {
@@ -54,11 +52,18 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 	if err := c.checkSpace(dir); err != nil {
 		return err
 	}
-	run := bench.History{Conversations: c.Conversations, Corpus: corpus, Until: wallClock(), Span: pastSpan, Queries: c.Queries, Commit: benchCommit(),
-		Settings: bench.Settings{Corpus: c.Corpus, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err)}
+	large := bench.LargeCentreFor(c.Conversations)
+	run := bench.History{
+		Conversations: c.Conversations, Corpus: corpus, Queries: c.Queries, Commit: benchCommit(),
+		Until: wallClock().Add(-bench.PastMargin), Span: large.Span(c.Conversations),
+		Settings: bench.Settings{Corpus: c.Corpus, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err),
+	}
 	report, err := runner.Runner{Profile: c.Profile, Stderr: s.Err}.History(ctx, run, runner.HistoryOptions{
-		Dir: dir, Again: c.Again, Supervisor: demo.People[2].ID,
-		Seed:        func(ctx context.Context, n *node.Node) error { return demo.Seed(ctx, n.Core().Actors) },
+		Dir: dir, Again: c.Again, Supervisor: demo.People[2].ID, Batches: entityactor.Batches,
+		Seed: func(ctx context.Context, n *node.Node) error {
+			run.Progress("creating the centre", 0, 0)
+			return seedLarge(ctx, n.Core().Actors, large)
+		},
 		NodeOptions: func(conf config.Config) (node.Options, error) { return nodeOptions(conf, s.Err) },
 	})
 	if err != nil {
@@ -68,7 +73,25 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	if !report.OK() {
-		return fmt.Errorf("bench history: the 99th percentile of a page is %.0f ms or more, or that of a report %.0f ms", bench.HistoryTarget, bench.ReportTarget)
+		return fmt.Errorf("bench history: a target was missed. That of a page is %.0f ms at the 99th percentile, and that of a report %.0f ms; the others stand beside their figures", bench.HistoryTarget, bench.ReportTarget)
+	}
+	return nil
+}
+
+// seedLarge creates the demo's centre, so that parley demo can open the folder, and adds the large one to it.
+func seedLarge(ctx context.Context, to demo.Asker, large bench.LargeCentre) error {
+	if err := demo.Seed(ctx, to); err != nil {
+		return err
+	}
+	for _, stage := range large.Commands() {
+		group, ctx := errgroup.WithContext(ctx)
+		group.SetLimit(bench.AtOnce)
+		for _, command := range stage {
+			group.Go(func() error { return demo.Configure(ctx, to, command) })
+		}
+		if err := group.Wait(); err != nil {
+			return fmt.Errorf("create the large centre: %w", err)
+		}
 	}
 	return nil
 }
@@ -92,8 +115,11 @@ func (c *benchHistoryCmd) folder() (dir string, remove func() error, err error) 
 	return dir, func() error { return nil }, err
 }
 
-// pastBytes is the room that a recorded conversation takes on the disk, with its indexes.
-const pastBytes = 3500
+// The room that a recorded conversation takes on the disk with its indexes, in the demo's centre and in the large one.
+const (
+	pastBytes      = 3500
+	largePastBytes = 6000
+)
 
 // checkSpace returns an error if the conversations do not fit on the disk of dir.
 func (c *benchHistoryCmd) checkSpace(dir string) error {
@@ -103,5 +129,5 @@ func (c *benchHistoryCmd) checkSpace(dir string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return fmt.Errorf("bench history: %w", err)
 	}
-	return enoughSpace(probe.FreeBytes, dir, uint64(c.Conversations)*pastBytes)
+	return enoughSpace(probe.FreeBytes, dir, uint64(c.Conversations)*largePastBytes)
 }

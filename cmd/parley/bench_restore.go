@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"parley/bench"
 	"parley/bench/runner"
@@ -19,6 +20,9 @@ type benchRestoreCmd struct {
 	Corpus        string `help:"Dialogues that contain the messages, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
 	reportFlags
 }
+
+// pastSpan is the age of the simulated centre.
+const pastSpan = 365 * 24 * time.Hour
 
 func (c *benchRestoreCmd) Run(ctx context.Context, s streams) (err error) {
 	if c.Conversations < 1 {

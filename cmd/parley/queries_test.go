@@ -40,6 +40,9 @@ func BenchmarkSendBesideQueries(b *testing.B) {
 	http.DefaultTransport.(*http.Transport).MaxIdleConnsPerHost = 2 * queriesAtOnce
 	c := startBusyCentre(b)
 	now, searches := time.Now(), new(atomic.Int64)
+	var ended protocol.ListOK
+	succeed(b, client.REST(b.Context(), c.url, c.admin, "list", protocol.List{Ended: new(true)}, &ended))
+	last := ended.Rows[0].StartedAt
 	page := c.url + "/articles/" + c.fixture.Inbox
 	for _, kind := range []struct {
 		name    string
@@ -49,9 +52,9 @@ func BenchmarkSendBesideQueries(b *testing.B) {
 		{"list", c.command("list", protocol.List{Column: "name", Limit: new(200)})},
 		{"search", c.command("search", protocol.Search{Query: "order", Limit: 100})},
 		{"phrase", c.command("search", protocol.Search{Query: `"you the"`})},
-		{"report", c.command("report", protocol.Report{Metric: "first_response", By: "agent", Since: now.AddDate(-1, 0, 0).UnixMilli(), Until: now.UnixMilli()})},
+		{"report", c.command("report", protocol.Report{Metric: "first_response", By: "queue", Since: now.AddDate(-1, 0, 0).UnixMilli(), Until: now.UnixMilli()})},
 		{"audit", c.command("audit", protocol.Audit{Limit: 200})},
-		{"what_if", c.command("what_if", protocol.WhatIf{Since: now.AddDate(0, 0, -30).UnixMilli(), Until: now.UnixMilli()})},
+		{"what_if", c.command("what_if", protocol.WhatIf{Since: last - (30 * time.Minute).Milliseconds(), Until: last})},
 		{"export_contact", c.command("export_contact", protocol.ExportContact{Contact: c.contact, Format: "html"})},
 		{"articles", c.command("articles", protocol.FindArticles{Query: "parcel", Limit: 200})},
 		{"config", c.command("config", protocol.Empty{})},

@@ -1,4 +1,4 @@
-// The list of all conversations with 50,000 rows, as a centre has after a year. The log is filled by `parley bench history`.
+// The list of all conversations with 50,000 rows. The log is filled by `parley bench history`.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,0 +1,97 @@
+package runner
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"parley/bench"
+	"parley/cluster/journal"
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/node"
+)
+
+// signIn returns a token of a person, which stays valid after a restart.
+func signIn(ctx context.Context, n *node.Node, person id.ID) (string, error) {
+	link, err := n.SignInLink(ctx, person)
+	if err != nil {
+		return "", err
+	}
+	return bench.Administrator(ctx, n.Addresses().URL, link)
+}
+
+// signInAll returns the tokens of all people with a role.
+func signInAll(ctx context.Context, n *node.Node, role centre.Role) (tokens []string, _ error) {
+	for person, a := range n.Core().Actors.Config().Agents {
+		if a.Role != role || a.Deactivated {
+			continue
+		}
+		token, err := signIn(ctx, n, person)
+		if err != nil {
+			return nil, err
+		}
+		tokens = append(tokens, token)
+	}
+	if len(tokens) == 0 {
+		return nil, fmt.Errorf("nobody in the centre has the role %v", role)
+	}
+	return tokens, nil
+}
+
+// measureReports measures each load after a start of its own, and then the rush. run has its supervisors and scope.
+func (r Runner) measureReports(ctx context.Context, dir string, run bench.History, report *bench.HistoryReport) error {
+	for _, load := range bench.ReportLoads {
+		if err := r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run bench.History) error {
+			times, err := run.MeasureLoad(ctx, server.Child, load)
+			report.Loads = append(report.Loads, times)
+			return err
+		}); err != nil {
+			return err
+		}
+	}
+	return r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run bench.History) (err error) {
+		report.Rush, err = run.MeasureRush(ctx, server.Child)
+		return err
+	})
+}
+
+// whileServing serves a folder in another process until use returns. use gets run with the server's address.
+func (r Runner) whileServing(ctx context.Context, dir string, run bench.History, use func(context.Context, *child, bench.History) error) error {
+	server, err := r.serveFolder(dir)
+	if err != nil {
+		return err
+	}
+	defer server.stop()
+	run.URL = server.URL
+	return server.During(ctx, func(ctx context.Context) error { return use(ctx, server, run) })
+}
+
+// indexBytes returns the size of each index of a stopped node.
+func indexBytes(data string) (map[string]int64, error) {
+	dir := filepath.Join(data, journal.IndexName)
+	indexes, err := os.ReadDir(dir)
+	sizes := map[string]int64{}
+	for _, index := range indexes {
+		if err == nil && index.IsDir() {
+			sizes[index.Name()], err = folderBytes(filepath.Join(dir, index.Name()))
+		}
+	}
+	return sizes, err
+}
+
+func folderBytes(dir string) (sum int64, _ error) {
+	err := filepath.WalkDir(dir, func(_ string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		info, err := entry.Info()
+		if err == nil {
+			sum += info.Size()
+		}
+		return err
+	})
+	return sum, err
+}
