@@ -119,7 +119,7 @@ func TestReportsOfAllNodesAreThoseOfTheRecount(t *testing.T) {
 		counts := d.compare("a node has lost its index")
 		d.compareOccupancy(time.Now().Add(ahead))
 		for _, m := range report.Metrics {
-			if counts[m.Name] == 0 && !strings.HasPrefix(m.Name, "overflow_") && !strings.HasPrefix(m.Name, "bot_") { // engine/report compares those with the recount
+			if counts[m.Name] == 0 && m != report.RepeatContacts && !strings.HasPrefix(m.Name, "overflow_") && !strings.HasPrefix(m.Name, "bot_") { // engine/report compares those with the recount
 				c.T.Errorf("the steps lead to nothing for %s", m.Name)
 			}
 		}

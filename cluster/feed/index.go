@@ -1,11 +1,16 @@
 package feed
 
 import (
+	"errors"
 	"iter"
 
 	"parley/cluster/journal"
 	"parley/engine/id"
 )
+
+// ErrNotReady is returned by an Index that lacks something which a starting node gets soon, such as the configuration.
+// The call is repeated shortly, and nothing is logged.
+var ErrNotReady = errors.New("feed: the index waits for the node to start")
 
 // Index is a store that is derived from the log of the shards that this node holds, even if it does not lead them. All of its
 // methods are called from one goroutine, which belongs only to this index, so a slow index does not delay other consumers or

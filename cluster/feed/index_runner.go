@@ -22,6 +22,8 @@ const (
 	storeEvery = 256
 	// While the cluster's version does not support the feed, a shard that has changed is read again with a growing delay.
 	rereadFirst, maxReread = time.Second, 30 * time.Second
+	// notReadyFor is the delay after ErrNotReady.
+	notReadyFor = 250 * time.Millisecond
 	// Delays after an error of an index.
 	failFirst, maxFailDelay = time.Second, time.Minute
 )
@@ -169,6 +171,8 @@ func (r *indexRunner) step(ctx context.Context, shard uint16, now time.Time) tim
 		at.fails = 0
 	} else if errors.Is(err, journal.ErrStopped) {
 		r.stopped = true
+	} else if errors.Is(err, ErrNotReady) {
+		again = now.Add(notReadyFor)
 	} else {
 		again = now.Add(backoff.Delay(failFirst, maxFailDelay, at.fails))
 		at.fails++

@@ -78,8 +78,11 @@ func classOf(m *Measurement) []byte {
 const TagPageSize = 256
 
 // SetTags returns a page with new tags for some of its conversations, which are given by their ordinals.
-// A page has the size and the codes of the tags of each conversation, as varints. An empty page has no tags.
-func (e *Encoder) SetTags(page []byte, changed map[uint32]Tags) []byte {
+// Only the tags for which isCommon is true get into the dictionary.
+//
+// A page has the size and the tags of each conversation, and is empty if none has any.
+// A tag is its code, or else 0, its size and its text. All numbers are varints.
+func (e *Encoder) SetTags(page []byte, changed map[uint32]Tags, isCommon func(tag string) bool) []byte {
 	var entries [TagPageSize][]byte
 	rest := varints(page)
 	for n := range entries {
@@ -88,7 +91,11 @@ func (e *Encoder) SetTags(page []byte, changed map[uint32]Tags) []byte {
 	for ordinal, tags := range changed {
 		var codes []byte
 		for _, tag := range tags {
-			codes = binary.AppendUvarint(codes, uint64(e.Code(dimTag, []byte(tag))))
+			if e.codes[dimTag][tag] != 0 || isCommon(tag) {
+				codes = binary.AppendUvarint(codes, uint64(e.Code(dimTag, []byte(tag))))
+			} else {
+				codes = append(binary.AppendUvarint(append(codes, 0), uint64(len(tag))), tag...)
+			}
 		}
 		entries[ordinal%TagPageSize] = codes
 	}

@@ -11,8 +11,8 @@ const MaxRows = 1_000
 // MaxGroups is the largest number of rows in a report that is paged.
 const MaxGroups = 20_000
 
-// PagedSince is the cluster version from which all nodes count up to MaxGroups rows.
-const PagedSince = 6
+// ColumnsSince is the cluster version from which all nodes know attributes, repeat contacts and MaxGroups.
+const ColumnsSince = 6
 
 // RowLimit returns the number of rows above which nobody needs the answer to the query.
 func (x *Query) RowLimit() int { return min(max(int(x.MaxRows), MaxRows), MaxGroups) }

@@ -118,7 +118,7 @@ func (m *Metric) HasThreshold() bool { return m.within }
 // Since returns the cluster version from which on all nodes understand the query.
 func (x *Query) Since() uint32 {
 	if x.By == By_ATTRIBUTE || len(x.Attributes) > 0 || x.Metric == RepeatContacts.Name {
-		return 6
+		return ColumnsSince
 	}
 	if len(x.Inbox) > 0 || x.By >= By_INBOX || Find(x.Metric).policy || Find(x.Metric).counts == Kind_DEMANDED {
 		return 5

@@ -2,6 +2,7 @@ package report
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"time"
 
@@ -46,6 +47,9 @@ func (x *Customer) Apply(e *event.Event) (changed []*Visit) {
 }
 
 func (x *Customer) begin(visit *Visit) (changed []*Visit) {
+	if slices.ContainsFunc(x.Visits, visit.isSame) { // it was imported again
+		return nil
+	}
 	for _, other := range x.Visits {
 		if visit.isRepeatedBy(other) {
 			visit.Value = repeated
@@ -56,6 +60,7 @@ func (x *Customer) begin(visit *Visit) (changed []*Visit) {
 		}
 	}
 	x.Visits = append(x.Visits, visit)
+	slices.SortStableFunc(x.Visits, compareVisits)
 	x.Visits = x.Visits[max(len(x.Visits)-maxVisits, 0):]
 	return append(changed, visit)
 }
@@ -76,6 +81,10 @@ func (x *Customer) refuse(conversation []byte) (changed []*Visit) {
 	}
 	return append(changed, visit)
 }
+
+func compareVisits(a, b *Visit) int { return cmp.Compare(a.At, b.At) }
+
+func (x *Visit) isSame(other *Visit) bool { return bytes.Equal(x.Conversation, other.Conversation) }
 
 func (x *Visit) isRepeatedBy(other *Visit) bool {
 	isLater := other.At > x.At || other.At == x.At && other.Seq > x.Seq
@@ -98,14 +107,15 @@ func RecountContact(events []event.Event) (out []Recounted) {
 	for _, e := range events {
 		body, _ := e.Body.(*ctc.Event)
 		start := body.GetStarting()
-		if start != nil {
-			visits = append(visits, &Visit{Conversation: start.Conversation, Inbox: start.Inbox, At: e.At.UnixMilli(), Seq: e.Seq})
+		visit := &Visit{Conversation: start.GetConversation(), Inbox: start.GetInbox(), At: e.At.UnixMilli(), Seq: e.Seq}
+		if start != nil && !slices.ContainsFunc(visits, visit.isSame) {
+			visits = append(visits, visit)
 		}
 		visits = slices.DeleteFunc(visits, func(v *Visit) bool {
 			return bytes.Equal(v.Conversation, body.GetStartRefused().GetConversation())
 		})
 	}
-	slices.SortStableFunc(visits, func(a, b *Visit) int { return int(a.At - b.At) })
+	slices.SortStableFunc(visits, compareVisits)
 	for n, v := range visits {
 		if n+1 < len(visits) && visits[n+1].At-v.At <= repeatWithin {
 			v.Value = repeated

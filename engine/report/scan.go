@@ -32,7 +32,7 @@ type Scanner struct {
 	candidates candidates
 	batch      batch
 
-	// The cells have facts of one kind and one interval. The first one takes the dropped facts.
+	// The cells have facts of one kind and one interval. A cell is at its verdict plus one, so dropped facts need no branch.
 	cells    []cell
 	kind     Kind
 	interval int
@@ -141,7 +141,7 @@ func (s *Scanner) count(b *batch) {
 		s.collectValues(b)
 	}
 	if s.table.query.Conversations > 0 {
-		s.name(b, hasValues)
+		s.collectConversations(b, hasValues)
 	}
 }
 
@@ -196,8 +196,8 @@ func (s *Scanner) collectValues(b *batch) {
 	s.buffered += len(b.cells)
 }
 
-// name offers the conversations of the facts to the answer.
-func (s *Scanner) name(b *batch, hasValues bool) {
+// collectConversations offers the conversations of the facts to the answer.
+func (s *Scanner) collectConversations(b *batch, hasValues bool) {
 	missed := s.table.query.Missed
 	withValue := hasValues && !missed || s.table.metric.within && missed
 	for n := len(b.cells) - 1; n >= 0; n-- { // the newest first, which the others mostly cannot displace

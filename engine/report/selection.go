@@ -72,13 +72,13 @@ type selector struct {
 	tags                  tagVerdicts
 	fewQueues, fewAgents  bool
 
-	keys     [][]string       // of the rows for which each cell counts
-	cellOfID map[string]int32 // by its joined keys
+	keys       [][]string // of the rows for which each cell counts
+	cellByKeys map[string]int32
 }
 
 func newSelector(t *Table, d *Dictionary) *selector {
 	q := t.query
-	s := &selector{table: t, dictionary: d, keys: [][]string{plainCell: {""}}, cellOfID: map[string]int32{"": plainCell}}
+	s := &selector{table: t, dictionary: d, keys: [][]string{plainCell: {""}}, cellByKeys: map[string]int32{"": plainCell}}
 	s.seen = verdictsOn(d[dimQueue], func(code int64) int32 { return passIf(t.seen(s.queueOf(code))) })
 	s.queues = verdictsOn(d[dimQueue], s.decideQueue)
 	byClass := slices.Contains([]By{By_TOPIC, By_STYLE, By_INBOX, By_CHANNEL, By_PRIORITY, By_POLICY}, q.By)
@@ -99,7 +99,7 @@ func newSelector(t *Table, d *Dictionary) *selector {
 	s.fewQueues, s.fewAgents = s.queues.passFew(), s.agents.passFew()
 	if q.needsTags() {
 		needed := verdictsOn(d[dimTag], func(code int64) int32 { return passIf(q.needsTag(d[dimTag][code])) })
-		s.tags = tagVerdicts{needed: needed, decide: s.decideTags, known: map[string]int32{}}
+		s.tags = tagVerdicts{query: q, needed: needed, decide: s.decideTags, known: map[string]int32{}}
 	}
 	return s
 }
@@ -114,10 +114,10 @@ func (s *selector) cellOf(keys ...string) int32 {
 }
 
 func (s *selector) internCell(name string, keys []string) int32 {
-	cell, known := s.cellOfID[name]
+	cell, known := s.cellByKeys[name]
 	if !known {
 		cell = int32(len(s.keys))
-		s.cellOfID[name] = cell
+		s.cellByKeys[name] = cell
 		s.keys = append(s.keys, keys)
 	}
 	return cell
@@ -182,8 +182,12 @@ func (s *selector) decideAgents(seen bool, codes ...int64) int32 {
 func (s *selector) decideTags(codes varints) int32 {
 	q := s.table.query
 	var tags Tags
-	for _, code := range codes.all() {
-		tags = append(tags, s.dictionary[dimTag][code])
+	for len(codes) > 0 {
+		tag := s.dictionary[dimTag][codes.next()]
+		if tag == "" {
+			tag = string(codes.nextBytes())
+		}
+		tags = append(tags, tag)
 	}
 	switch {
 	case !tags.pass(q.Attributes):

@@ -1,15 +1,13 @@
 package report
 
-import (
-	"cmp"
-	"encoding/binary"
-)
+import "cmp"
 
 // tagVerdicts decides on the conversations of a shard by their present tags, a page at a time.
 type tagVerdicts struct {
+	query  *Query
 	needed verdicts
 	decide func(codes varints) int32
-	known  map[string]int32 // by the codes of the needed tags
+	known  map[string]int32 // by the needed tags, as a page has them
 
 	shard Shard
 	pages []*[TagPageSize]int32
@@ -34,9 +32,14 @@ func (v *tagVerdicts) load(n int) {
 	for i := range page {
 		needed = needed[:0]
 		for codes := varints(rest.nextBytes()); len(codes) > 0; {
+			tag := codes
 			code := codes.next()
-			if v.needed.on(int64(code)) != dropped {
-				needed = binary.AppendUvarint(needed, code)
+			isNeeded := v.needed.on(int64(code)) != dropped
+			if code == 0 {
+				isNeeded = v.query.needsTag(string(codes.nextBytes()))
+			}
+			if isNeeded {
+				needed = append(needed, tag[:len(tag)-len(codes)]...)
 			}
 		}
 		verdict, known := v.known[string(needed)]

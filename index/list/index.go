@@ -80,7 +80,7 @@ type Index struct {
 	saved   time.Time
 	erased  [][]byte // keys with the texts that some of them have lost
 
-	purger  purger
+	purger  *store.Purger
 	changes changeLog
 }
 
@@ -108,14 +108,13 @@ func Open(o Options) (*Index, error) {
 	if err := x.ids.load(s); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
-	x.startPurger()
+	x.purger = x.store.StartPurger(o.Now, o.Logger.With("index", Name))
 	return x, nil
 }
 
 // Close waits for queries, writes what has changed and closes the store. The feed must have ended.
 func (x *Index) Close() error {
-	x.purger.cancel()
-	<-x.purger.ended
+	x.purger.Stop()
 	x.open.Lock()
 	defer x.open.Unlock()
 	x.open.closed = true
@@ -209,7 +208,7 @@ func (x *Index) save() error {
 		return fmt.Errorf("conversations: write the index: %w", err)
 	}
 	if len(x.erased) > 0 {
-		x.purge()
+		x.purger.Schedule()
 	}
 	for n := range x.shards {
 		x.shards[n].written(growth[n])
@@ -227,7 +226,7 @@ func (x *Index) forget(shard uint16) error {
 		b.DeletePrefix(key(kind, shard))
 	}
 	x.eraseShard(b, shard)
-	defer x.purge()
+	defer x.purger.Schedule()
 	return b.Commit()
 }
 

@@ -1,34 +1,10 @@
 package list
 
 import (
-	"context"
 	"slices"
-	"time"
 
 	"parley/index/store"
-	"parley/internal/backoff"
 )
-
-// The index gathers erasures before it removes old texts from its files, because neighbours share a file: for purgeAfter, or for purgePause times
-// as long as the last time took.
-const (
-	purgeAfter = 5 * time.Second
-	purgePause = 10
-)
-
-// purger removes texts from the files of the index that were erased.
-type purger struct {
-	due    chan struct{}
-	cancel context.CancelFunc
-	ended  chan struct{}
-}
-
-func (x *Index) startPurger() {
-	ctx, cancel := context.WithCancel(context.Background())
-	x.purger.due, x.purger.cancel, x.purger.ended = make(chan struct{}, 1), cancel, make(chan struct{})
-	go x.purgeLoop(ctx)
-	x.purge()
-}
 
 // formerKey returns the key that records where a conversation had its posting with text. That posting moves with each activity after the
 // end, and the files may keep the old ones.
@@ -66,40 +42,3 @@ func (x *Index) eraseShard(b *store.Batch, shard uint16) {
 
 // Erasing reports whether the files may contain the text of a conversation that is erased, or whose shard this node does not hold any more.
 func (x *Index) Erasing() bool { return x.store.Erasing() }
-
-// purge schedules a purge if a batch has asked for one.
-func (x *Index) purge() {
-	if !x.Erasing() {
-		return
-	}
-	select {
-	case x.purger.due <- struct{}{}:
-	default:
-	}
-}
-
-func (x *Index) purgeLoop(ctx context.Context) {
-	defer close(x.purger.ended)
-	pause := purgeAfter
-	for {
-		select {
-		case <-x.purger.due:
-		case <-ctx.Done():
-			return
-		}
-		if !backoff.Sleep(ctx, pause) {
-			return
-		}
-		select { // this purge includes what came meanwhile
-		case <-x.purger.due:
-		default:
-		}
-		began := x.opts.Now()
-		err := x.store.Purge(ctx)
-		pause = max(purgeAfter, purgePause*x.opts.Now().Sub(began))
-		if err != nil && ctx.Err() == nil {
-			x.opts.Logger.Error("erased texts are still in the files of the list of conversations", "err", err)
-			x.purge()
-		}
-	}
-}

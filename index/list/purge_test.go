@@ -29,7 +29,7 @@ func TestEveryKeyWithTextIsPurged(t *testing.T) {
 			}
 		}
 		must(err)
-		x.purger.cancel() // the marks stay
+		x.purger.Stop() // the marks stay
 		_, err = x.Cursor(1)
 		must(err)
 		write := func(e event.Event) {

@@ -56,13 +56,13 @@ func newMadeCentre(seed uint64, queues, agents int) *madeCentre {
 		m.reasons = append(m.reasons, fmt.Sprintf("Reason=%d", n))
 	}
 	c := &centre.Config{
-		Queues: map[id.ID]*centre.Queue{}, Teams: map[id.ID]*centre.Team{}, Inboxes: map[id.ID]*centre.Inbox{},
+		Version: 1, Queues: map[id.ID]*centre.Queue{}, Teams: map[id.ID]*centre.Team{}, Inboxes: map[id.ID]*centre.Inbox{},
 		Agents: map[id.ID]*centre.Agent{
 			supervisor: {Role: centre.Role_SUPERVISOR},
 			m.teamLead: {Role: centre.Role_SUPERVISOR, Access: "own_queues", Queues: []*centre.Member{{Queue: madeID(madeQueue, 0).Bytes()}}},
 		},
 		Attributes: map[id.ID]*centre.Attribute{
-			madeID(madeAttribute, 0): {Key: "reason", Type: centre.AttributeType_CHOICE, Subject: centre.Subject_CONVERSATION},
+			madeID(madeAttribute, 0): {Key: "reason", Type: centre.AttributeType_CHOICE, Subject: centre.Subject_CONVERSATION, Choices: m.reasons[2:]},
 			madeID(madeAttribute, 1): {Key: "refund", Type: centre.AttributeType_CHECKBOX, Subject: centre.Subject_CONVERSATION},
 			madeID(madeAttribute, 2): {Key: "order", Type: centre.AttributeType_TEXT, Subject: centre.Subject_CONVERSATION},
 		},

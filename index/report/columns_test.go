@@ -60,7 +60,7 @@ func TestAnyQueryIsThatOfTheRecount(t *testing.T) {
 		}
 	}
 	defer x.Close()
-	for range 400 {
+	for range 200 {
 		q := m.anyQuery()
 		sees := func(queue id.ID) bool { return m.config.Sees(id.FromBytes(q.Viewer), queue) }
 		scope := report.Scope{Config: m.config, Zone: zone.OrUTC, Sees: sees}

@@ -15,7 +15,7 @@ import (
 // visitKinds are the events of contacts that matter to repeat contacts.
 var visitKinds = feed.EventKinds(&ctc.Event{}, "starting", "start_refused")
 
-// customer returns what is known of a contact, which is nothing for a new one. The next commit writes it.
+// customer returns what is known of a contact, which is nothing for a new one.
 func (w *writer) customer(contact id.ID) (*report.Customer, error) {
 	if w.customers[contact] != nil {
 		return w.customers[contact], nil
@@ -25,12 +25,11 @@ func (w *writer) customer(contact id.ID) (*report.Customer, error) {
 	if err == nil {
 		err = stored.UnmarshalVT(data)
 	}
-	w.customers[contact] = stored
 	return stored, err
 }
 
-// visited follows events of a contact.
-func (w *writer) visited(contact id.ID, events []journal.Event) error {
+// applyContact follows events of a contact.
+func (w *writer) applyContact(contact id.ID, events []journal.Event) error {
 	for _, raw := range events {
 		if !slices.Contains(visitKinds, feed.HeaderOf(raw).Kind) {
 			continue
@@ -44,6 +43,7 @@ func (w *writer) visited(contact id.ID, events []journal.Event) error {
 			w.x.opts.Logger.Warn("an event cannot be decoded, and the reports ignore it", "contact", contact.String(), "seq", raw.Seq, "err", err)
 			continue
 		}
+		w.customers[contact] = customer
 		for _, visit := range customer.Apply(&e) {
 			if visit.Ordinal == 0 {
 				visit.Ordinal, err = w.number(id.FromBytes(visit.Conversation))

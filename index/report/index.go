@@ -46,7 +46,7 @@ const resetBatch = 50_000
 
 // The keys of the store: one of these bytes and the shard, followed by what is named here.
 const (
-	keyProgress    = 2  // conversation: its ordinal and report.Progress
+	keyProgress    = 2  // conversation: see progress
 	keyBlock       = 3  // kind, hour, number: a block of facts
 	keyTags        = 4  // number of the page: the present tags of its conversations
 	keyWorkload    = 5  // agent: report.Workload, with the newest part of the timeline
@@ -67,8 +67,7 @@ type Index struct {
 	opts       Options
 	store      *store.Sharded
 	dictionary dictionary
-
-	unknownSince map[string]time.Time // by the key of an attribute that the configuration has lacked
+	purger     *store.Purger
 }
 
 var _ feed.Index = (*Index)(nil)
@@ -85,15 +84,19 @@ func Open(o Options) (*Index, error) {
 	if err != nil {
 		return nil, err
 	}
-	x := &Index{opts: o, store: s, unknownSince: map[string]time.Time{}}
+	x := &Index{opts: o, store: s}
 	if err := x.dictionary.read(s); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
+	x.purger = s.StartPurger(o.Now, o.Logger.With("index", Name))
 	return x, nil
 }
 
 // Close waits for reports and closes the store. The feed must have ended.
-func (x *Index) Close() error { return x.store.Close() }
+func (x *Index) Close() error {
+	x.purger.Stop()
+	return x.store.Close()
+}
 
 // Name implements feed.Index.
 func (x *Index) Name() string { return Name }
@@ -148,4 +151,9 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 }
 
 // Drop implements feed.Index.
-func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyLastOrdinal) }
+func (x *Index) Drop(shard uint16) error {
+	defer x.purger.Schedule()
+	b := x.store.Batch()
+	x.eraseShard(b, shard)
+	return x.store.CommitDrop(b, shard, keyLastOrdinal)
+}

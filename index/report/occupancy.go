@@ -25,7 +25,7 @@ func timelineKey(shard uint16, agent id.ID, end int64) []byte {
 	return binary.BigEndian.AppendUint64(store.Key(keyTimeline, shard, agent[:]...), uint64(max(end, 0)))
 }
 
-// workload returns what is known of an agent, which is nothing for a new one. The next commit writes it.
+// workload returns what is known of an agent, which is nothing for a new one.
 func (w *writer) workload(agent id.ID) (*report.Workload, error) {
 	if known := w.workloads[agent]; known != nil {
 		return known, nil
@@ -35,7 +35,6 @@ func (w *writer) workload(agent id.ID) (*report.Workload, error) {
 	if err == nil {
 		err = stored.UnmarshalVT(data)
 	}
-	w.workloads[agent] = stored
 	return stored, err
 }
 
@@ -54,6 +53,7 @@ func (w *writer) worked(agent id.ID, events []journal.Event) error {
 			w.x.opts.Logger.Warn("an event cannot be decoded, and the reports ignore it", "agent", agent.String(), "seq", raw.Seq, "err", err)
 		} else if e.Seq > load.Seq {
 			load.Apply(&e)
+			w.workloads[agent] = load
 		}
 	}
 	return nil

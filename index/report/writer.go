@@ -19,19 +19,13 @@ type writer struct {
 	shard uint16
 
 	progress  map[id.ID]*progress        // by conversation
-	customers map[id.ID]*report.Customer // by contact
-	workloads map[id.ID]*report.Workload // by agent
+	customers map[id.ID]*report.Customer // those that have changed, by contact
+	workloads map[id.ID]*report.Workload // the same by agent
 	facts     map[hour][]report.Fact
+	purges    bool // a conversation with attributes was erased
 
 	lastOrdinal uint32  // in the store; read when the first new one is needed
 	numbered    []id.ID // those that get the next ordinals
-}
-
-// progress is what is known of a conversation.
-type progress struct {
-	report.Progress
-	ordinal           uint32 // 0 = it has none yet
-	changed, retagged bool
 }
 
 func (x *Index) writer(shard uint16) *writer {
@@ -49,7 +43,7 @@ func (w *writer) follow(entity id.Ref, events []journal.Event) error {
 	case id.Agent:
 		return w.worked(entity.ID, events)
 	case id.Contact:
-		return w.visited(entity.ID, events)
+		return w.applyContact(entity.ID, events)
 	}
 	return w.apply(entity.ID, events)
 }
@@ -89,8 +83,7 @@ func (w *writer) find(conversation id.ID) (*progress, error) {
 	p := &progress{}
 	data, err := w.x.store.Get(store.Key(keyProgress, w.shard, conversation[:]...))
 	if len(data) > 0 {
-		p.ordinal = binary.BigEndian.Uint32(data)
-		err = p.UnmarshalVT(data[4:])
+		err = p.decode(data)
 	}
 	w.progress[conversation] = p
 	return p, err
@@ -169,6 +162,10 @@ func (w *writer) measure(conversation id.ID, p *progress, e *event.Event) error 
 	}
 	if body.GetAttributesSet() != nil || body.GetLabelled() != nil || body.GetErased() != nil {
 		p.retagged = true
+		p.hadAttributes = p.hadAttributes || len(p.Attributes) > 0
+	}
+	if body.GetErased() != nil && p.hadAttributes {
+		p.purged, w.purges = true, true
 	}
 	for _, m := range measured {
 		w.add(p.ordinal, m)
@@ -215,14 +212,21 @@ func (w *writer) commit(upTo uint64) error {
 	if err == nil {
 		w.x.dictionary.committed()
 	}
+	if w.purges {
+		w.x.purger.Schedule()
+	}
 	return err
 }
 
 func (w *writer) putConversations(b *store.Batch) {
 	for conversation, p := range w.progress {
+		key := store.Key(keyProgress, w.shard, conversation[:]...)
 		if p.changed {
-			value, _ := p.MarshalVT() // has no error
-			b.Set(store.Key(keyProgress, w.shard, conversation[:]...), append(binary.BigEndian.AppendUint32(nil, p.ordinal), value...))
+			b.Set(key, p.encode())
+		}
+		if p.purged {
+			b.Erase(key)
+			b.Erase(numberedKey(keyTags, w.shard, p.ordinal/report.TagPageSize))
 		}
 	}
 	last := w.lastOrdinal
@@ -254,7 +258,7 @@ func (w *writer) putTags(b *store.Batch) error {
 		if err != nil {
 			return err
 		}
-		b.Set(key, w.x.dictionary.SetTags(page, changed))
+		b.Set(key, w.x.dictionary.SetTags(page, changed, w.x.isConfigured))
 	}
 	return nil
 }

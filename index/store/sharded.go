@@ -82,9 +82,11 @@ func (s *Sharded) CommitUpTo(b *Batch, shard uint16, upTo uint64) error {
 }
 
 // Drop removes the rows of a shard of all kinds up to last.
-func (s *Sharded) Drop(shard uint16, last byte) error {
+func (s *Sharded) Drop(shard uint16, last byte) error { return s.CommitDrop(s.Batch(), shard, last) }
+
+// CommitDrop is Drop together with the changes of a batch.
+func (s *Sharded) CommitDrop(b *Batch, shard uint16, last byte) error {
 	s.known[shard].Store(false)
-	b := s.Batch()
 	for kind := byte(kindCursor); kind <= last; kind++ {
 		b.DeletePrefix(Key(kind, shard))
 	}

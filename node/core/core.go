@@ -12,6 +12,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/era"
 	"parley/index/list"
+	"parley/index/report"
 	"parley/index/search"
 	"parley/privacy"
 )
@@ -40,11 +41,12 @@ type Options struct {
 
 // Core is the actors and indexes of one node, on its log.
 type Core struct {
-	Actors *actornode.Node
-	Eraser *privacy.Eraser
-	Feed   *feed.Feed    // nil without indexes
-	List   *list.Index   // nil without indexes
-	Search *search.Index // nil without indexes
+	Actors  *actornode.Node
+	Eraser  *privacy.Eraser
+	Feed    *feed.Feed  // nil without indexes
+	List    *list.Index // nil without indexes
+	reports *report.Index
+	Search  *search.Index // nil without indexes
 
 	host    Host
 	indexes []storedIndex

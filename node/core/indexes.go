@@ -72,14 +72,14 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	}
 	add(c.List, index.List.Handler(c.List.Query), index.Changes.Handler(c.List.Changes))
 
-	reports, err := report.Open(report.Options{
+	c.reports, err = report.Open(report.Options{
 		Dir: dir(report.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(report.Name),
 		Now: a.Now,
 	})
 	if err != nil {
 		return err
 	}
-	add(reports, index.Report.Handler(reports.Report))
+	add(c.reports, index.Report.Handler(c.reports.Report))
 
 	texts := search.Options{
 		Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, Restart: func() { c.Feed.Restart(search.Name) },
@@ -157,6 +157,9 @@ func (c *Core) openFeed(o *Indexes, a *actornode.Options) (err error) {
 // IndexesPurged reports whether the files of the indexes contain no text that is erased in this node's replicas. It waits for the
 // indexes until ctx ends.
 func (c *Core) IndexesPurged(ctx context.Context) bool {
-	behind := len(c.Feed.CatchUp(ctx, list.Name)) + len(c.Feed.CatchUp(ctx, search.Name))
-	return behind == 0 && !c.List.Erasing() && !c.Search.Erasing()
+	behind := 0
+	for _, name := range []string{list.Name, search.Name, report.Name} {
+		behind += len(c.Feed.CatchUp(ctx, name))
+	}
+	return behind == 0 && !c.List.Erasing() && !c.Search.Erasing() && !c.reports.Erasing()
 }

@@ -156,6 +156,11 @@ func tooManyRows(n int) *protocol.Error {
 	return service.Invalid("interval").With("rows", n).With("most", report.MaxRows)
 }
 
+// isReported reports whether programs can ask for a metric.
+func isReported(m *report.Metric) bool {
+	return m == report.Occupancy || slices.Contains(report.Metrics, m)
+}
+
 func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (*report.Query, *protocol.Error) {
 	r := service.Reader{}
 	q := &report.Query{Metric: b.Metric, By: service.Word(&r, "by", b.By, Groups), Queue: r.OptionalID(id.Queue, "queue", b.Queue), Agent: r.Principal("agent", b.Agent), Within: b.WithinMS,
@@ -163,7 +168,7 @@ func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (
 		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Entered: b.Metric == "volume", ExtraBits: report.MaxExtraBits, Packed: true}
 	metric := report.Find(b.Metric)
 	switch {
-	case metric != report.Occupancy && !slices.Contains(report.Metrics, metric):
+	case !isReported(metric):
 		r.Fail("metric")
 	case metric.NoAgent && (q.By == report.By_AGENT || len(q.Agent) > 0):
 		r.Fail("agent")

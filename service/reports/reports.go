@@ -42,12 +42,16 @@ func reportsOn(ctx context.Context, x *service.Exec, b *protocol.Reports) (*prot
 	}
 	for _, f := range figures {
 		f.query.Viewer = x.Caller.ID.Bytes()
-		if b.Limit > 0 && x.Backend.ClusterVersion() >= report.PagedSince {
+		if b.Limit > 0 && x.Backend.ClusterVersion() >= report.ColumnsSince {
 			f.query.MaxRows = report.MaxGroups
 		}
 		answer, partial := ask(ctx, x.Env, f.query)
 		if len(answer.Rows) > f.query.RowLimit() {
-			return nil, tooManyRows(len(answer.Rows)).Say("This report has more than %d rows. Choose a shorter time or longer intervals.", f.query.RowLimit())
+			return nil, service.Invalid("by").With("rows", len(answer.Rows)).With("most", f.query.RowLimit()).
+				Say("This report has more than %d rows. Choose a shorter time, or a filter.", f.query.RowLimit())
+		}
+		if ctx.Err() != nil {
+			return nil, service.Fault(ctx.Err())
 		}
 		f.rows, f.partial = answer.Rows, partial
 	}
@@ -87,6 +91,14 @@ func figuresOf(b *protocol.Reports, config *centre.Config) (figures []*figure, _
 		return nil, service.Invalid("offset").Say("The offset cannot be negative.")
 	case b.Sort != "" && b.Sort != sortByName && !slices.Contains(b.Metrics, b.Sort):
 		return nil, service.Invalid("sort").Say("Sort by name, or by one of the metrics of the request.")
+	}
+	for _, metric := range b.Metrics {
+		if !isReported(report.Find(metric)) {
+			return nil, service.Invalid("metrics").Say("There is no metric %.40q.", metric)
+		}
+	}
+	if b.Previous != nil && (b.Previous.Since < 0 || b.Previous.Until <= b.Previous.Since) {
+		return nil, service.Invalid("previous").Say("The previous time has to end after it begins.")
 	}
 	periods := []protocol.ReportPeriod{{Since: b.Since, Until: b.Until}}
 	if b.Previous != nil {

@@ -69,7 +69,7 @@ func TestSeveralReportsRefuseWhatMakesNoSense(t *testing.T) {
 		volume, hours := []string{"volume"}, (600 * time.Hour).Milliseconds()
 		for says, q := range map[string]protocol.Reports{
 			"Name 1 to 10 metrics":    {Until: 1},
-			"The value of metric":     {Metrics: []string{"volume", "profit"}, Until: 1},
+			"There is no metric":      {Metrics: []string{"volume", "profit"}, Until: 1},
 			"Only groups can be":      {Metrics: volume, Limit: 5, Until: 1},
 			"A page has 1 to":         {Metrics: volume, By: "queue", Limit: -1, Until: 1},
 			"cannot be negative":      {Metrics: volume, By: "queue", Offset: -1, Until: 1},
