@@ -53,6 +53,7 @@ var firstBodies = [][2]string{
 	{"export_conversations", `{}`},
 	{"export_customers", `{}`},
 	{"export_views", `{}`},
+	{"export_tables", `{}`},
 	{"import_views", `{"views":[{"name":"Sales","query":"queue=Sales"}]}`},
 }
 
@@ -61,6 +62,8 @@ var exampleBodies = map[string]string{
 	"ban":            `{"contact":"$contact","reason":"spam"}`,
 	"merge_contacts": `{"contact":"$contact","with":"$ctc"}`,
 	"lock_import":    `{"run":"a"}`,
+	"lock_tables":    `{"run":"a"}`,
+	"record_tables":  `{"path":"s3://bi/parley"}`,
 	"import_file":    `{"conv":"$conv","name":"a.txt","content":"YQ=="}`,
 	"set_status":     `{"conv":"$conv","status":"snoozed","until":$tomorrow}`,
 	"staffing":       `{"queue":"$que"}`,

@@ -38,7 +38,7 @@ var allowed = map[string]string{
 	"rotate_secret": "d", "rotate_token": "d", "delete_integration": "d",
 	"put_channel": "d", "channels": "d", "receive": "d", "report_delivery": "d", "resend": "asd",
 	"export_conversations": "d", "import_conversations": "d", "import_file": "d", "export_customers": "d", "import_customers": "d", "lock_import": "d",
-	"export_views": "d", "import_views": "d",
+	"export_views": "d", "import_views": "d", "export_tables": "d", "lock_tables": "d", "record_tables": "d",
 	"original_mail": "asd", "set_aside_mails": "sd", "set_aside_original": "sd", "accept_mail": "sd", "erase_set_aside_mails": "sd", "accepted_senders": "sd", "remove_accepted_senders": "sd",
 	"test_channel": "d", "templates": "asd", "send_template": "asd",
 	"pause_status": "d", "resume_outbound": "d",
@@ -99,9 +99,9 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.SeparateContacts{Contact: contact, From: contact}
 	case "export_contact":
 		return protocol.ExportContact{Contact: contact}
-	case "export_conversations", "export_customers", "export_views":
+	case "export_conversations", "export_customers", "export_views", "export_tables":
 		return protocol.ExportPage{After: "none"} // the rig has no lists
-	case "import_conversations", "import_customers", "import_file", "import_views", "lock_import":
+	case "import_conversations", "import_customers", "import_file", "import_views", "lock_import", "lock_tables", "record_tables":
 		return protocol.Empty{}
 	case "original_mail":
 		return protocol.OriginalMail{OfMessage: protocol.OfMessage{Conv: conv, Seq: 2}, Format: "eml"}

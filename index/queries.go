@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"parley/engine/audit"
+	"parley/engine/facts"
 	"parley/engine/listing"
 	"parley/engine/msg/stm"
 	"parley/engine/report"
@@ -80,6 +81,13 @@ var Stream = &Query[*stm.Query, *stm.Answer]{
 	empty: empty[stm.Query, stm.Answer],
 	valid: func(q *stm.Query) bool { return len(q.After) == 0 || q.Limit >= 1 },
 	merge: stm.Merge,
+}
+
+// Facts returns the conversations that have changed, for the tables. It is answered by index/facts.
+var Facts = &Query[*facts.Query, *facts.Answer]{
+	name: "facts", kind: 2100, firstShard: 1, within: 10 * time.Second,
+	empty: empty[facts.Query, facts.Answer],
+	merge: facts.Merge,
 }
 
 func empty[Q, A any]() (*Q, *A) { return new(Q), new(A) }

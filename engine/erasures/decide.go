@@ -22,7 +22,7 @@ const LogsSince = 5
 
 // Decide handles a command of the cluster or its operator. The first erasure that is open begins the effect that completes all of them.
 //
-// Errors: entity.ErrForbidden, also for destroying a log that is being written, entity.ErrInvalid, entity.ErrClusterVersion, entity.ErrUnknownEntity for an unknown backup.
+// Errors: entity.ErrForbidden, also for destroying a log that is being written, entity.ErrInvalid, entity.ErrClusterVersion, entity.ErrUnknownEntity for an unknown backup or destination.
 func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error) {
 	if in.Wake || in.Answered != nil {
 		return entity.Outcome{}, nil
@@ -68,6 +68,10 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 			return entity.Outcome{}, entity.ErrForbidden
 		}
 		return wrote(&era.Event{Body: &era.Event_BackupDestroyed{BackupDestroyed: c.BackupDestroyed}}), nil
+	case *era.Command_TablesWritten:
+		return s.tablesWritten(c.TablesWritten, env)
+	case *era.Command_TablesRemoved:
+		return s.tablesRemoved(c.TablesRemoved)
 	}
 	return entity.Outcome{}, entity.ErrUnknownCommand
 }

@@ -42,6 +42,7 @@ func Type() entity.Type {
 		View:       func(m entity.Machine, _ id.ID, _ *centre.Config) event.Message { return m.(*State).View() },
 		Since: entity.SinceOf(&era.Event{}, map[protoreflect.Name]uint32{
 			"recorded": 3, "redacted": 3, "progressed": 3, "backup_made": 3, "backup_destroyed": 3,
+			"tables_written": TablesSince, "tables_removed": TablesSince,
 		}),
 	}
 }
@@ -99,6 +100,10 @@ func (s *State) Evolve(e *event.Event) {
 		s.head.Backups = withBackup(s.head.Backups, b.BackupMade)
 	case *era.Event_BackupDestroyed:
 		s.head.Backups = slices.DeleteFunc(s.head.Backups, named(b.BackupDestroyed.Name))
+	case *era.Event_TablesWritten:
+		s.head.Tables = withTables(s.head.Tables, b.TablesWritten)
+	case *era.Event_TablesRemoved:
+		s.head.Tables = slices.DeleteFunc(s.head.Tables, sameDestination(b.TablesRemoved))
 	}
 }
 

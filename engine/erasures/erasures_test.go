@@ -103,6 +103,8 @@ func TestReceiptsFollowNodesAndBackups(t *testing.T) {
 	r.check("abd", "")
 	r.want(third, "done true, waiting [], lost [], backups [tuesday]")
 	r.record(4)
+	r.tables(&era.Tables{Id: stage.ID(1).Bytes(), Path: "s3://bi/parley", AsOf: r.Now.UnixMilli()})
+	r.removeTables("s3://bi/parley")
 	r.Golden(t, "erasures")
 }
 

@@ -15,6 +15,7 @@ type Receipt struct {
 	Waiting []string      // names of the nodes that have not finished
 	Lost    []string      // names of the nodes that were removed from the cluster before they had finished
 	Backups []*era.Backup // that contain the data, oldest first, and then the stored logs that may contain it
+	Tables  []TablesCopy
 }
 
 // ReceiptOf returns the receipt of an erasure. redacted is the event with which it was redacted, nil for one that is pending.
@@ -44,6 +45,9 @@ func ReceiptOf(h *era.Head, e *era.Erasure, redacted *event.Event) (r Receipt) {
 		}
 	}
 	r.Backups = append(r.Backups, logs...)
+	if e.Redaction == nil { // tables have no messages
+		r.Tables = tablesCopies(h, until)
+	}
 	return r
 }
 

@@ -19,6 +19,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/event"
+	"parley/engine/facts"
 	"parley/engine/listing"
 	"parley/engine/msg/act"
 	"parley/engine/msg/agt"
@@ -59,6 +60,7 @@ var stored = []protoreflect.FileDescriptor{
 	wire.File_actors_calls_wire_wire_proto, listing.File_engine_listing_listing_proto, listing.File_engine_listing_search_proto, listing.File_engine_listing_scan_proto, listing.File_engine_listing_changes_proto, report.File_engine_report_report_proto,
 	audit.File_engine_audit_audit_proto, era.File_engine_msg_era_era_proto, asd.File_engine_msg_asd_asd_proto, rules.File_engine_rules_rules_proto,
 	centre.File_engine_centre_integration_proto, centre.File_engine_centre_signin_proto, hook.File_engine_msg_hook_hook_proto,
+	facts.File_engine_facts_facts_proto,
 }
 
 // Each file of the engine is listed as stored, because messages that are stored as plain bytes appear in no other message. A

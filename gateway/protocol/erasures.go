@@ -41,6 +41,8 @@ type Erasure struct {
 	Lost          []string `json:"lost,omitempty" class:"plain" doc:"nodes that were removed from the cluster before they had finished: their disks have to be destroyed"`
 	Backups       []Backup `json:"backups" doc:"that contain the data and were not reported as destroyed: the newest 10, with stored logs first"`
 	OlderBackups  int      `json:"older_backups,omitempty" doc:"how many more there are"`
+
+	Tables []TablesCopy `json:"tables,omitempty" doc:"destinations of parley tables that were written before"`
 }
 
 // Backup is a backup that an operator has made, or the stored log of a continuous backup.

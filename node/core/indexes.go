@@ -17,6 +17,7 @@ import (
 	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/engine/centre"
+	"parley/engine/facts"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/markup"
@@ -24,6 +25,7 @@ import (
 	"parley/index"
 	"parley/index/audit"
 	"parley/index/eventstream"
+	factsindex "parley/index/facts"
 	"parley/index/list"
 	"parley/index/report"
 	"parley/index/search"
@@ -105,8 +107,13 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	logger := cmp.Or(a.Logger, slog.New(slog.DiscardHandler))
 	a.Queries = append(a.Queries, index.Stream.Handler(func(ctx context.Context, q *stm.Query) (*stm.Answer, error) {
 		return (&eventstream.Source{Log: c.host, Feed: c.Feed, Logger: logger, Origin: c.Origin()}).Answer(ctx, q)
-	}), index.Scan.Handler(c.scan))
+	}), index.Scan.Handler(c.scan), index.Facts.Handler(c.facts))
 	return nil
+}
+
+// facts answers index.Facts.
+func (c *Core) facts(ctx context.Context, q *facts.Query) (*facts.Answer, error) {
+	return (&factsindex.Source{Log: c.host, Feed: c.Feed, Origin: c.Origin()}).Answer(ctx, q)
 }
 
 // scan answers index.Scan.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"parley/engine/conversation"
+	"parley/engine/erasures"
 	"parley/engine/identity"
 	"parley/gateway/protocol"
 	"parley/service"
@@ -42,6 +43,13 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewExport[protocol.ExportPage, protocol.ExportCustomersOK](service.Command{Name: "export_customers", Needs: service.CentreExport, Scope: service.OnAllQueues,
 			Query:   true,
 			Summary: "Return a page of all customers who are not anonymous. The audit log records the first page."}, exportCustomers),
+		service.NewExport[protocol.ExportTables, protocol.ExportTablesOK](service.Command{Name: "export_tables", Needs: service.CentreExport,
+			Scope: service.OnAllQueues, Since: erasures.TablesSince, Query: true,
+			Summary: "Return a page of the rows of parley tables that have changed. The audit log records the first page."}, exportTables),
+		service.NewRead(service.Command{Name: "lock_tables", Needs: service.CentreExport, Since: erasures.TablesSince, Scope: service.OnAllQueues,
+			Summary: "Take, renew or release the lock by which runs of parley tables take turns."}, LockTables),
+		service.NewRead(service.Command{Name: "record_tables", Needs: service.CentreExport, Since: erasures.TablesSince, Scope: service.OnAllQueues,
+			Summary: "Record where tables are written, for the receipts of erasures."}, RecordTables),
 		service.NewRead(service.Command{Name: "import_customers", Needs: service.CentreImport, Since: conversation.ImportSince, Within: 30 * time.Second, Scope: service.OnAllQueues,
 			Summary: "Add customers who have no conversation. Those whom the centre knows get only what they lack."}, svc.importCustomers),
 		service.NewRead(service.Command{Name: "export_views", Needs: service.CentreExport, Since: viewsSince, Within: 30 * time.Second, Scope: service.OnAllQueues,

@@ -182,5 +182,8 @@ func receipt(e *era.Erasure, r erasures.Receipt, config *centre.Config) protocol
 	for _, b := range slices.Backward(r.Backups[out.OlderBackups:]) {
 		out.Backups = append(out.Backups, protocol.Backup{Name: b.Name, At: b.At, Path: b.Path, Log: b.Log})
 	}
+	for _, t := range r.Tables {
+		out.Tables = append(out.Tables, protocol.TablesCopy(t))
+	}
 	return out
 }

@@ -36,17 +36,35 @@ type exportCursor struct {
 	Seq uint64 // of its last event on the page; 0 = it is complete
 }
 
-// signed returns a cursor that only this caller can use, so that nobody gets a page without the audit entry of the first one.
-func (c exportCursor) signed(x *service.Exec, k centre.SecretKey) string {
+const exportCursorPurpose = "export cursor"
+
+func (c exportCursor) signed(x *service.Exec) string {
 	data, _ := binary.Append(nil, binary.BigEndian, c) // all fields have a fixed size
-	return base64.RawURLEncoding.EncodeToString(append(data, k.Derive("export cursor", append(x.Caller.ID.Bytes(), data...)).Bytes()...))
+	return signCursor(x, exportCursorPurpose, data)
 }
 
 func (c *exportCursor) parse(x *service.Exec, text string) bool {
+	data, valid := verifyCursor(x, exportCursorPurpose, text)
+	_, err := binary.Decode(data, binary.BigEndian, c)
+	return valid && err == nil
+}
+
+// signCursor returns a cursor that only this caller can use, so that nobody gets a page without the audit entry of the first one.
+func signCursor(x *service.Exec, purpose string, data []byte) string {
+	return cursorWith(x, backend.SecretKey(x.Backend), purpose, data)
+}
+
+func cursorWith(x *service.Exec, k centre.SecretKey, purpose string, data []byte) string {
+	signature := k.Derive(purpose, append(x.Caller.ID.Bytes(), data...))
+	return base64.RawURLEncoding.EncodeToString(slices.Concat(data, signature[:]))
+}
+
+// verifyCursor returns the data of a result of signCursor.
+func verifyCursor(x *service.Exec, purpose, text string) (data []byte, valid bool) {
 	data, err := base64.RawURLEncoding.DecodeString(text)
-	_, short := binary.Decode(data, binary.BigEndian, c)
-	return err == nil && short == nil && slices.ContainsFunc(backend.ValidSecretKeys(x.Backend, x.Now()), func(k centre.SecretKey) bool {
-		return hmac.Equal([]byte(text), []byte(c.signed(x, k)))
+	data = data[:max(0, len(data)-len(id.ID{}))]
+	return data, err == nil && slices.ContainsFunc(backend.ValidSecretKeys(x.Backend, x.Now()), func(k centre.SecretKey) bool {
+		return hmac.Equal([]byte(text), []byte(cursorWith(x, k, purpose, data)))
 	})
 }
 
@@ -95,7 +113,7 @@ func (p *exportPage) fill(ctx context.Context, kind id.Kind, after, file string,
 		return "", service.Invalid("after")
 	case p.cursor.Seq != 0:
 		err := add(ctx)
-		return p.cursor.signed(p.Exec, backend.SecretKey(p.Backend)), err
+		return p.cursor.signed(p.Exec), err
 	}
 	page, partial := index.Scan.Ask(ctx, p.Backend, &listing.Scan{Kind: uint32(p.cursor.Kind), After: p.cursor.ID.Bytes(), Limit: exportedEntities})
 	if partial {
@@ -104,7 +122,7 @@ func (p *exportPage) fill(ctx context.Context, kind id.Kind, after, file string,
 	for n, i := range page.Ids {
 		p.cursor.ID = id.FromBytes(i)
 		if err := add(ctx); err != nil || p.size >= exportedBytes || n+1 == exportedEntities {
-			return p.cursor.signed(p.Exec, backend.SecretKey(p.Backend)), err
+			return p.cursor.signed(p.Exec), err
 		}
 	}
 	return "", nil

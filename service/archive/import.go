@@ -30,15 +30,20 @@ const (
 
 // lockImport does not keep other commands out: a program that imports asks for the lock first.
 func lockImport(ctx context.Context, x *service.Exec, b *protocol.LockImport) (*protocol.LockImportOK, *protocol.Error) {
+	return takeLock(ctx, x, "import", b)
+}
+
+// takeLock takes, renews or releases the lock with a name.
+func takeLock(ctx context.Context, x *service.Exec, name string, b *protocol.LockImport) (*protocol.LockImportOK, *protocol.Error) {
 	var r service.Reader
 	if r.LimitText("run", b.Run, 100) == "" || r.Err != nil {
 		return nil, service.Invalid("run")
 	}
-	lease := &idn.Lease{Holder: x.Backend.Derive("import run", []byte(b.Run)).Bytes()}
+	lease := &idn.Lease{Holder: x.Backend.Derive(name+" run", []byte(b.Run)).Bytes()}
 	if !b.Release {
 		lease.ForMs = identity.MaxLease.Milliseconds()
 	}
-	lock := id.Ref{Kind: id.Identity, ID: x.Backend.Derive("identity:import lock", nil)}
+	lock := id.Ref{Kind: id.Identity, ID: x.Backend.Derive("identity:"+name+" lock", nil)}
 	reply, err := x.AskAsSystem(ctx, lock, id.ID{}, &idn.Command{Body: &idn.Command_Lease{Lease: lease}})
 	answer, _ := reply.(*idn.Reply)
 	return &protocol.LockImportOK{Locked: answer.GetLeased()}, err

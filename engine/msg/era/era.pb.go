@@ -209,6 +209,75 @@ func (x *Backup) GetUntil() int64 {
 	return 0
 }
 
+// Tables is a destination to which parley tables writes. Since cluster version 6.
+type Tables struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Path          string                 `protobuf:"bytes,2,opt,name=path,proto3" json:"path,omitempty"`                       // host and folder, or bucket and prefix
+	FirstAt       int64                  `protobuf:"varint,3,opt,name=first_at,json=firstAt,proto3" json:"first_at,omitempty"` // when its first run began, unix ms
+	AsOf          int64                  `protobuf:"varint,4,opt,name=as_of,json=asOf,proto3" json:"as_of,omitempty"`          // when its last complete run began, unix ms; 0 = it has had none
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Tables) Reset() {
+	*x = Tables{}
+	mi := &file_engine_msg_era_era_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Tables) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Tables) ProtoMessage() {}
+
+func (x *Tables) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_era_era_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Tables.ProtoReflect.Descriptor instead.
+func (*Tables) Descriptor() ([]byte, []int) {
+	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Tables) GetId() []byte {
+	if x != nil {
+		return x.Id
+	}
+	return nil
+}
+
+func (x *Tables) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *Tables) GetFirstAt() int64 {
+	if x != nil {
+		return x.FirstAt
+	}
+	return 0
+}
+
+func (x *Tables) GetAsOf() int64 {
+	if x != nil {
+		return x.AsOf
+	}
+	return 0
+}
+
 // Node is a node of the cluster and how far it has purged its files.
 type Node struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -222,7 +291,7 @@ type Node struct {
 
 func (x *Node) Reset() {
 	*x = Node{}
-	mi := &file_engine_msg_era_era_proto_msgTypes[2]
+	mi := &file_engine_msg_era_era_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -234,7 +303,7 @@ func (x *Node) String() string {
 func (*Node) ProtoMessage() {}
 
 func (x *Node) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_era_era_proto_msgTypes[2]
+	mi := &file_engine_msg_era_era_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -247,7 +316,7 @@ func (x *Node) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Node.ProtoReflect.Descriptor instead.
 func (*Node) Descriptor() ([]byte, []int) {
-	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{2}
+	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Node) GetId() []byte {
@@ -287,6 +356,8 @@ type Command struct {
 	//	*Command_Checked
 	//	*Command_BackupMade
 	//	*Command_BackupDestroyed
+	//	*Command_TablesWritten
+	//	*Command_TablesRemoved
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -294,7 +365,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_engine_msg_era_era_proto_msgTypes[3]
+	mi := &file_engine_msg_era_era_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -306,7 +377,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_era_era_proto_msgTypes[3]
+	mi := &file_engine_msg_era_era_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -319,7 +390,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Command) GetBody() isCommand_Body {
@@ -374,6 +445,24 @@ func (x *Command) GetBackupDestroyed() *Backup {
 	return nil
 }
 
+func (x *Command) GetTablesWritten() *Tables {
+	if x != nil {
+		if x, ok := x.Body.(*Command_TablesWritten); ok {
+			return x.TablesWritten
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetTablesRemoved() *Tables {
+	if x != nil {
+		if x, ok := x.Body.(*Command_TablesRemoved); ok {
+			return x.TablesRemoved
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -398,6 +487,14 @@ type Command_BackupDestroyed struct {
 	BackupDestroyed *Backup `protobuf:"bytes,5,opt,name=backup_destroyed,json=backupDestroyed,proto3,oneof"` // from the operator; only the name counts
 }
 
+type Command_TablesWritten struct {
+	TablesWritten *Tables `protobuf:"bytes,6,opt,name=tables_written,json=tablesWritten,proto3,oneof"` // from the cluster, before and after a run
+}
+
+type Command_TablesRemoved struct {
+	TablesRemoved *Tables `protobuf:"bytes,7,opt,name=tables_removed,json=tablesRemoved,proto3,oneof"` // from the cluster
+}
+
 func (*Command_Record) isCommand_Body() {}
 
 func (*Command_Redacted) isCommand_Body() {}
@@ -407,6 +504,10 @@ func (*Command_Checked) isCommand_Body() {}
 func (*Command_BackupMade) isCommand_Body() {}
 
 func (*Command_BackupDestroyed) isCommand_Body() {}
+
+func (*Command_TablesWritten) isCommand_Body() {}
+
+func (*Command_TablesRemoved) isCommand_Body() {}
 
 // Redacted lists erasures whose text is gone from the state of all entities. The files of the nodes may still contain it.
 type Redacted struct {
@@ -418,7 +519,7 @@ type Redacted struct {
 
 func (x *Redacted) Reset() {
 	*x = Redacted{}
-	mi := &file_engine_msg_era_era_proto_msgTypes[4]
+	mi := &file_engine_msg_era_era_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -430,7 +531,7 @@ func (x *Redacted) String() string {
 func (*Redacted) ProtoMessage() {}
 
 func (x *Redacted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_era_era_proto_msgTypes[4]
+	mi := &file_engine_msg_era_era_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -443,7 +544,7 @@ func (x *Redacted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redacted.ProtoReflect.Descriptor instead.
 func (*Redacted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Redacted) GetErasures() []*Erasure {
@@ -465,7 +566,7 @@ type Checked struct {
 
 func (x *Checked) Reset() {
 	*x = Checked{}
-	mi := &file_engine_msg_era_era_proto_msgTypes[5]
+	mi := &file_engine_msg_era_era_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -477,7 +578,7 @@ func (x *Checked) String() string {
 func (*Checked) ProtoMessage() {}
 
 func (x *Checked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_era_era_proto_msgTypes[5]
+	mi := &file_engine_msg_era_era_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -490,7 +591,7 @@ func (x *Checked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Checked.ProtoReflect.Descriptor instead.
 func (*Checked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Checked) GetSeq() uint64 {
@@ -522,7 +623,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_era_era_proto_msgTypes[6]
+	mi := &file_engine_msg_era_era_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -534,7 +635,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_era_era_proto_msgTypes[6]
+	mi := &file_engine_msg_era_era_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -547,7 +648,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{7}
 }
 
 // Complete is the effect by which the register has its erasures completed (target: id.Receipt).
@@ -559,7 +660,7 @@ type Complete struct {
 
 func (x *Complete) Reset() {
 	*x = Complete{}
-	mi := &file_engine_msg_era_era_proto_msgTypes[7]
+	mi := &file_engine_msg_era_era_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -571,7 +672,7 @@ func (x *Complete) String() string {
 func (*Complete) ProtoMessage() {}
 
 func (x *Complete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_era_era_proto_msgTypes[7]
+	mi := &file_engine_msg_era_era_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -584,7 +685,7 @@ func (x *Complete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Complete.ProtoReflect.Descriptor instead.
 func (*Complete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{8}
 }
 
 type Event struct {
@@ -596,6 +697,8 @@ type Event struct {
 	//	*Event_Progressed
 	//	*Event_BackupMade
 	//	*Event_BackupDestroyed
+	//	*Event_TablesWritten
+	//	*Event_TablesRemoved
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -603,7 +706,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_era_era_proto_msgTypes[8]
+	mi := &file_engine_msg_era_era_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -615,7 +718,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_era_era_proto_msgTypes[8]
+	mi := &file_engine_msg_era_era_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -628,7 +731,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -683,6 +786,24 @@ func (x *Event) GetBackupDestroyed() *Backup {
 	return nil
 }
 
+func (x *Event) GetTablesWritten() *Tables {
+	if x != nil {
+		if x, ok := x.Body.(*Event_TablesWritten); ok {
+			return x.TablesWritten
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetTablesRemoved() *Tables {
+	if x != nil {
+		if x, ok := x.Body.(*Event_TablesRemoved); ok {
+			return x.TablesRemoved
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -707,6 +828,14 @@ type Event_BackupDestroyed struct {
 	BackupDestroyed *Backup `protobuf:"bytes,5,opt,name=backup_destroyed,json=backupDestroyed,proto3,oneof"`
 }
 
+type Event_TablesWritten struct {
+	TablesWritten *Tables `protobuf:"bytes,6,opt,name=tables_written,json=tablesWritten,proto3,oneof"`
+}
+
+type Event_TablesRemoved struct {
+	TablesRemoved *Tables `protobuf:"bytes,7,opt,name=tables_removed,json=tablesRemoved,proto3,oneof"`
+}
+
 func (*Event_Recorded) isEvent_Body() {}
 
 func (*Event_Redacted) isEvent_Body() {}
@@ -716,6 +845,10 @@ func (*Event_Progressed) isEvent_Body() {}
 func (*Event_BackupMade) isEvent_Body() {}
 
 func (*Event_BackupDestroyed) isEvent_Body() {}
+
+func (*Event_TablesWritten) isEvent_Body() {}
+
+func (*Event_TablesRemoved) isEvent_Body() {}
 
 // Progress is how far the nodes have purged their files.
 type Progress struct {
@@ -728,7 +861,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_engine_msg_era_era_proto_msgTypes[9]
+	mi := &file_engine_msg_era_era_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -740,7 +873,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_era_era_proto_msgTypes[9]
+	mi := &file_engine_msg_era_era_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -753,7 +886,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Progress) GetChecked() uint64 {
@@ -778,13 +911,14 @@ type Head struct {
 	Progress      *Progress              `protobuf:"bytes,3,opt,name=progress,proto3" json:"progress,omitempty"`
 	Backups       []*Backup              `protobuf:"bytes,4,rep,name=backups,proto3" json:"backups,omitempty"`    // oldest first
 	Repeated      int64                  `protobuf:"varint,5,opt,name=repeated,proto3" json:"repeated,omitempty"` // time of the newest erasure that was repeated after a restore, unix ms
+	Tables        []*Tables              `protobuf:"bytes,6,rep,name=tables,proto3" json:"tables,omitempty"`      // the one that was written longest ago first
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_era_era_proto_msgTypes[10]
+	mi := &file_engine_msg_era_era_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -796,7 +930,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_era_era_proto_msgTypes[10]
+	mi := &file_engine_msg_era_era_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -809,7 +943,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Head) GetSeq() uint64 {
@@ -847,6 +981,13 @@ func (x *Head) GetRepeated() int64 {
 	return 0
 }
 
+func (x *Head) GetTables() []*Tables {
+	if x != nil {
+		return x.Tables
+	}
+	return nil
+}
+
 // View is the register without the erasures that are redacted, which are in its events.
 type View struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -858,7 +999,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_era_era_proto_msgTypes[11]
+	mi := &file_engine_msg_era_era_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -870,7 +1011,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_era_era_proto_msgTypes[11]
+	mi := &file_engine_msg_era_era_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -883,7 +1024,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_era_era_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *View) GetHead() *Head {
@@ -921,19 +1062,26 @@ const file_engine_msg_era_era_proto_rawDesc = "" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x18\n" +
 	"\x04path\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x04path\x12\x10\n" +
 	"\x03log\x18\x04 \x01(\bR\x03log\x12\x14\n" +
-	"\x05until\x18\x05 \x01(\x03R\x05until\"\\\n" +
+	"\x05until\x18\x05 \x01(\x03R\x05until\"b\n" +
+	"\x06Tables\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
+	"\x04path\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04path\x12\x19\n" +
+	"\bfirst_at\x18\x03 \x01(\x03R\afirstAt\x12\x13\n" +
+	"\x05as_of\x18\x04 \x01(\x03R\x04asOf\"\\\n" +
 	"\x04Node\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x16\n" +
 	"\x06purged\x18\x03 \x01(\x04R\x06purged\x12\x12\n" +
-	"\x04left\x18\x04 \x01(\x04R\x04left\"\x9d\x02\n" +
+	"\x04left\x18\x04 \x01(\x04R\x04left\"\x97\x03\n" +
 	"\aCommand\x12-\n" +
 	"\x06record\x18\x01 \x01(\v2\x13.parley.era.ErasureH\x00R\x06record\x122\n" +
 	"\bredacted\x18\x02 \x01(\v2\x14.parley.era.RedactedH\x00R\bredacted\x12/\n" +
 	"\achecked\x18\x03 \x01(\v2\x13.parley.era.CheckedH\x00R\achecked\x125\n" +
 	"\vbackup_made\x18\x04 \x01(\v2\x12.parley.era.BackupH\x00R\n" +
 	"backupMade\x12?\n" +
-	"\x10backup_destroyed\x18\x05 \x01(\v2\x12.parley.era.BackupH\x00R\x0fbackupDestroyedB\x06\n" +
+	"\x10backup_destroyed\x18\x05 \x01(\v2\x12.parley.era.BackupH\x00R\x0fbackupDestroyed\x12;\n" +
+	"\x0etables_written\x18\x06 \x01(\v2\x12.parley.era.TablesH\x00R\rtablesWritten\x12;\n" +
+	"\x0etables_removed\x18\a \x01(\v2\x12.parley.era.TablesH\x00R\rtablesRemovedB\x06\n" +
 	"\x04body\";\n" +
 	"\bRedacted\x12/\n" +
 	"\berasures\x18\x01 \x03(\v2\x13.parley.era.ErasureR\berasures\"m\n" +
@@ -943,7 +1091,7 @@ const file_engine_msg_era_era_proto_rawDesc = "" +
 	"\awaiting\x18\x03 \x03(\v2\x10.parley.era.NodeR\awaiting\"\a\n" +
 	"\x05Reply\"\n" +
 	"\n" +
-	"\bComplete\"\xa5\x02\n" +
+	"\bComplete\"\x9f\x03\n" +
 	"\x05Event\x121\n" +
 	"\brecorded\x18\x01 \x01(\v2\x13.parley.era.ErasureH\x00R\brecorded\x121\n" +
 	"\bredacted\x18\x02 \x01(\v2\x13.parley.era.ErasureH\x00R\bredacted\x126\n" +
@@ -952,17 +1100,20 @@ const file_engine_msg_era_era_proto_rawDesc = "" +
 	"progressed\x125\n" +
 	"\vbackup_made\x18\x04 \x01(\v2\x12.parley.era.BackupH\x00R\n" +
 	"backupMade\x12?\n" +
-	"\x10backup_destroyed\x18\x05 \x01(\v2\x12.parley.era.BackupH\x00R\x0fbackupDestroyedB\x06\n" +
+	"\x10backup_destroyed\x18\x05 \x01(\v2\x12.parley.era.BackupH\x00R\x0fbackupDestroyed\x12;\n" +
+	"\x0etables_written\x18\x06 \x01(\v2\x12.parley.era.TablesH\x00R\rtablesWritten\x12;\n" +
+	"\x0etables_removed\x18\a \x01(\v2\x12.parley.era.TablesH\x00R\rtablesRemovedB\x06\n" +
 	"\x04body\"L\n" +
 	"\bProgress\x12\x18\n" +
 	"\achecked\x18\x01 \x01(\x04R\achecked\x12&\n" +
-	"\x05nodes\x18\x02 \x03(\v2\x10.parley.era.NodeR\x05nodes\"\xb0\x01\n" +
+	"\x05nodes\x18\x02 \x03(\v2\x10.parley.era.NodeR\x05nodes\"\xdc\x01\n" +
 	"\x04Head\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x1a\n" +
 	"\bredacted\x18\x02 \x01(\x04R\bredacted\x120\n" +
 	"\bprogress\x18\x03 \x01(\v2\x14.parley.era.ProgressR\bprogress\x12,\n" +
 	"\abackups\x18\x04 \x03(\v2\x12.parley.era.BackupR\abackups\x12\x1a\n" +
-	"\brepeated\x18\x05 \x01(\x03R\brepeated\"[\n" +
+	"\brepeated\x18\x05 \x01(\x03R\brepeated\x12*\n" +
+	"\x06tables\x18\x06 \x03(\v2\x12.parley.era.TablesR\x06tables\"[\n" +
 	"\x04View\x12$\n" +
 	"\x04head\x18\x01 \x01(\v2\x10.parley.era.HeadR\x04head\x12-\n" +
 	"\apending\x18\x02 \x03(\v2\x13.parley.era.ErasureR\apendingB\x17Z\x15parley/engine/msg/erab\x06proto3"
@@ -979,49 +1130,55 @@ func file_engine_msg_era_era_proto_rawDescGZIP() []byte {
 	return file_engine_msg_era_era_proto_rawDescData
 }
 
-var file_engine_msg_era_era_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
+var file_engine_msg_era_era_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_engine_msg_era_era_proto_goTypes = []any{
 	(*Erasure)(nil),        // 0: parley.era.Erasure
 	(*Backup)(nil),         // 1: parley.era.Backup
-	(*Node)(nil),           // 2: parley.era.Node
-	(*Command)(nil),        // 3: parley.era.Command
-	(*Redacted)(nil),       // 4: parley.era.Redacted
-	(*Checked)(nil),        // 5: parley.era.Checked
-	(*Reply)(nil),          // 6: parley.era.Reply
-	(*Complete)(nil),       // 7: parley.era.Complete
-	(*Event)(nil),          // 8: parley.era.Event
-	(*Progress)(nil),       // 9: parley.era.Progress
-	(*Head)(nil),           // 10: parley.era.Head
-	(*View)(nil),           // 11: parley.era.View
-	(conv.EraseWhy)(0),     // 12: parley.conv.EraseWhy
-	(*conv.Redaction)(nil), // 13: parley.conv.Redaction
+	(*Tables)(nil),         // 2: parley.era.Tables
+	(*Node)(nil),           // 3: parley.era.Node
+	(*Command)(nil),        // 4: parley.era.Command
+	(*Redacted)(nil),       // 5: parley.era.Redacted
+	(*Checked)(nil),        // 6: parley.era.Checked
+	(*Reply)(nil),          // 7: parley.era.Reply
+	(*Complete)(nil),       // 8: parley.era.Complete
+	(*Event)(nil),          // 9: parley.era.Event
+	(*Progress)(nil),       // 10: parley.era.Progress
+	(*Head)(nil),           // 11: parley.era.Head
+	(*View)(nil),           // 12: parley.era.View
+	(conv.EraseWhy)(0),     // 13: parley.conv.EraseWhy
+	(*conv.Redaction)(nil), // 14: parley.conv.Redaction
 }
 var file_engine_msg_era_era_proto_depIdxs = []int32{
-	12, // 0: parley.era.Erasure.why:type_name -> parley.conv.EraseWhy
-	13, // 1: parley.era.Erasure.redaction:type_name -> parley.conv.Redaction
+	13, // 0: parley.era.Erasure.why:type_name -> parley.conv.EraseWhy
+	14, // 1: parley.era.Erasure.redaction:type_name -> parley.conv.Redaction
 	0,  // 2: parley.era.Command.record:type_name -> parley.era.Erasure
-	4,  // 3: parley.era.Command.redacted:type_name -> parley.era.Redacted
-	5,  // 4: parley.era.Command.checked:type_name -> parley.era.Checked
+	5,  // 3: parley.era.Command.redacted:type_name -> parley.era.Redacted
+	6,  // 4: parley.era.Command.checked:type_name -> parley.era.Checked
 	1,  // 5: parley.era.Command.backup_made:type_name -> parley.era.Backup
 	1,  // 6: parley.era.Command.backup_destroyed:type_name -> parley.era.Backup
-	0,  // 7: parley.era.Redacted.erasures:type_name -> parley.era.Erasure
-	2,  // 8: parley.era.Checked.done:type_name -> parley.era.Node
-	2,  // 9: parley.era.Checked.waiting:type_name -> parley.era.Node
-	0,  // 10: parley.era.Event.recorded:type_name -> parley.era.Erasure
-	0,  // 11: parley.era.Event.redacted:type_name -> parley.era.Erasure
-	9,  // 12: parley.era.Event.progressed:type_name -> parley.era.Progress
-	1,  // 13: parley.era.Event.backup_made:type_name -> parley.era.Backup
-	1,  // 14: parley.era.Event.backup_destroyed:type_name -> parley.era.Backup
-	2,  // 15: parley.era.Progress.nodes:type_name -> parley.era.Node
-	9,  // 16: parley.era.Head.progress:type_name -> parley.era.Progress
-	1,  // 17: parley.era.Head.backups:type_name -> parley.era.Backup
-	10, // 18: parley.era.View.head:type_name -> parley.era.Head
-	0,  // 19: parley.era.View.pending:type_name -> parley.era.Erasure
-	20, // [20:20] is the sub-list for method output_type
-	20, // [20:20] is the sub-list for method input_type
-	20, // [20:20] is the sub-list for extension type_name
-	20, // [20:20] is the sub-list for extension extendee
-	0,  // [0:20] is the sub-list for field type_name
+	2,  // 7: parley.era.Command.tables_written:type_name -> parley.era.Tables
+	2,  // 8: parley.era.Command.tables_removed:type_name -> parley.era.Tables
+	0,  // 9: parley.era.Redacted.erasures:type_name -> parley.era.Erasure
+	3,  // 10: parley.era.Checked.done:type_name -> parley.era.Node
+	3,  // 11: parley.era.Checked.waiting:type_name -> parley.era.Node
+	0,  // 12: parley.era.Event.recorded:type_name -> parley.era.Erasure
+	0,  // 13: parley.era.Event.redacted:type_name -> parley.era.Erasure
+	10, // 14: parley.era.Event.progressed:type_name -> parley.era.Progress
+	1,  // 15: parley.era.Event.backup_made:type_name -> parley.era.Backup
+	1,  // 16: parley.era.Event.backup_destroyed:type_name -> parley.era.Backup
+	2,  // 17: parley.era.Event.tables_written:type_name -> parley.era.Tables
+	2,  // 18: parley.era.Event.tables_removed:type_name -> parley.era.Tables
+	3,  // 19: parley.era.Progress.nodes:type_name -> parley.era.Node
+	10, // 20: parley.era.Head.progress:type_name -> parley.era.Progress
+	1,  // 21: parley.era.Head.backups:type_name -> parley.era.Backup
+	2,  // 22: parley.era.Head.tables:type_name -> parley.era.Tables
+	11, // 23: parley.era.View.head:type_name -> parley.era.Head
+	0,  // 24: parley.era.View.pending:type_name -> parley.era.Erasure
+	25, // [25:25] is the sub-list for method output_type
+	25, // [25:25] is the sub-list for method input_type
+	25, // [25:25] is the sub-list for extension type_name
+	25, // [25:25] is the sub-list for extension extendee
+	0,  // [0:25] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_era_era_proto_init() }
@@ -1029,19 +1186,23 @@ func file_engine_msg_era_era_proto_init() {
 	if File_engine_msg_era_era_proto != nil {
 		return
 	}
-	file_engine_msg_era_era_proto_msgTypes[3].OneofWrappers = []any{
+	file_engine_msg_era_era_proto_msgTypes[4].OneofWrappers = []any{
 		(*Command_Record)(nil),
 		(*Command_Redacted)(nil),
 		(*Command_Checked)(nil),
 		(*Command_BackupMade)(nil),
 		(*Command_BackupDestroyed)(nil),
+		(*Command_TablesWritten)(nil),
+		(*Command_TablesRemoved)(nil),
 	}
-	file_engine_msg_era_era_proto_msgTypes[8].OneofWrappers = []any{
+	file_engine_msg_era_era_proto_msgTypes[9].OneofWrappers = []any{
 		(*Event_Recorded)(nil),
 		(*Event_Redacted)(nil),
 		(*Event_Progressed)(nil),
 		(*Event_BackupMade)(nil),
 		(*Event_BackupDestroyed)(nil),
+		(*Event_TablesWritten)(nil),
+		(*Event_TablesRemoved)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -1049,7 +1210,7 @@ func file_engine_msg_era_era_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_era_era_proto_rawDesc), len(file_engine_msg_era_era_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   12,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

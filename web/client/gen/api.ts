@@ -1018,6 +1018,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/export_tables": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return a page of the rows of parley tables that have changed. The audit log records the first page.
+         * @description Who: administrator (centre.export).
+         */
+        post: operations["export_tables"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/export_views": {
         parameters: {
             query?: never;
@@ -1537,6 +1557,26 @@ export interface paths {
          * @description Who: administrator (centre.import).
          */
         post: operations["lock_import"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/lock_tables": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take, renew or release the lock by which runs of parley tables take turns.
+         * @description Who: administrator (centre.export).
+         */
+        post: operations["lock_tables"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2474,6 +2514,26 @@ export interface paths {
          * @description Who: administrator (channel.use).
          */
         post: operations["receive"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/record_tables": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Record where tables are written, for the receipts of erasures.
+         * @description Who: administrator (centre.export).
+         */
+        post: operations["record_tables"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6393,6 +6453,8 @@ export interface components {
              * @description how many more there are
              */
             older_backups?: number;
+            /** @description destinations of parley tables that were written before */
+            tables?: components["schemas"]["TablesCopy"][];
             /**
              * @description deleted_before: the time to restore it was over
              * @enum {string}
@@ -7648,6 +7710,32 @@ export interface components {
         ExportPage: {
             /** @description next of the previous page */
             after?: string;
+        };
+        ExportTables: {
+            /** @description next of the previous page; the other fields are ignored then */
+            after?: string;
+            /** @description cursor of an earlier export: only conversations that have changed since; left out: all */
+            cursor?: string;
+            /** @description also names, addresses, and attributes of the types text and link */
+            personal?: boolean;
+            /**
+             * Format: int64
+             * @description the states of agents from this time on
+             */
+            states_since?: number;
+        };
+        ExportTablesOK: {
+            /** @description on the first and the last page */
+            centre?: components["schemas"]["TableCentre"];
+            /** @description one that changes during the export comes again, and the later row counts */
+            conversations?: components["schemas"]["TableConversation"][];
+            /** @description on the last page; valid for seven days */
+            cursor?: string;
+            /** @description the changes since the cursor are not known: begin again without one */
+            expired?: boolean;
+            /** @description left out: this is the last page */
+            next?: string;
+            states?: components["schemas"]["TableState"][];
         };
         ExportViewsOK: {
             /** @description left out: this is the last page */
@@ -9942,7 +10030,7 @@ export interface components {
         };
         LockImport: {
             release?: boolean;
-            /** @description up to 100 characters that no other import uses */
+            /** @description up to 100 characters that no other run uses */
             run: string;
         };
         LockImportOK: {
@@ -12221,6 +12309,19 @@ export interface components {
             /** @description the conversation that has the message */
             conv: string;
         };
+        RecordTables: {
+            /**
+             * Format: int64
+             * @description now of the first page of an export that is completely written; left out: one begins
+             */
+            as_of?: number;
+            /** @description up to 100 characters that identify the place under any path */
+            id?: string;
+            /** @description host and folder, or bucket and prefix; up to 400 bytes */
+            path: string;
+            /** @description the files at path were destroyed */
+            removed?: boolean;
+        };
         RecoveryCodesOK: {
             recovery_codes: string[];
         };
@@ -13649,6 +13750,136 @@ export interface components {
         };
         SummarizeOK: {
             text: string;
+        };
+        TableAgent: {
+            deactivated?: boolean;
+            id: string;
+            /** @description only with personal */
+            login?: string;
+            name: string;
+            /** @description their names */
+            teams?: string[];
+        };
+        TableAttribute: {
+            key: string;
+            /** @enum {string} */
+            type: "text" | "number" | "date" | "choice" | "checkbox" | "link";
+        };
+        TableCentre: {
+            /** @description by id */
+            agents?: components["schemas"]["TableAgent"][];
+            /** @description that the rows can have, also archived ones; by key */
+            attributes?: components["schemas"]["TableAttribute"][];
+            /** @description differs between centres, and stays after a restore */
+            id: string;
+            /** @description of queues, inboxes and labels, by id */
+            names: {
+                [key: string]: string;
+            };
+            /** Format: int64 */
+            now: number;
+            zone: string;
+        };
+        TableConversation: {
+            /** Format: int64 */
+            abandoned_ms?: number;
+            /** Format: int64 */
+            abandons?: number;
+            agent?: string;
+            /** Format: int64 */
+            answered_at?: number;
+            answered_in_time?: boolean;
+            attributes?: {
+                [key: string]: unknown;
+            };
+            /** Format: int64 */
+            bot_handovers?: number;
+            bot_rating?: string;
+            /** Format: int64 */
+            bot_resolutions?: number;
+            channel: string;
+            contact?: string;
+            deleted?: boolean;
+            /** @description only with personal */
+            email?: string;
+            /** Format: int64 */
+            ended_at?: number;
+            erased?: boolean;
+            first_queue?: string;
+            /** Format: int64 */
+            first_reply_at?: number;
+            /** Format: int64 */
+            first_reply_ms?: number;
+            id: string;
+            inbox: string;
+            kind: string;
+            labels?: string[];
+            language?: string;
+            /** Format: int64 */
+            messages?: number;
+            /** @description only with personal */
+            name?: string;
+            /** Format: int64 */
+            number: number;
+            parts?: components["schemas"]["TablePart"][];
+            priority: string;
+            queue: string;
+            /** Format: int64 */
+            rated_at?: number;
+            /** Format: int64 */
+            reopens?: number;
+            /** Format: int64 */
+            resolution_ms?: number;
+            /** Format: int64 */
+            started_at: number;
+            status: string;
+            /** Format: int64 */
+            targets_met?: number;
+            /** Format: int64 */
+            targets_missed?: number;
+            topic?: string;
+            /** Format: int64 */
+            wait_ms?: number;
+            wait_queue?: string;
+            work: components["schemas"]["TableWork"];
+        };
+        TablePart: {
+            agent: string;
+            /** Format: int64 */
+            assigned_at?: number;
+            queue: string;
+            /** Format: int64 */
+            released_at?: number;
+            work: components["schemas"]["TableWork"];
+        };
+        TableState: {
+            agent: string;
+            /** Format: int64 */
+            from: number;
+            reason?: string;
+            state: string;
+            /** Format: int64 */
+            until: number;
+        };
+        TableWork: {
+            /** Format: int64 */
+            assignments?: number;
+            /** Format: int64 */
+            handle_ms?: number;
+            rating?: string;
+            /** Format: int64 */
+            resolutions?: number;
+            /** Format: int64 */
+            response_ms?: number;
+            /** Format: int64 */
+            responses?: number;
+            /** Format: int64 */
+            transfers?: number;
+        };
+        TablesCopy: {
+            /** @description a later run has removed the data there */
+            erased: boolean;
+            path: string;
         };
         TargetResult: {
             /** @enum {string} */
@@ -15835,6 +16066,39 @@ export interface operations {
             default: components["responses"]["Failure"];
         };
     };
+    export_tables: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["ExportTables"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    /** @description It has the name of the file. */
+                    "Content-Disposition": string;
+                    /** @description How many conversations the file lacks, because the caller may not read them. */
+                    "Parley-Left-Out": number;
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ExportTablesOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
     export_views: {
         parameters: {
             query?: never;
@@ -16623,6 +16887,35 @@ export interface operations {
         };
     };
     lock_import: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LockImport"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LockImportOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    lock_tables: {
         parameters: {
             query?: never;
             header?: {
@@ -18073,6 +18366,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ReceiveOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    record_tables: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RecordTables"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
                 };
             };
             default: components["responses"]["Failure"];
