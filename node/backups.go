@@ -102,16 +102,16 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 	return nil
 }
 
-// acts reports whether this node does the work of the schedule. A restored centre does nothing during its pause, because it may be a copy
-// that has the settings of the original.
-func (s *backupSchedule) acts() bool {
-	leader, _ := s.node.replicas.Leader(0)
-	return leader == s.node.replicas.NodeID() && !s.node.Paused()
+// runsSchedules reports whether this node makes the scheduled backups and tables. A restored centre does nothing during its pause,
+// because it may be a copy that has the settings of the original.
+func (n *Node) runsSchedules() bool {
+	leader, _ := n.replicas.Leader(0)
+	return leader == n.replicas.NodeID() && !n.Paused()
 }
 
 // saveLastErasures updates the list of erasures when a single node stops, because no other node would.
 func (s *backupSchedule) saveLastErasures() {
-	if !s.acts() {
+	if !s.node.runsSchedules() {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
@@ -126,7 +126,7 @@ func (s *backupSchedule) repeat(ctx context.Context, poll polling, step func(con
 	n := s.node
 	for failures := 1; ; failures++ {
 		var err error
-		if s.acts() {
+		if s.node.runsSchedules() {
 			err = step(ctx)
 		}
 		wait := backoff.Delay(poll.interval, poll.longestRetry, failures)
@@ -148,7 +148,7 @@ func (s *backupSchedule) repeat(ctx context.Context, poll polling, step func(con
 
 // note is the warning about the steps that fail. It ends when another node takes over the schedule.
 func (s *backupSchedule) note() string {
-	if !s.acts() {
+	if !s.node.runsSchedules() {
 		return ""
 	}
 	var all []string

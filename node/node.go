@@ -79,6 +79,7 @@ type Node struct {
 	retention  sync.WaitGroup
 
 	stopBackups func()
+	stopTables  func()
 	stopShipper func()
 	cutter      *cut.Cutter                    // nil: this node is alone
 	shipper     atomic.Pointer[backup.Shipper] // nil without backup.continuous
@@ -102,6 +103,7 @@ const (
 func Start(ctx context.Context, o Options) (*Node, error) {
 	o.ensureDefaults()
 	n := &Node{opts: o, conf: o.Config, log: o.Logger, stopMail: func() {}, stopBackups: func() {}, stopShipper: func() {}, stopOps: func() error { return nil }}
+	n.stopTables = func() {}
 	var m *discovery
 	var err error
 	if o.Clustered {
@@ -190,6 +192,9 @@ func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *disc
 		return errors.Join(fmt.Errorf("repeat the erasures since the backup: %w", err), n.Stop())
 	}
 	if err := n.startBackups(registry); err != nil {
+		return errors.Join(err, n.Stop())
+	}
+	if err := n.startTables(); err != nil {
 		return errors.Join(err, n.Stop())
 	}
 	mux := http.NewServeMux()
@@ -420,6 +425,7 @@ func (n *Node) Stop() error {
 	}
 	n.checks.Drain("the node is stopping")
 	n.stopBackups()
+	n.stopTables()
 	n.admin.Close()
 	n.withdrawOperatorKey()
 	ctx, cancel := context.WithTimeout(context.Background(), stopWithin)

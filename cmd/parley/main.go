@@ -28,6 +28,7 @@ type cli struct {
 	Centre      centreCmd      `cmd:"" help:"Keep the queues, inboxes, agents and rules of a centre in YAML files."`
 	Export      exportCmd      `cmd:"" help:"Write the conversations, customers, files, articles and settings of a centre into a folder."`
 	Import      importCmd      `cmd:"" help:"Bring history into a centre: from an export, from Chatwoot or from Zendesk."`
+	Tables      tablesCmd      `cmd:"" help:"Write conversations, agents' parts in them and their states as Parquet or CSV files, by day."`
 	Cluster     clusterCmd     `cmd:"" help:"Manage the keys and nodes of a cluster."`
 	Backup      backupCmd      `cmd:"" help:"Create, check and list backups."`
 	Attachments attachmentsCmd `cmd:"" help:"Show where attachments are kept, and move them to an S3-compatible store."`

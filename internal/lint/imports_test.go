@@ -67,6 +67,7 @@ var owners = map[string][]string{
 	"google.golang.org/grpc":                {"cluster/link", "node/otlp"},
 	"go.opentelemetry.io":                   {"node/otlp"},
 	"github.com/minio/minio-go":             {"internal/objectstore"},
+	"github.com/parquet-go":                 {"node/tables"},
 	"github.com/jhillyerd/enmime":           {"integration/mail/receive"},
 	"github.com/microcosm-cc/bluemonday":    {"integration/mail/receive"},
 	"github.com/emersion":                   {"integration/mail"},

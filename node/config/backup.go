@@ -38,7 +38,7 @@ type Backup struct {
 	Continuous  bool     `yaml:"continuous" doc:"true: between the scheduled backups, all changes are written to backup.to within 5 seconds, so that parley restore --until can return to any moment."`
 }
 
-// timeOfDay is the layout of Backup.At.
+// timeOfDay is the layout of Backup.At and Tables.At.
 const timeOfDay = "15:04"
 
 // LastDue returns the latest time, not after now, at which a backup was due. b must be valid.

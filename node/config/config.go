@@ -35,6 +35,7 @@ type Config struct {
 	S3           S3          `yaml:"s3"`
 	Attachments  Attachments `yaml:"attachments"`
 	Backup       Backup      `yaml:"backup"`
+	Tables       Tables      `yaml:"tables"`
 	Log          Log         `yaml:"log"`
 	Limits       Limits      `yaml:"limits"`
 }
@@ -107,6 +108,7 @@ func Default() Config {
 		Peers:        Peers{Bind: "127.0.0.1", GossipPort: 7946, LinkPort: 7947, ReplaceIn: Duration(time.Minute), SlowRoundTrip: Duration(50 * time.Millisecond)},
 		S3:           S3{PathStyle: "auto", Credentials: "keys", SSE: "none", Timeout: Duration(30 * time.Second)},
 		Backup:       Backup{Every: Duration(24 * time.Hour), At: "00:00"},
+		Tables:       Tables{At: "01:00", Format: "parquet"},
 		Log:          Log{Level: "info", Format: "auto"},
 		Limits: Limits{
 			Frame:        64 * KiB,

@@ -91,6 +91,7 @@ func (c Config) Validate() error {
 	c.S3.validate(add)
 	c.Attachments.validate(add)
 	c.Backup.validate(add)
+	c.Tables.validate(c.Backup.To, add)
 	if c.Limits.Dead <= c.Limits.Ping {
 		add("limits.dead", "%s is not more than limits.ping, %s", c.Limits.Dead, c.Limits.Ping)
 	}
