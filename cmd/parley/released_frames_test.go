@@ -61,13 +61,24 @@ func clientsAreServed(t *testing.T, of releasedProgram) {
 			r := &replay{t: t, base: n.at.URL, same: map[string]string{}, conns: map[int]*replayed{}, then: then, now: now, missing: map[string]bool{}}
 			r.greet(n.at.Demo)
 			r.links(n.at.Demo)
-			for _, one := range readRun(t, of.file(run.file)) {
+			for _, one := range restoreAfterHidden(readRun(t, of.file(run.file))) {
 				r.step(one)
 			}
 			n.stop(t)
 		})
 	}
 	now.compare(t, then)
+}
+
+// restoreAfterHidden moves the request that restores a deleted conversation behind the push that hides it. The server
+// sends that push only if the conversation is still deleted, and a recorded client may not have waited for it.
+func restoreAfterHidden(run []recorded) []recorded {
+	restore := slices.IndexFunc(run, func(one recorded) bool { return path.Base(one.Path) == "restore" })
+	hidden := slices.IndexFunc(run, func(one recorded) bool { return bytes.Contains(one.Frame, []byte(`"ev":"hidden"`)) })
+	if restore < 0 || hidden < restore {
+		return run
+	}
+	return slices.Concat(run[:restore], run[restore+1:hidden+1], run[restore:restore+1], run[hidden+1:])
 }
 
 // replay sends recorded frames to the current server. It learns the identifiers and tokens that the server creates from its
@@ -261,6 +272,10 @@ func (r *replay) expect(one recorded) {
 	c := r.conns[one.Conn]
 	var want client.Frame
 	do(r.t, json.Unmarshal(one.Frame, &want))
+	if want.Ev == "row" {
+		r.row(c, want)
+		return
+	}
 	if want.Re == 0 && want.Seq == 0 {
 		r.push(c, want)
 		return
@@ -286,6 +301,28 @@ func (r *replay) expect(one recorded) {
 	case want.Error == nil && !fromIndex[c.sent[want.Re]]:
 		r.learn(c.role+" answer to "+c.sent[want.Re], want.OK, got.OK)
 	}
+}
+
+// row waits for the push that tells an agent of an offer or an assignment. Each one is awaited, because events are sent
+// only after it. If the next request ended the agent's work first, neither the row nor those events would be sent.
+func (r *replay) row(c *replayed, want client.Frame) {
+	r.t.Helper()
+	route := func(f client.Frame) string {
+		var body struct{ Row struct{ Route string } }
+		do(r.t, json.Unmarshal(f.Body, &body))
+		return body.Row.Route
+	}
+	conv := r.same[want.Conv] // empty if the row was recorded before the answer to start
+	got, err := c.next(func(f client.Frame) bool {
+		return f.Ev == "row" && (conv == "" || f.Conv == conv) && route(f) == route(want)
+	})
+	if err != nil {
+		r.t.Fatalf("%s row %s: %v", c.role, want.Body, err)
+	}
+	what := c.role + " push row"
+	r.then.add(what, want.Body)
+	r.now.add(what, got.Body)
+	pair(r.same, decoded(want.Body), decoded(got.Body))
 }
 
 // push waits for pushes of a kind until they have had every field of the recorded one. A push replaces the previous one, so
