@@ -90,6 +90,21 @@ test('ci: typed in a hurry, a short name is inserted before it can be sent, with
   await one.leave();
 });
 
+test('Enter after a short name is not lost while the code of the canned responses is loading', async () => {
+  const one = await place.open(talk('anna'), { before: (s) => put(s.centre.agents.Marta, 'hello', 'Good morning') });
+  let load;
+  const loading = new Promise((resolve) => (load = resolve));
+  await one.page.route('**/InsertLists-*.js', (route) => loading.then(() => route.continue()));
+  await one.page.reload({ waitUntil: 'commit' });
+  await one.box.pressSequentially('/hello');
+  await one.page.getByText('Draft saved').waitFor(); // the last change that renders the composer
+  await one.box.press('Enter');
+  load();
+  await until(async () => (await one.box.inputValue()) === 'Good morning', 'inserted');
+  assert.deepEqual(one.line.sent('send'), []);
+  await one.leave();
+});
+
 test('arrows, Tab and Escape; a response is written and changed where it is needed', async () => {
   const evil = '<img src=x onerror=alert(1)><script>alert(2)</script>';
   const one = await place.open(talk('anna'), {

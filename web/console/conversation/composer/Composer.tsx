@@ -323,7 +323,7 @@ export function Composer({ row, own, ref }: Props) {
             note={note}
             box={box}
             draft={draft}
-            early={early.current}
+            early={early}
             sheet={canned}
             setSheet={setCanned}
           />

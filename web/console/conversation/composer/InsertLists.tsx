@@ -52,8 +52,11 @@ interface Props {
   box: RefObject<HTMLTextAreaElement | null>;
   draft: Draft;
   ref: RefObject<Inserts | null>;
-  /** Enter was pressed after a slash and a word before this module was loaded. */
-  early: boolean;
+  /**
+   * Whether Enter was pressed after a slash and a word before this module was loaded. It is a ref, because the key
+   * does not render the composer again.
+   */
+  early: RefObject<boolean>;
   /** Whether the sheet with all canned responses is open. */
   sheet: boolean;
   setSheet: (open: boolean) => void;
@@ -174,7 +177,7 @@ function listOf(live: Live): CannedList {
 const SHOWN = 50;
 
 /** The canned responses that match a slash and a word. */
-function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: Draft, early: boolean) {
+function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: Draft, early: RefObject<boolean>) {
   const live = useLive();
   const id = useId();
   const scope = useScope();
@@ -264,7 +267,7 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
     ); // the next Enter sends the text as typed
   };
   const handleEarlyEnter = useEffectEvent(() => {
-    const of = early && word();
+    const of = early.current && word();
     if (of) hurry(of);
   });
   useEffect(() => handleEarlyEnter(), []);
