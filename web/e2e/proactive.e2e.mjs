@@ -82,7 +82,7 @@ test('who has a conversation is not asked to begin one', async () => {
   const priya = await place.visitor();
   await priya.open();
   await priya.begin({ name: 'Priya', email: 'priya@example.org', text: 'Hello' });
-  // The chat tells its page when the server has it.
+  // The page is told when the message is sent. If the server has not got it yet, the next page sends it again.
   await priya.page.waitForFunction(() => Object.values(localStorage).some((kept) => kept.includes('"known":true')));
   await again(priya);
   assert.equal(await card(priya).count(), 0);

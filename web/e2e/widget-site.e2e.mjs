@@ -43,10 +43,17 @@ async function begin(anna, text) {
   return until(find, 'the conversation');
 }
 
+/** Waits until the cookie of the site says that the next page has to load the chat. */
+function remembered(anna) {
+  const known = ({ value }) => JSON.parse(decodeURIComponent(value)).known;
+  return until(async () => (await anna.context.cookies()).some(known), 'the cookie');
+}
+
 test('ci: an answer is announced on another subdomain, and a logout there holds for both', async () => {
   const anna = await visit('Shop', 'data-cookie-domain="shop.localhost"');
   assert.deepEqual(await anna.context.cookies(), []);
   const { conv } = await begin(anna, 'Is the tent warm?');
+  await remembered(anna);
   await anna.page.goto(site('app'));
   await replyAsProgram(place.demo, admin, conv, 'Down to minus five');
   await anna.page.getByRole('button', { name: 'Open chat, 1 new message' }).waitFor();
@@ -61,6 +68,30 @@ test('ci: an answer is announced on another subdomain, and a logout there holds 
   await anna.page.goto(site('www'));
   await anna.page.evaluate(() => window.$parley.open());
   await anna.frame.getByRole('button', { name: 'Start the chat' }).waitFor();
+});
+
+test('an answer is announced to a visitor who left the page before the server confirmed her first message', async () => {
+  const anna = await visit('Shop', 'data-cookie-domain="shop.localhost"');
+  let started = false;
+  await anna.context.routeWebSocket(/\/ws\b/, (page) => {
+    const gateway = page.connectToServer();
+    const onFirstPage = anna.page.url() === site('www');
+    page.onMessage((text) => {
+      started ||= JSON.parse(text).cmd === 'start';
+      gateway.send(text);
+    });
+    gateway.onMessage((text) => {
+      if (!started || !onFirstPage) page.send(text);
+    });
+  });
+  await anna.page.reload();
+  const { conv } = await begin(anna, 'Is the tent dry?');
+  await remembered(anna);
+  await anna.page.goto(site('app'));
+  await replyAsProgram(place.demo, admin, conv, 'In any rain');
+  await anna.page.getByRole('button', { name: 'Open chat, 1 new message' }).click();
+  await anna.line('In any rain').waitFor();
+  assert.deepEqual(await anna.lines(), ['Is the tent dry?', 'In any rain']);
 });
 
 test('ci: the script of another inbox replaces the chat', async () => {

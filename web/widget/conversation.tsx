@@ -97,7 +97,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
   /** Saves the conversation as a text file. If older messages cannot be loaded, it contains the ones that are. */
   async function keep(): Promise<void> {
     const { transcript } = await import('./transcript');
-    const events = await session.whole().catch(() => session.thread?.events ?? []);
+    const events = (await session.thread?.whole().catch(() => session.thread?.events)) ?? [];
     const shown = lines({
       events,
       echoes: [],

@@ -56,6 +56,15 @@ async function load(origin: string, site: Remembered, store: Store, on = true, l
       world.peer.say({ ev: 'started', conv: 'cnv_1', seq: 1, at: 1, body: { number: 1 } });
       await settle();
     },
+    /** Sends the first message, and returns the function with which the server answers it. */
+    async begin() {
+      session.begin({ name: '', email: '' }, 'Hello');
+      await settle();
+      const { id } = world.peer.of('start')[0]!;
+      return (answer: object) => (world.peer.say({ re: id, ...answer }), settle());
+    },
+    /** What the loader was told last; it decides where the inbox does not remember visitors. */
+    known: () => told.flatMap((message) => (message.parley === 'known' ? [message.known] : [])).at(-1),
     async signIn() {
       post({ parley: 'user', user: { id: 'u-1', token: TOKEN } });
       await settle();
@@ -82,6 +91,18 @@ test('a visitor is the same after the browser has lost the storage of the frame'
   expect((await load(WWW, site, store)).secret).toBe(secret);
   expect((await load(WWW, site, store)).secret).toBe(secret);
   expect((await load(APP, site, store)).secret, 'with a cookie').toBe(secret);
+});
+
+test.each([
+  { name: 'accepts', answer: { ok: { conv: 'cnv_1', number: 1, seq: 2, at: 1 } }, want: true },
+  { name: 'refuses', answer: { error: { code: 'banned', message: 'Banned' } }, want: false },
+])('the page knows of a first message at once, and whether the server $name it', async ({ answer, want }) => {
+  const site: Remembered = {};
+  const page = await load(WWW, site, memory());
+  const respond = await page.begin();
+  expect([site.known, page.known()]).toEqual([true, true]);
+  await respond(answer);
+  expect([site.known, page.known()]).toEqual([want, want]);
 });
 
 test('without storage in the frame, a visitor is remembered only by the page or by a sign-in', async () => {

@@ -129,7 +129,7 @@ export function remember(session: Session, key: string, store: Store, offered = 
 
   function update(): void {
     if (ended || !session.inbox || host.hosted) return;
-    const known = session.convs.some((c) => c.status !== 'closed');
+    const { known } = session;
     const shared = visitor.get('shared');
     if (!session.inbox.remember_on_site) {
       if (shared === RESTORED && !session.signedIn) return session.logout();

@@ -248,6 +248,14 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     return waitWords(this.place, formerAgent(this.thread?.events ?? []));
   }
 
+  /**
+   * Whether the next page loads the chat at once. A first message counts from the moment it is sent, because the
+   * visitor may leave the page before the server answers.
+   */
+  get known(): boolean {
+    return this.outbox.of(NEW).length > 0 || this.#echoes.length > 0 || this.convs.some((c) => c.status !== 'closed');
+  }
+
   get unread(): number {
     return this.convs.reduce((sum, c) => sum + (c.unread ?? 0), 0);
   }
@@ -384,11 +392,6 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     this.rated = this.conv.conv;
     await this.connection.call('rate', { conv: this.conv.conv, score, ...(comment && { comment }) });
     this.#tellEvent('rating_submitted', { score });
-  }
-
-  /** Returns all events of the current conversation, loading older ones as needed. Errors: Refusal. */
-  async whole(): Promise<readonly Event[]> {
-    return this.thread?.whole() ?? [];
   }
 
   /** Loads the previous page of events. Errors are not reported here; the connection strip shows them. */
@@ -530,6 +533,7 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     });
     outbox.on('change', () => {
       this.#refused();
+      this.#tellHost();
       this.#change();
     });
     outbox.on('sent', (sent) => this.#sent(sent));
@@ -766,7 +770,6 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
       this.current = conv;
       this.#load(conv);
     }
-    this.#tellHost();
   }
 
   /**
@@ -883,12 +886,7 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     const unread = this.host.mode.open ? 0 : this.unread;
     this.host.say({ parley: 'unread', count: unread, words: unread > 0 ? count('newMessages', unread) : '' });
     // Before hello the conversations are not known, and the page remembers what it is sent.
-    if (this.#started)
-      this.host.say({
-        parley: 'known',
-        known: this.convs.some((c) => c.status !== 'closed'),
-        brand: this.inbox?.brand,
-      });
+    if (this.#started) this.host.say({ parley: 'known', known: this.known, brand: this.inbox?.brand });
     const last = this.convs[0];
     const status = statusOf(last);
     this.host.say({
