@@ -29,6 +29,7 @@ passed=0
 failed=()
 took=()
 left_out=
+browser_failures=
 
 # part NAME COMMAND... runs one part of a check and records its result and its time. A failure does not end the script.
 part() {
@@ -46,6 +47,7 @@ part() {
 # summary NAME prints the time of each part and counts the results in its last line. It returns 1 if a part has failed.
 summary() {
   [ ${#took[@]} -eq 0 ] || printf '%s\n' "${took[@]}"
+  [ -z "$browser_failures" ] || printf '%s' "$browser_failures" # again, because often only the end of a log is kept
   [ ${#failed[@]} -eq 0 ] || printf 'failed: %s\n' "${failed[@]}"
   echo "$1: $passed passed, ${#failed[@]} failed, $SECONDS s$left_out"
   [ ${#failed[@]} -eq 0 ]
@@ -55,7 +57,11 @@ summary() {
 browser_part() {
   if CHROMIUM=$(browser); then
     export CHROMIUM
-    part "$1" npm --prefix web run --silent e2e -- "${@:2}"
+    local file
+    file=$(mktemp)
+    part "$1" env FAILURES_FILE="$file" npm --prefix web run --silent e2e -- "${@:2}"
+    [ ! -s "$file" ] || browser_failures+=$(<"$file")$'\n'
+    rm "$file"
   else
     left_out+="; browser tests left out: no Chromium found (set CHROMIUM to its path)"
     [ -z "${CI:-}" ] || failed+=("$1: no browser found, and CI is set")

@@ -1,7 +1,7 @@
 // Builds the programs once and runs *.e2e.mjs against them in a real Chromium. The last line counts the results.
 //
 // Usage: run.mjs [everyday | ci | proofs-1 | proofs-2 | proofs-3 | all] [part of a file's name]... [--name pattern of titles]
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { run } from 'node:test';
@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { writeBatches } from './lib/batch.mjs';
 import { build } from './lib/build.mjs';
+import { describeFailure } from './lib/failures.mjs';
 import { rounds } from './lib/levels.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -22,7 +23,8 @@ const sources = Object.fromEntries(
 const built = build();
 const batches = mkdtempSync(join(tmpdir(), 'parley-batches-'));
 
-const counts = { passed: 0, failed: 0, skipped: 0 };
+const counts = { passed: 0, skipped: 0 };
+const failures = [];
 /** Milliseconds by file. */
 const took = new Map();
 
@@ -44,8 +46,9 @@ async function* counted(events) {
       const { type: kind, error, duration_ms: ms } = data.details;
       if (kind === 'suite') took.set(data.name, (took.get(data.name) ?? 0) + ms);
       // A file counts only if it fails outside its tests, as in a hook.
-      if (type === 'test:fail') counts.failed += error.failureType === 'subtestsFailed' ? 0 : 1;
-      else if (kind !== 'suite') counts[(data.skip ?? data.todo) === undefined ? 'passed' : 'skipped'] += 1;
+      if (type === 'test:fail') {
+        if (error.failureType !== 'subtestsFailed') failures.push(describeFailure(data.name, error));
+      } else if (kind !== 'suite') counts[(data.skip ?? data.todo) === undefined ? 'passed' : 'skipped'] += 1;
     }
     yield event;
   }
@@ -73,7 +76,12 @@ const slowest = [...took].sort((a, b) => b[1] - a[1]).slice(0, 30);
 console.log(
   `slowest files: ${slowest.map(([name, ms]) => `${basename(name, '.e2e.mjs')} ${Math.round(ms / 1000)} s`).join(', ')}`,
 );
+if (failures.length > 0) {
+  const text = `failed in the browser:\n${failures.join('')}`;
+  process.stdout.write(text);
+  if (process.env.FAILURES_FILE) appendFileSync(process.env.FAILURES_FILE, text);
+}
 console.log(
-  `browser: ${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped, ${Math.round(process.uptime())} s`,
+  `browser: ${counts.passed} passed, ${failures.length} failed, ${counts.skipped} skipped, ${Math.round(process.uptime())} s`,
 );
-process.exitCode = counts.failed + counts.skipped > 0 || counts.passed === 0 ? 1 : 0;
+process.exitCode = failures.length + counts.skipped > 0 || counts.passed === 0 ? 1 : 0;
