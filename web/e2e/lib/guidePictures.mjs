@@ -54,6 +54,20 @@ export async function guideScene(place) {
 }
 
 /**
+ * Opens the overview of last week, once the index has the whole history.
+ * @param {Scene} scene
+ */
+async function lastWeek({ open }, more = '') {
+  let page;
+  await until(async () => {
+    page = await open(`/reports?period=last_week${more}`, 'Durations are medians.');
+    return (await page.getByText('Part of the cluster did not answer').count()) === 0;
+  }, 'the index has the whole history');
+  await page.locator('.ov-heat tbody tr').first().waitFor();
+  return page;
+}
+
+/**
  * Each function brings up the state of the picture with its name, and returns the page that shows it.
  * @type {Record<string, (scene: Scene) => Promise<Page>>}
  */
@@ -108,13 +122,19 @@ export const GUIDE_PICTURES = {
     await page.getByText('Meet all conditions').waitFor();
     return page;
   },
-  async reports({ open }) {
-    let page;
-    await until(async () => {
-      page = await open('/reports', 'Durations are medians.');
-      return (await page.getByText('Part of the cluster did not answer').count()) === 0;
-    }, 'the index has the whole history');
-    await page.locator('.ov-heat tbody tr').first().waitFor();
+  reports: lastWeek,
+  async reasons(scene) {
+    const page = await lastWeek(scene);
+    const card = page.getByRole('region', { name: /^Conversations by/ });
+    await card.getByRole('button', { name: 'Change', exact: true }).click();
+    await card.evaluate((element) => element.scrollIntoView());
+    return page;
+  },
+  async coaching(scene) {
+    const page = await lastWeek(scene, '&sort_agent=satisfaction');
+    const worst = page.getByRole('region', { name: 'Agents' }).locator('tbody tr').first();
+    await worst.locator('[data-of=Satisfaction] a').click();
+    await page.locator('.rep-behind li').first().waitFor();
     return page;
   },
   async conversations({ open }) {
