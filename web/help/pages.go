@@ -8,8 +8,8 @@ var folders = []struct {
 }{
 	{"start", "Start", []string{index, "tour", "install", "limitations"}},
 	{"guides", "Guides", []string{
-		"agents", "supervisors", "administration", "brands", "automation", "assistant", "finding-articles", "email", "whatsapp", "simulation",
-		"sign-in", "roles", "privacy", "redaction", "changing-settings", "centre-files", "moving", "chatwoot-zendesk",
+		"agents", "supervisors", "administration", "brands", "automation", "assistant", "finding-articles", "email", "whatsapp", "simulation", "staffing",
+		"sign-in", "roles", "privacy", "redaction", "changing-settings", "centre-files", "moving", "chatwoot-zendesk", "tables",
 	}},
 	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "go-client", "webhooks", "bots", "channels", "panels"}},
 	{"operate", "Operate", []string{
@@ -18,7 +18,7 @@ var folders = []struct {
 	}},
 	{"reference", "Reference", []string{
 		"settings", "rule-fields", "reports", "csv", "mail", "simulate", "export-format", "import-fields",
-		"configuration", "performance",
+		"tables", "configuration", "performance",
 	}},
 	{"internals", "Internals", []string{"architecture", "development", "rules", "formats", "fault-tests", "benchmarks"}},
 }
