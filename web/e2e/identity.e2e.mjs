@@ -59,6 +59,7 @@ test('ci: the conversation follows a signed-in customer from one browser to anot
   await agent.line('Now I write on my phone').waitFor();
   await agent.page.locator('.thead .sub', { hasText: 'Verified' }).waitFor();
   await agent.page.getByRole('link', { name: 'Customers' }).click();
-  await agent.page.getByRole('link', { name: /Anna/ }).first().click();
+  // The list of conversations has her name too, and stays until the next page is rendered.
+  await agent.page.getByRole('region', { name: 'Customers' }).getByRole('link', { name: /Anna/ }).first().click();
   await agent.page.getByRole('region', { name: 'About the customer' }).getByText('u-1842').waitFor();
 });
