@@ -65,6 +65,7 @@ type HistoryReport struct {
 	IndexBytes map[string]int64      `json:"index_bytes"` // of the files of each index, after a stop
 	Loads      []LoadTimes           `json:"report_loads"`
 	Rush       *OverviewRush         `json:"overview_rush,omitempty"`
+	DuckDB     *DuckDBReport         `json:"duckdb,omitempty"`
 }
 
 // HistoryStart is the start of a node, in seconds.
@@ -329,6 +330,7 @@ func (r *HistoryReport) Write(w io.Writer) {
 		l.write(w)
 	}
 	r.Rush.write(w)
+	r.DuckDB.write(w)
 	if r.OK() {
 		fmt.Fprintf(w, "  each kind of page takes less than %.0f ms at the 99th percentile, and each report and each list that reads the whole history less than %.0f ms\n", HistoryTarget, ReportTarget)
 	}

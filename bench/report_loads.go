@@ -23,7 +23,7 @@ type ReportLoad struct {
 	target      float64                              // of the last answer in milliseconds; 0 = none
 }
 
-// The names of some loads.
+// The names of the loads that are also measured with DuckDB.
 const (
 	shareByQueue  = "share by queue"
 	medianByAgent = "median by agent"

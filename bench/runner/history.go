@@ -26,6 +26,7 @@ type HistoryOptions struct {
 	NodeOptions func(config.Config) (node.Options, error) // without listeners
 	Seed        func(context.Context, *node.Node) error   // configures an empty centre
 	Supervisor  id.ID                                     // of that centre; sends the queries
+	DuckDB      string                                    // path of that program; empty: it is not measured
 
 	// Batches returns what stores the events of a new entity together with its state.
 	Batches func(id.Ref, *entity.Type, []event.Event) ([]*journal.Batch, error)
@@ -33,11 +34,15 @@ type HistoryOptions struct {
 
 // History writes past conversations, and measures queries about them and the starts of their node. It has one round.
 func (r Runner) History(ctx context.Context, run bench.History, h HistoryOptions) (report HistoryReport, err error) {
+	var admins []string
 	if _, err := h.serve(ctx, h.Dir, !h.Again, run, func(n *node.Node, served bench.History) (err error) {
 		if report, err = r.measureHistory(ctx, n, served, h); err != nil {
 			return err
 		}
 		run.Scope = bench.ScopeOf(n.Core().Actors.Config(), report.Period)
+		if admins, err = signInAll(ctx, n, centre.Role_ADMINISTRATOR); err != nil {
+			return err
+		}
 		run.Supervisors, err = signInAll(ctx, n, centre.Role_SUPERVISOR)
 		return err
 	}); err != nil {
@@ -54,6 +59,11 @@ func (r Runner) History(ctx context.Context, run bench.History, h HistoryOptions
 	}
 	if err := r.measureReports(ctx, h.Dir, run, report.HistoryReport); err != nil {
 		return report, err
+	}
+	if h.DuckDB != "" && run.Scope.HasReason {
+		if report.DuckDB, err = r.measureDuckDB(ctx, h, run, admins[0]); err != nil {
+			return report, err
+		}
 	}
 	whole, err := r.footprint(ctx, h.Dir, run)
 	if err != nil {

@@ -2,16 +2,20 @@ package runner
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"time"
 
 	"parley/bench"
 	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/node"
+	"parley/node/datadir"
 )
 
 // signIn returns a token of a person, which stays valid after a restart.
@@ -67,6 +71,39 @@ func (r Runner) whileServing(ctx context.Context, dir string, run bench.History,
 	defer server.stop()
 	run.URL = server.URL
 	return server.During(ctx, func(ctx context.Context) error { return use(ctx, server, run) })
+}
+
+// measureDuckDB writes the tables to a temporary folder with an administrator's token, and queries them after the server
+// has stopped.
+func (r Runner) measureDuckDB(ctx context.Context, h HistoryOptions, run bench.History, admin string) (_ *bench.DuckDBReport, err error) {
+	tables, remove, err := datadir.Temporary()
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, remove()) }()
+	self, err := os.Executable()
+	if err != nil {
+		return nil, err
+	}
+	run.Progress("writing the tables", 0, 0)
+	var took time.Duration
+	if err := r.whileServing(ctx, h.Dir, run, func(ctx context.Context, server *child, _ bench.History) error {
+		p := exec.CommandContext(ctx, self, "tables", "--url", server.URL, "--to", tables)
+		p.Stderr, p.Env = r.Stderr, append(os.Environ(), "PARLEY_TOKEN="+admin)
+		began := time.Now()
+		err := p.Run()
+		took = time.Since(began)
+		return err
+	}); err != nil {
+		return nil, fmt.Errorf("write the tables: %w", err)
+	}
+	report, err := run.MeasureDuckDB(ctx, h.DuckDB, tables)
+	if err != nil {
+		return nil, err
+	}
+	report.TablesSeconds = took.Seconds()
+	report.TablesBytes, err = folderBytes(tables)
+	return report, err
 }
 
 // indexBytes returns the size of each index of a stopped node.

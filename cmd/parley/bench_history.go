@@ -1,10 +1,12 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -27,6 +29,7 @@ type benchHistoryCmd struct {
 	Data          string `help:"New data folder for the conversations, which is kept and can be served. Default: a temporary one." placeholder:"DIR"`
 	Again         bool   `help:"Measure the folder of an earlier run, given with --data and the same --conversations, and write no conversations."`
 	Corpus        string `help:"Dialogues that contain the messages, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
+	DuckDB        string `name:"duckdb" help:"The program DuckDB, which is measured on the tables of the same conversations, or none. Default: duckdb, if it is on the PATH." placeholder:"PROGRAM"`
 	reportFlags
 }
 
@@ -41,6 +44,10 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	corpus, err := bench.Corpus(c.Corpus)
+	if err != nil {
+		return err
+	}
+	duckDB, err := c.findDuckDB()
 	if err != nil {
 		return err
 	}
@@ -59,7 +66,7 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 		Settings: bench.Settings{Corpus: c.Corpus, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err),
 	}
 	report, err := runner.Runner{Profile: c.Profile, Stderr: s.Err}.History(ctx, run, runner.HistoryOptions{
-		Dir: dir, Again: c.Again, Supervisor: demo.People[2].ID, Batches: entityactor.Batches,
+		Dir: dir, Again: c.Again, Supervisor: demo.People[2].ID, DuckDB: duckDB, Batches: entityactor.Batches,
 		Seed: func(ctx context.Context, n *node.Node) error {
 			run.Progress("creating the centre", 0, 0)
 			return seedLarge(ctx, n.Core().Actors, large)
@@ -94,6 +101,18 @@ func seedLarge(ctx context.Context, to demo.Asker, large bench.LargeCentre) erro
 		}
 	}
 	return nil
+}
+
+// findDuckDB returns the absolute path of the program, or an empty text if it is not to be measured.
+func (c *benchHistoryCmd) findDuckDB() (string, error) {
+	path, err := exec.LookPath(cmp.Or(c.DuckDB, "duckdb"))
+	switch {
+	case c.DuckDB == "none", c.DuckDB == "" && err != nil:
+		return "", nil
+	case err != nil:
+		return "", usageError{fmt.Errorf("bench history: --duckdb: %w", err)}
+	}
+	return filepath.Abs(path)
 }
 
 // folder returns the data folder, and what removes it if it is a temporary one.

@@ -87,7 +87,7 @@ func startBusyCentre(b *testing.B) *busyCentre {
 	ctx, dir := b.Context(), *queriesData
 	if dir == "" {
 		dir = b.TempDir()
-		out, err := exec.Command("parley", "bench", "history", "--conversations", strconv.Itoa(*queriesPast), "--corpus="+*queriesCorpus, "--queries", "1", "--data", dir).CombinedOutput()
+		out, err := exec.Command("parley", "bench", "history", "--conversations", strconv.Itoa(*queriesPast), "--corpus="+*queriesCorpus, "--queries", "1", "--duckdb=none", "--data", dir).CombinedOutput()
 		if err != nil { // also if it has only missed its own target
 			b.Logf("%s", out)
 		}

@@ -21,7 +21,7 @@ before(async () => {
   await once(
     spawn(
       process.env.PARLEY_BINARY,
-      ['bench', 'history', '--conversations', String(CONVERSATIONS), '--queries', '1', '--data', data],
+      ['bench', 'history', '--conversations', String(CONVERSATIONS), '--queries', '1', '--duckdb=none', '--data', data],
       { stdio: 'ignore' },
     ),
     'exit',
