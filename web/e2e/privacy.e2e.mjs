@@ -210,7 +210,7 @@ test('the audit log has the erasures, and a look at a customer’s page opens no
   await shoot('audit', admin.page);
 });
 
-test('a receipt names nodes and backups, and follows the erasure to its end', async () => {
+test('a receipt names nodes, backups and tables, and follows the erasure to its end', async () => {
   const at = one.centre.now() - 86_400_000;
   const log = '5c1e07aa-9b3f12d0-000001-77e0c2a4';
   const backups = [
@@ -219,14 +219,20 @@ test('a receipt names nodes and backups, and follows the erasure to its end', as
   ];
   const cluster = (state) =>
     one.line.amend.set('erasures', ({ erasures }) => ({ erasures: [{ ...erasures[0], backups, ...state }] }));
-  cluster({ done: false, nodes: ['node-b', 'node-c'] });
+  const tables = (erased) => [
+    { path: 's3://acme-analytics/parley', erased },
+    { path: 'laptop:/home/ida/tables', erased: false },
+  ];
+  cluster({ done: false, nodes: ['node-b', 'node-c'], tables: tables(false) });
   await page.reload();
   await page.getByText('node-b, node-c').waitFor();
   await page.getByText('node-a:/backups/nightly').waitFor();
   await page.getByText('Continuous backup since').waitFor();
-  cluster({ done: true, nodes: [], lost: ['node-c'] });
+  await page.getByText(/stays until the tables are next written\s*s3:\/\/acme-analytics/).waitFor();
+  cluster({ done: true, nodes: [], lost: ['node-c'], tables: tables(true) });
   one.line.cut(); // the next connection brings a whole value
   await page.getByText('Erased on all nodes').waitFor();
+  await page.getByText(/Erased there too\s*s3:\/\/acme-analytics/).waitFor();
   await accessible(one, 'the receipts');
   await shoot('erasures');
   await page.setViewportSize({ width: 320, height: 640 });

@@ -128,6 +128,8 @@ const WHY: Partial<Record<string, Key>> = { on_request: 'whyOnRequest', deleted_
 export function Receipt({ of: e, title }: { of: Erasure; title?: string }) {
   const why = WHY[e.why];
   const lost = e.lost ?? [];
+  const tables = e.tables ?? [];
+  const copiesRemain = e.backups.length + lost.length > 0 || tables.some((to) => !to.erased);
   return (
     <section className="card receipt">
       <header>
@@ -135,7 +137,7 @@ export function Receipt({ of: e, title }: { of: Erasure; title?: string }) {
           {title ??
             (e.contact ? t('customer') : e.number ? t('receiptOfConv', { number: e.number }) : t('conversation'))}
         </h2>
-        {e.backups.length + lost.length > 0 && (
+        {copiesRemain && (
           <span className="chip warn">
             <Icon name="warn" />
             {t('receiptCopies')}
@@ -205,6 +207,20 @@ export function Receipt({ of: e, title }: { of: Erasure; title?: string }) {
                 </p>
               ))}
               {e.older_backups ? <p>{t('receiptOlder', { n: number(e.older_backups) })}</p> : null}
+            </dd>
+          </>
+        )}
+        {tables.length > 0 && (
+          <>
+            <dt>{t('receiptTables')}</dt>
+            <dd>
+              {tables.map((to) => (
+                <p key={to.path}>
+                  {t(to.erased ? 'receiptTablesErased' : 'receiptTablesPending')}
+                  <br />
+                  <bdi className="meta">{to.path}</bdi>
+                </p>
+              ))}
             </dd>
           </>
         )}
