@@ -72,6 +72,7 @@ npm_packages examples/telegram
 
 debian postfix dovecot-imapd e2fsprogs strace
 conda_forge weed seaweedfs=4.18
+conda_forge duckdb duckdb-cli=1.5.1
 conda_forge etcd etcd=3.4.16
 conda_forge kube-apiserver kubernetes-server=1.34.3
 conda_forge kube-controller-manager kubernetes-server=1.34.3
