@@ -14,7 +14,7 @@ type Report struct {
 	WithinMS int64  `json:"within_ms,omitempty" doc:"threshold of service_level; left out: the one that the queue of each chat had at the time"`
 
 	Attribute  string              `json:"attribute,omitempty" doc:"with by attribute: the key of a choice or checkbox attribute of conversations; the present value counts"`
-	Attributes map[string][]string `json:"attributes,omitempty" doc:"by the key of such an attribute: only conversations that have one of these values now; a checkbox has true and false, and an empty text means not set. Not with deflected, repeat_contacts and occupancy"`
+	Attributes map[string][]string `json:"attributes,omitempty" doc:"by the key of a choice or checkbox attribute: only conversations that have one of these values now; a checkbox has true and false, and an empty text means not set. Not with deflected, repeat_contacts and occupancy"`
 
 	ShortMS       int64 `json:"short_ms,omitempty" doc:"of service_level and abandoned: chats that were abandoned sooner do not count"`
 	BusinessHours bool  `json:"business_hours,omitempty" doc:"of durations and service_level: only the time within the present business hours of the queue counts"`
@@ -93,7 +93,7 @@ type ReportConversation struct {
 	Messages  int64 `json:"messages,omitempty" doc:"of the figure messages"`
 	Abandoned bool  `json:"abandoned,omitempty" doc:"it missed the service level because it ended without an agent"`
 
-	Score   int32  `json:"score,omitempty" doc:"its present rating"`
+	Score   string `json:"score,omitempty" class:"plain" enum:"bad,fine,good" doc:"its present rating"`
 	Comment string `json:"comment,omitempty" class:"plain" doc:"of the rating, shortened to 200 characters"`
 }
 

@@ -62,7 +62,7 @@ func reportOn(ctx context.Context, x *service.Exec, b *protocol.Report) (*protoc
 		conv := id.FromBytes(c.Conversation)
 		if v, err := x.View(ctx, conv); err == nil && v.DeletedAt == 0 {
 			one := protocol.ReportConversation{Conv: id.Format(id.Conversation, conv), Number: v.Number, Name: conversation.Customer(v).Name,
-				Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), At: c.At, Abandoned: c.Abandoned, Score: v.Score, Comment: conversation.Shorten(v.Comment)}
+				Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), At: c.At, Abandoned: c.Abandoned, Score: wire.Score(v.Score), Comment: conversation.Shorten(v.Comment)}
 			if report.Find(b.Metric).Unit == report.Messages {
 				one.Messages = c.Value
 			} else {

@@ -90,6 +90,9 @@ func PriorityOf(word string) (int32, bool) {
 // ScoreOf parses a score.
 func ScoreOf(word string) (int32, bool) { return scores.parse(word) }
 
+// Score returns the word of a rating, which is empty for none.
+func Score(score int32) string { return scores.at(score) }
+
 func offerEnd(why conv.OfferEnd) string {
 	if why == conv.OfferEnd_CONVERSATION_ENDED {
 		return "ended"

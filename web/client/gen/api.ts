@@ -12418,7 +12418,7 @@ export interface components {
             agent?: string;
             /** @description with by attribute: the key of a choice or checkbox attribute of conversations; the present value counts */
             attribute?: string;
-            /** @description by the key of such an attribute: only conversations that have one of these values now; a checkbox has true and false, and an empty text means not set. Not with deflected, repeat_contacts and occupancy */
+            /** @description by the key of a choice or checkbox attribute: only conversations that have one of these values now; a checkbox has true and false, and an empty text means not set. Not with deflected, repeat_contacts and occupancy */
             attributes?: {
                 [key: string]: string[];
             };
@@ -12494,10 +12494,10 @@ export interface components {
             /** Format: int64 */
             number: number;
             /**
-             * Format: int32
              * @description its present rating
+             * @enum {string}
              */
-            score?: number;
+            score?: "bad" | "fine" | "good";
             /**
              * Format: int64
              * @description of a duration; the wait of a chat that missed the service level

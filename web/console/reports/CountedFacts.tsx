@@ -3,7 +3,6 @@ import { clock, moment } from '../format/clock';
 import { number } from '../i18n';
 import { t } from './locales';
 import type { Counted } from './report';
-import { scoreOf } from './scoreOf';
 
 interface Props {
   of: Counted;
@@ -15,7 +14,7 @@ interface Props {
 
 /** The rating of a conversation behind a figure, what was measured of it, and when. */
 export function CountedFacts({ of, target, zone, className }: Props) {
-  const score = scoreOf(of);
+  const { score } = of;
   return (
     <span className={className}>
       {score && <span className={score === 'bad' ? 't-bad' : undefined}>{rated(score)}, </span>}
