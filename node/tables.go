@@ -21,7 +21,7 @@ import (
 	"parley/service/archive"
 )
 
-var tablesPoll = polling{5 * time.Second, 10 * time.Minute}
+var tablesPoll = polling{5 * time.Second, 90 * time.Second}
 
 // tableSchedule writes the tables that the settings tables.* ask for. Like the schedule of backups, it runs on every node and acts on
 // the one that leads shard 0. The manifest in the destination says whether another node has done a day's run.

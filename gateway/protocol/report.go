@@ -55,7 +55,7 @@ type Reports struct {
 
 	Previous *ReportPeriod `json:"previous,omitempty" doc:"a second time that is counted in the same way"`
 
-	Limit     int    `json:"limit,omitempty" doc:"with by and without interval: the number of groups on a page; left out: all. An answer has at most 1,000 rows, counting all metrics and both times"`
+	Limit     int    `json:"limit,omitempty" doc:"with by and without interval: the number of groups on a page; left out: all. An answer has at most 1,000 rows in all metrics and both times, or 10,000 with a limit"`
 	Offset    int    `json:"offset,omitempty" doc:"the number of groups before the page"`
 	Sort      string `json:"sort,omitempty" doc:"name, or one of the metrics: by its count, share or median, with groups that have none last; left out: by the count of the first metric"`
 	Ascending bool   `json:"ascending,omitempty" doc:"the lowest value or the first name comes first"`

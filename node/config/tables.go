@@ -29,8 +29,8 @@ func (t Tables) validate(backupTo string, add func(key, format string, args ...a
 	if t.To != "" && !strings.HasPrefix(t.To, "s3://") && !filepath.IsAbs(t.To) {
 		add("tables.to", "%q is neither s3://BUCKET/PREFIX nor the full path of a folder", t.To)
 	}
-	if t.To != "" && strings.TrimRight(t.To, "/") == strings.TrimRight(backupTo, "/") {
-		add("tables.to", "is the same as backup.to: those who read the tables could read the backups")
+	if t.To != "" && backupTo != "" && strings.HasPrefix(backupTo+"/", strings.TrimRight(t.To, "/")+"/") {
+		add("tables.to", "is the same as backup.to, or contains it: those who read the tables could read the backups")
 	}
 	if _, err := time.Parse(timeOfDay, t.At); err != nil {
 		add("tables.at", "%q is not a time of day such as 03:30", t.At)

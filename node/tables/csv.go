@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,9 +19,12 @@ type csvFormat struct{}
 
 const csvTime = "2006-01-02T15:04:05.000Z07:00"
 
-// escaped are the first characters of a text that gets an apostrophe in front. Spreadsheets run all but the last as a formula, and
-// the last makes it possible to read the text back.
-const escaped = "=+-@\t\r\n'"
+// A spreadsheet can begin a cell at the start of a text. One that expects semicolons ignores our quotes, and also begins
+// one after these separators. A formula there gets an apostrophe, and so does an apostrophe, so that the text can be read back.
+var (
+	formulaStart = regexp.MustCompile(`(^|[;\t\r\n])([" ]*[=+\-@]|')`)
+	escapedStart = regexp.MustCompile(`(^|[;\t\r\n])'`)
+)
 
 func (csvFormat) encode(columns []column, all rows) ([]byte, error) {
 	var out bytes.Buffer
@@ -51,11 +55,11 @@ func formatCell(t dataType, value any) string {
 		e := json.NewEncoder(&out)
 		e.SetEscapeHTML(false)
 		_ = e.Encode(append([]string{}, texts...)) // strings have no error
-		return strings.TrimSuffix(out.String(), "\n")
+		return strings.ReplaceAll(strings.TrimSuffix(out.String(), "\n"), ";", `\u003b`)
 	case value == nil:
 		return ""
-	case t == text && strings.IndexAny(value.(string), escaped) == 0:
-		return "'" + value.(string)
+	case t == text:
+		return formulaStart.ReplaceAllString(value.(string), "$1'$2")
 	case t == number:
 		return strconv.FormatFloat(value.(float64), 'f', -1, 64)
 	case t == timestamp:
@@ -115,5 +119,5 @@ func parseCell(t dataType, cell string) (any, error) {
 		err := json.Unmarshal([]byte(cell), &texts)
 		return texts, err
 	}
-	return unlessZero(strings.TrimPrefix(cell, "'")), nil
+	return unlessZero(escapedStart.ReplaceAllString(cell, "$1")), nil
 }

@@ -18,6 +18,10 @@ import (
 // maxMetrics is the number of figures in one request.
 const maxMetrics = 10
 
+// maxPageRows is the number of rows in an answer with a limit. Each page counts all groups again, so one page
+// holds 5,000 agents in two times.
+const maxPageRows = 10_000
+
 // sortByName is the value of sort that is no metric.
 const sortByName = "name"
 
@@ -71,8 +75,13 @@ func reportsOn(ctx context.Context, x *service.Exec, b *protocol.Reports) (*prot
 			ok.Previous = append(ok.Previous, *one)
 		}
 	}
-	if rows > report.MaxRows {
-		return nil, tooManyRows(rows).Say("These reports have %d rows, and at most %d are possible. Ask for fewer metrics, groups or intervals.", rows, report.MaxRows)
+	most := report.MaxRows
+	if b.Limit > 0 {
+		most = maxPageRows
+	}
+	if rows > most {
+		return nil, service.Invalid("metrics").With("rows", rows).With("most", most).
+			Say("These reports have %d rows, and at most %d are possible. Ask for fewer metrics, groups or intervals.", rows, most)
 	}
 	return ok, nil
 }
@@ -85,8 +94,8 @@ func figuresOf(b *protocol.Reports, config *centre.Config) (figures []*figure, _
 		return nil, service.Invalid("metrics").Say("Name 1 to %d metrics.", maxMetrics)
 	case isPaged && (b.By == "" || b.Interval != ""):
 		return nil, service.Invalid("limit").Say("Only groups can be sorted and paged: name by, and leave out interval.")
-	case b.Limit < 0 || b.Limit > report.MaxRows:
-		return nil, service.Invalid("limit").Say("A page has 1 to %d groups.", report.MaxRows)
+	case b.Limit < 0 || b.Limit > maxPageRows:
+		return nil, service.Invalid("limit").Say("A page has 1 to %d groups.", maxPageRows)
 	case b.Offset < 0:
 		return nil, service.Invalid("offset").Say("The offset cannot be negative.")
 	case b.Sort != "" && b.Sort != sortByName && !slices.Contains(b.Metrics, b.Sort):

@@ -47,7 +47,7 @@ export function Staffing() {
     ...parameters,
   };
   const { done, forecasts, error, again } = useForecasts(
-    target && planned?.map(({ id }) => ({ queue: id, week, ...target })),
+    target && planned?.map(({ id }) => ({ queue: id, ...(week === 'this' && { week }), ...target })),
   );
   const total = useMemo(() => (forecasts?.size ? totalOf([...forecasts.values()]) : undefined), [forecasts]);
   const forecast = queue && forecasts?.get(queue.id);

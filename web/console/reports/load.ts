@@ -8,8 +8,8 @@ export type Answer = AnswerOf<'reports'>;
 /** Sends the command `reports`. */
 export type Ask = (body: Request) => Promise<Answer>;
 
-/** An answer has at most so many rows, in all its reports together. */
-const MOST_ROWS = 1000;
+/** A page has at most so many rows, in all its reports together. */
+const MOST_ROWS = 10_000;
 
 /**
  * Reads all groups, page by page, and returns them as one answer in the order of their names. Unlike an order by

@@ -97,6 +97,9 @@ func (o *objects) label(name string) string {
 func (o *objects) attribute(a protocol.Attribute) {
 	o.ensure(id.Attribute, "attributes", a.Key, func(i string) any {
 		a.ID = i
+		if a.Type == "choice" {
+			o.choices[a.Key] = a.Choices
+		}
 		return a
 	})
 }
