@@ -12621,7 +12621,7 @@ export interface components {
             interval?: "15m" | "30m" | "hour" | "day" | "week" | "month";
             /**
              * Format: int64
-             * @description with by and without interval: the number of groups on a page; left out: all. An answer has at most 1,000 rows, counting all metrics and both times
+             * @description with by and without interval: the number of groups on a page; left out: all. An answer has at most 1,000 rows in all metrics and both times, or 10,000 with a limit
              */
             limit?: number;
             /** @description 1 to 10 values of metric in report */
