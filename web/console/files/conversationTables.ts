@@ -6,7 +6,6 @@ import { wallTime } from '../format/snooze';
 import { CHANNELS } from '../lists/channels';
 import type { ListQuery, ListRow } from '../lists/listTypes';
 import { t as lists } from '../lists/locales';
-import { scoreOf } from '../reports/scoreOf';
 import { inboxName, shownInboxes } from '../session/inboxes';
 import type { Live } from '../session/live';
 import type { Attribute } from '../settings/model/config';
@@ -99,7 +98,7 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
             timed ? Math.floor((c.took_ms ?? 0) / 1000) : (c.messages ?? ''),
             ...(waits ? [c.abandoned ? 1 : 0] : []),
             ...(withInbox ? [inboxOf(c)] : []),
-            ...(ratings ? [ratingText(scoreOf(c)), c.comment ?? ''] : []),
+            ...(ratings ? [ratingText(c.score), c.comment ?? ''] : []),
           ],
         }));
         return { rows, total: source.total, next, partial };
