@@ -34,6 +34,6 @@ export const valuesOf = (attribute: Attribute | undefined): readonly string[] =>
 
 /** Names a value of an attribute. The empty one is that of conversations without a value. */
 export function valueName(attribute: Attribute | undefined, value: string): string {
-  if (value === '') return t('valueNotSet');
+  if (value === '') return t('groupNotSet');
   return attribute?.type === 'checkbox' ? t(value === 'true' ? 'valueYes' : 'valueNo') : value;
 }

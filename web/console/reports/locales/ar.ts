@@ -73,7 +73,7 @@ export const words = {
   archivedAttribute: '{name} (مؤرشفة)',
   noAttributeFilter: 'بلا تصفية',
   everyValue: 'كل القيم',
-  valueNotSet: 'غير محدد',
+  groupNotSet: 'غير محدد',
   valueYes: 'نعم',
   valueNo: 'لا',
   formerChoice: 'لم يعد خيارًا',

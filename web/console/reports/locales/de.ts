@@ -77,7 +77,7 @@ export const words = {
   archivedAttribute: '{name} (archiviert)',
   noAttributeFilter: 'Kein Filter',
   everyValue: 'Alle Werte',
-  valueNotSet: 'Nicht festgelegt',
+  groupNotSet: 'Nicht gesetzt',
   valueYes: 'Ja',
   valueNo: 'Nein',
   formerChoice: 'nicht mehr wählbar',

@@ -74,7 +74,7 @@ export const words = {
   archivedAttribute: '{name} (archived)',
   noAttributeFilter: 'No filter',
   everyValue: 'All values',
-  valueNotSet: 'Not set',
+  groupNotSet: 'Not set',
   valueYes: 'Yes',
   valueNo: 'No',
   formerChoice: 'no longer a choice',

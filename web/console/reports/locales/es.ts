@@ -74,7 +74,7 @@ export const words = {
   archivedAttribute: '{name} (archivado)',
   noAttributeFilter: 'Sin filtro',
   everyValue: 'Todos los valores',
-  valueNotSet: 'Sin definir',
+  groupNotSet: 'Sin definir',
   valueYes: 'Sí',
   valueNo: 'No',
   formerChoice: 'ya no es una opción',

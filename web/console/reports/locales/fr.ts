@@ -75,7 +75,7 @@ export const words = {
   archivedAttribute: '{name} (archivé)',
   noAttributeFilter: 'Aucun filtre',
   everyValue: 'Toutes les valeurs',
-  valueNotSet: 'Non défini',
+  groupNotSet: 'Non renseigné',
   valueYes: 'Oui',
   valueNo: 'Non',
   formerChoice: 'n’est plus proposé',

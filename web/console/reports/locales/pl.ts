@@ -73,7 +73,7 @@ export const words = {
   archivedAttribute: '{name} (zarchiwizowany)',
   noAttributeFilter: 'Bez filtra',
   everyValue: 'Wszystkie wartości',
-  valueNotSet: 'Nie ustawiono',
+  groupNotSet: 'Nie ustawiono',
   valueYes: 'Tak',
   valueNo: 'Nie',
   formerChoice: 'już niedostępna',
