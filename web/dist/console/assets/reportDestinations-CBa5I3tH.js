@@ -1,1 +1,0 @@
-import{n as e,t}from"./locales-9aD9vwYG.js";import{i as n}from"./report-RNSDqhXo.js";function r(){let r={group:e(`reports`),icon:`chart`,also:e(`reports`)};return[...n.map(e=>({...r,id:`report.${e}`,name:t(`figureNames`)[e],path:`/reports?figure=${e}`})),{...r,id:`/reports/staffing`,name:e(`staffing`),path:`/reports/staffing`}]}export{r as reportDestinations};

@@ -1,1 +1,0 @@
-import{ui as e}from"./first-D3JcoaHb.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
