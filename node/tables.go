@@ -121,7 +121,7 @@ func (l localTables) Export(ctx context.Context, b protocol.ExportTables) (*prot
 	return callLocally(ctx, l.env, archive.TablesPage, b)
 }
 
-func (l localTables) Lock(ctx context.Context, b protocol.LockImport) (*protocol.LockImportOK, error) {
+func (l localTables) Lock(ctx context.Context, b protocol.LockTables) (*protocol.LockTablesOK, error) {
 	return callLocally(ctx, l.env, archive.LockTables, b)
 }
 

@@ -161,9 +161,9 @@ type ImportFile struct {
 	Content []byte `json:"content" doc:"Base64"`
 }
 
-// LockImport takes, renews or releases the lock by which imports take turns, or that of the runs of parley tables.
+// LockImport takes, renews or releases the lock by which imports take turns.
 type LockImport struct {
-	Run     string `json:"run" doc:"up to 100 characters that no other run uses"`
+	Run     string `json:"run" doc:"up to 100 characters that no other import uses"`
 	Release bool   `json:"release,omitempty"`
 }
 

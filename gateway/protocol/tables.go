@@ -118,6 +118,17 @@ type TableState struct {
 	Until  int64  `json:"until"`
 }
 
+// LockTables takes, renews or releases the lock by which runs of parley tables take turns.
+type LockTables struct {
+	Run     string `json:"run" doc:"up to 100 characters that no other run uses"`
+	Release bool   `json:"release,omitempty"`
+}
+
+// LockTablesOK says whether the run has the lock.
+type LockTablesOK struct {
+	Locked bool `json:"locked" doc:"for the next 30 seconds; false: it was released, or another run has it"`
+}
+
 // RecordTables tells the centre of a place that has its tables, so that the receipts of erasures name it.
 type RecordTables struct {
 	Path    string `json:"path" doc:"host and folder, or bucket and prefix; up to 400 bytes"`

@@ -15,7 +15,7 @@ import (
 // Centre has the commands export_tables, lock_tables and record_tables. A refusal is a *protocol.Error.
 type Centre interface {
 	Export(context.Context, protocol.ExportTables) (*protocol.ExportTablesOK, error)
-	Lock(context.Context, protocol.LockImport) (*protocol.LockImportOK, error)
+	Lock(context.Context, protocol.LockTables) (*protocol.LockTablesOK, error)
 	Record(context.Context, protocol.RecordTables) error
 }
 
@@ -29,8 +29,8 @@ func (send Remote) Export(ctx context.Context, b protocol.ExportTables) (*protoc
 }
 
 // Lock implements Centre.
-func (send Remote) Lock(ctx context.Context, b protocol.LockImport) (*protocol.LockImportOK, error) {
-	ok := &protocol.LockImportOK{}
+func (send Remote) Lock(ctx context.Context, b protocol.LockTables) (*protocol.LockTablesOK, error) {
+	ok := &protocol.LockTablesOK{}
 	return ok, send(ctx, "lock_tables", b, ok)
 }
 
@@ -91,7 +91,7 @@ func whileLocked(ctx context.Context, o Options, write func(context.Context) err
 	if err != nil {
 		return err
 	}
-	lock := protocol.LockImport{Run: run}
+	lock := protocol.LockTables{Run: run}
 	if err := awaitLock(ctx, o, lock); err != nil {
 		return err
 	}
@@ -112,12 +112,12 @@ func whileLocked(ctx context.Context, o Options, write func(context.Context) err
 	renewing.Wait()
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 3*time.Second)
 	defer cancel()
-	_, _ = o.Centre.Lock(ctx, protocol.LockImport{Run: run, Release: true}) // otherwise it ends by itself
+	_, _ = o.Centre.Lock(ctx, protocol.LockTables{Run: run, Release: true}) // otherwise it ends by itself
 	return err
 }
 
 // awaitLock waits for as long as the lock of a run lasts that was killed. A centre that cannot be reached is reported at once.
-func awaitLock(ctx context.Context, o Options, lock protocol.LockImport) error {
+func awaitLock(ctx context.Context, o Options, lock protocol.LockTables) error {
 	for waited := time.Duration(0); ; waited += time.Second {
 		ok, err := o.Centre.Lock(ctx, lock)
 		_, refused := errors.AsType[*protocol.Error](err)

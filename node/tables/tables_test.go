@@ -243,7 +243,7 @@ func TestRunsTakeTurnsAndADayHasOne(t *testing.T) {
 			}
 			return nil
 		}))
-		r.do("lock_tables", protocol.LockImport{Run: "killed"})
+		r.do("lock_tables", protocol.LockTables{Run: "killed"})
 		r.options.Due = time.Now()
 		if first, second := r.write(), r.write(); first.Skipped || !second.Skipped {
 			r.t.Errorf("the runs of one day: %+v and %+v", first, second)

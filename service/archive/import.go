@@ -30,23 +30,24 @@ const (
 
 // lockImport does not keep other commands out: a program that imports asks for the lock first.
 func lockImport(ctx context.Context, x *service.Exec, b *protocol.LockImport) (*protocol.LockImportOK, *protocol.Error) {
-	return takeLock(ctx, x, "import", b)
+	locked, err := takeLock(ctx, x, "import", b.Run, b.Release)
+	return &protocol.LockImportOK{Locked: locked}, err
 }
 
 // takeLock takes, renews or releases the lock with a name.
-func takeLock(ctx context.Context, x *service.Exec, name string, b *protocol.LockImport) (*protocol.LockImportOK, *protocol.Error) {
+func takeLock(ctx context.Context, x *service.Exec, name, run string, release bool) (locked bool, _ *protocol.Error) {
 	var r service.Reader
-	if r.LimitText("run", b.Run, 100) == "" || r.Err != nil {
-		return nil, service.Invalid("run")
+	if r.LimitText("run", run, 100) == "" || r.Err != nil {
+		return false, service.Invalid("run")
 	}
-	lease := &idn.Lease{Holder: x.Backend.Derive(name+" run", []byte(b.Run)).Bytes()}
-	if !b.Release {
+	lease := &idn.Lease{Holder: x.Backend.Derive(name+" run", []byte(run)).Bytes()}
+	if !release {
 		lease.ForMs = identity.MaxLease.Milliseconds()
 	}
 	lock := id.Ref{Kind: id.Identity, ID: x.Backend.Derive("identity:"+name+" lock", nil)}
 	reply, err := x.AskAsSystem(ctx, lock, id.ID{}, &idn.Command{Body: &idn.Command_Lease{Lease: lease}})
 	answer, _ := reply.(*idn.Reply)
-	return &protocol.LockImportOK{Locked: answer.GetLeased()}, err
+	return answer.GetLeased(), err
 }
 
 func (svc *Service) importFile(_ context.Context, x *service.Exec, b *protocol.ImportFile) (*protocol.File, *protocol.Error) {

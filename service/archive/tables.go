@@ -198,8 +198,9 @@ func tableStates(a *audit.AgentStates, q *audit.StatesQuery) (rows []protocol.Ta
 }
 
 // LockTables is the command lock_tables. Two runs that write the same file could lose each other's rows.
-func LockTables(ctx context.Context, x *service.Exec, b *protocol.LockImport) (*protocol.LockImportOK, *protocol.Error) {
-	return takeLock(ctx, x, "tables", b)
+func LockTables(ctx context.Context, x *service.Exec, b *protocol.LockTables) (*protocol.LockTablesOK, *protocol.Error) {
+	locked, err := takeLock(ctx, x, "tables", b.Run, b.Release)
+	return &protocol.LockTablesOK{Locked: locked}, err
 }
 
 // RecordTables is the command record_tables.

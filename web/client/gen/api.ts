@@ -10030,10 +10030,19 @@ export interface components {
         };
         LockImport: {
             release?: boolean;
-            /** @description up to 100 characters that no other run uses */
+            /** @description up to 100 characters that no other import uses */
             run: string;
         };
         LockImportOK: {
+            /** @description for the next 30 seconds; false: it was released, or another run has it */
+            locked: boolean;
+        };
+        LockTables: {
+            release?: boolean;
+            /** @description up to 100 characters that no other run uses */
+            run: string;
+        };
+        LockTablesOK: {
             /** @description for the next 30 seconds; false: it was released, or another run has it */
             locked: boolean;
         };
@@ -16927,7 +16936,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["LockImport"];
+                "application/json": components["schemas"]["LockTables"];
             };
         };
         responses: {
@@ -16938,7 +16947,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["LockImportOK"];
+                    "application/json": components["schemas"]["LockTablesOK"];
                 };
             };
             default: components["responses"]["Failure"];
