@@ -6,6 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"parley/engine/conversation"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -145,7 +146,8 @@ func check(a *ans.Answer, env *entity.Env) error {
 func checkAction(a *act.Action, env *entity.Env) error {
 	valid := env.Config.Can(a)
 	if a.GetDo() == act.Do_SET_ATTRIBUTE {
-		if env.ClusterVersion < 6 { // older nodes would refuse each message with the action
+		// Older nodes would refuse each message with the action.
+		if env.ClusterVersion < conversation.AttributeActionsSince {
 			return entity.ErrClusterVersion
 		}
 		valid = env.Config.ParseValue(a.Text) != nil && !env.Config.LosesDigits(a)

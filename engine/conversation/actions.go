@@ -16,6 +16,9 @@ import (
 // MaxActions is how many actions a message can have.
 const MaxActions = centre.MaxActions
 
+// AttributeActionsSince is the cluster version from which the actions of a message can set attributes.
+const AttributeActionsSince = 6
+
 // postWithActions handles a message or a note and its actions in one decision (F42). An action that is malformed, or that the sender may
 // not run, refuses all of it. Any other refusal of an action is recorded, and the others run.
 //
@@ -25,7 +28,7 @@ func (d *draft) postWithActions(who *centre.Agent, c *conv.PostWithActions) erro
 	switch {
 	case d.env.ClusterVersion < 4:
 		return entity.ErrClusterVersion
-	case d.env.ClusterVersion < 6 && slices.ContainsFunc(c.Actions, setsAttribute):
+	case d.env.ClusterVersion < AttributeActionsSince && slices.ContainsFunc(c.Actions, setsAttribute):
 		return entity.ErrClusterVersion
 	case len(c.Actions) > MaxActions:
 		return entity.Invalid("actions")

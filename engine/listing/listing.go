@@ -29,6 +29,10 @@ func (x *Query) CloneFor(shards []uint32) *Query {
 // FieldsVersion counts the releases that added fields to Query. Older nodes ignore those that they do not know.
 const FieldsVersion = 8
 
+// MaxFilterValues is the largest number of values in a filter by one attribute, in lists and in reports.
+// It has room for the 200 choices of an attribute, and for as many that were removed.
+const MaxFilterValues = 400
+
 // Understood reports whether a page of another node follows all fields of the query, apart from Parked and ReturnsTo, which Merge applies.
 func (x *Query) Understood(p *Page) bool {
 	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != "" ||

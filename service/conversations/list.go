@@ -42,8 +42,8 @@ const maxListText = 200
 // maxListFilters is the largest number of labels, and of attributes, by which a list is filtered. Each is checked for every conversation.
 const maxListFilters = 100
 
-// maxListChoices is the longest list of values for one attribute. It has room for all choices, and for some that were removed.
-const maxListChoices = 500
+// detailsSince is the cluster version from which all nodes can add the durations to the rows of a list.
+const detailsSince = 6
 
 func list(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol.ListOK, *protocol.Error) {
 	ok, _, err := listPage(ctx, x, b)
@@ -65,7 +65,7 @@ func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol
 		return nil, nil, bad
 	case q.Deleted && !x.Caller.Can(service.ConversationDelete):
 		return nil, nil, x.Caller.Lacks(service.ConversationDelete)
-	case b.Details && x.Backend.ClusterVersion() < 6: // older nodes would make each page partial
+	case b.Details && x.Backend.ClusterVersion() < detailsSince: // older nodes would make each page partial
 		return nil, nil, service.Fault(entity.ErrClusterVersion)
 	case q.Now == 0:
 		q.Now = x.Now().UnixMilli()
@@ -180,7 +180,7 @@ func readAttributeFilter(r *service.Reader, filter protocol.Values, c *centre.Co
 			single[key] = filter[key]
 			continue
 		}
-		r.LimitList(key, len(values), maxListChoices)
+		r.LimitList(key, len(values), listing.MaxFilterValues)
 		choices := &listing.Choices{Key: key}
 		attribute := c.Attribute(key)
 		for _, value := range values {

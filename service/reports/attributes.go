@@ -5,13 +5,14 @@ import (
 	"slices"
 
 	"parley/engine/centre"
+	"parley/engine/listing"
 	"parley/engine/report"
 	"parley/gateway/protocol"
 	"parley/service"
 )
 
-// maxFilterValues leaves room for values that were taken off the 200 choices of an attribute.
-const maxFilterValues = 400
+// maxFilterValues is the limit of lists too, so that both take the same filters.
+const maxFilterValues = listing.MaxFilterValues
 
 // setAttributes checks the grouping and the filters by attributes, and puts them into a query.
 func setAttributes(q *report.Query, b *protocol.Report, config *centre.Config) *protocol.Error {
