@@ -29,6 +29,7 @@ func (h History) Annotate(ctx context.Context, notes int) error {
 	}
 	supervisor := Chats{Token: h.Token, Patience: time.Minute}
 	return forAll("writing notes", notes, h.Progress, func(i int) error {
-		return supervisor.patiently(ctx, h.URL, "note", protocol.Send{Conv: page.Rows[i%len(page.Rows)].Conv, Text: noteText}, nil)
+		note := protocol.Send{Conv: page.Rows[i%len(page.Rows)].Conv, Text: noteText}
+		return supervisor.patiently(ctx, h.URL, "note", note, nil)
 	})
 }

@@ -36,8 +36,10 @@ const (
 	fromParts         = " FROM 'parts/*.parquet'"
 	serviceLevelSQL   = "count(*) FILTER (answered_in_time) / (count(wait_ms) + sum(abandons))"
 	satisfactionSQL   = "count(*) FILTER (rating = 'good') / count(rating)"
-	ofQueuesSQL       = "count(*) AS n, " + serviceLevelSQL + ", sum(targets_met) / sum(targets_met + targets_missed), " +
-		"median(wait_ms), sum(abandons) / (count(wait_ms) + sum(abandons)), median(handle_ms), " + satisfactionSQL
+	attainmentSQL     = "sum(targets_met) / sum(targets_met + targets_missed)"
+	abandonedSQL      = "sum(abandons) / (count(wait_ms) + sum(abandons))"
+	ofQueuesSQL       = "count(*) AS n, " + serviceLevelSQL + ", " + attainmentSQL + ", median(wait_ms), " +
+		abandonedSQL + ", median(handle_ms), " + satisfactionSQL
 	firstPageSQL = " GROUP BY 1 ORDER BY n DESC LIMIT 15"
 )
 

@@ -325,7 +325,8 @@ func (r *HistoryReport) Write(w io.Writer) {
 	for _, q := range r.Queries {
 		fmt.Fprintf(w, "  %-15s p50 %.2f  p99 %.2f  p99.9 %.2f  CPU %.1f ms (%d queries, %d conversations selected)\n", q.Name, q.Page.P50, q.Page.P99, q.Page.P999, q.CPU, q.Count, q.Total)
 	}
-	fmt.Fprintln(w, "  time until the last answer about all conversations, the first after a start, with the server's CPU time:")
+	fmt.Fprintln(w, "  time until the last answer about all conversations, "+
+		"the first after a start, with the server's CPU time:")
 	for _, l := range r.Loads {
 		l.write(w)
 	}

@@ -29,7 +29,9 @@ const (
 func (s ReportScope) overview() []protocol.Reports {
 	since, until := s.Days.Since, s.Days.Until
 	previous := &protocol.ReportPeriod{Since: since - (until - since), Until: since}
-	ofQueues := []string{"volume", "service_level", "sla_attainment", "waiting", "abandoned", "handling", "satisfaction"}
+	ofQueues := []string{
+		"volume", "service_level", "sla_attainment", "waiting", "abandoned", "handling", "satisfaction",
+	}
 	requests := []protocol.Reports{
 		{Metrics: slices.Concat(ofQueues, []string{"first_response", "occupancy"}), Previous: previous},
 		{Metrics: []string{"volume"}, Interval: "hour", Since: max(since, until-heatSpan.Milliseconds())},

@@ -81,18 +81,23 @@ func (e *pastEntity) workShift(work []assignment) {
 	end := min(begin+shiftLength.Milliseconds(), p.Until.UnixMilli())
 	begin = max(begin, p.Until.Add(-p.Span).UnixMilli())
 	e.env.Now = time.UnixMilli(begin).UTC()
+	connected := &agt.Connected{Session: e.newID().Bytes()}
+	accepting := &agt.SetPresence{Presence: agt.Presence_ACCEPTING}
 	steps := []agentStep{
-		{begin, self, &agt.Command{Body: &agt.Command_Connected{Connected: &agt.Connected{Session: e.newID().Bytes()}}}},
-		{begin, self, &agt.Command{Body: &agt.Command_SetPresence{SetPresence: &agt.SetPresence{Presence: agt.Presence_ACCEPTING}}}},
+		{begin, self, &agt.Command{Body: &agt.Command_Connected{Connected: connected}}},
+		{begin, self, &agt.Command{Body: &agt.Command_SetPresence{SetPresence: accepting}}},
 	}
 	queue := p.Config.Agent(self.ID).Queues[0].Queue
 	for _, a := range work {
 		r, by := e.newID().Bytes(), event.Entity(id.Ref{Kind: id.Conversation, ID: a.conversation})
-		reserve := &agt.Reserve{R: r, Conversation: a.conversation.Bytes(), N: 1, Queue: queue, Ticket: a.ticket, Forced: true}
+		reserve := &agt.Reserve{
+			R: r, Conversation: a.conversation.Bytes(), N: 1, Queue: queue, Ticket: a.ticket, Forced: true,
+		}
+		release := &agt.Release{R: r, Why: agt.ReleaseWhy_ENDED}
 		steps = append(steps,
 			agentStep{a.from, by, &agt.Command{Body: &agt.Command_Reserve{Reserve: reserve}}},
 			agentStep{a.from, by, &agt.Command{Body: &agt.Command_Confirm{Confirm: &agt.Confirm{R: r}}}},
-			agentStep{a.until, by, &agt.Command{Body: &agt.Command_Release{Release: &agt.Release{R: r, Why: agt.ReleaseWhy_ENDED}}}})
+			agentStep{a.until, by, &agt.Command{Body: &agt.Command_Release{Release: release}}})
 		end = max(end, a.until)
 	}
 	steps = append(steps, agentStep{end, self, &agt.Command{Body: &agt.Command_SignOut{SignOut: &agt.SignOut{}}}})

@@ -56,13 +56,16 @@ func (c LargeCentre) Commands() [][]*cfg.Command {
 	var queues, members, groups []*cfg.Command
 	var inbox *centre.Inbox
 	for q := range c.Queues {
-		queue := &centre.Queue{Id: largeID("queue", q), Name: fmt.Sprint("Queue ", q+1), Pool: pool.Id, ServiceLevelMs: 60_000}
+		queue := &centre.Queue{
+			Id: largeID("queue", q), Name: fmt.Sprint("Queue ", q+1), Pool: pool.Id, ServiceLevelMs: 60_000,
+		}
 		queues = append(queues, &cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: queue}})
 		if q%queuesInInbox == 0 {
 			inbox = largeInbox(q/queuesInInbox, queue.Id)
 			groups = append(groups, &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: inbox}})
 		}
-		inbox.Topics = append(inbox.Topics, &centre.Topic{Name: fmt.Sprint("Topic ", q%queuesInInbox+1), Queue: queue.Id})
+		topic := &centre.Topic{Name: fmt.Sprint("Topic ", q%queuesInInbox+1), Queue: queue.Id}
+		inbox.Topics = append(inbox.Topics, topic)
 		team := &centre.Team{Id: largeID("team", q), Name: fmt.Sprint("Team ", q+1)}
 		for n := range agentsInQueue {
 			agent := largeAgent("agent", q*agentsInQueue+n, centre.Role_AGENT)

@@ -116,7 +116,8 @@ func (t *generator) assign(queue id.ID) {
 
 func (t *generator) transfer(queue id.ID) {
 	t.wait(time.Minute)
-	t.do(event.Agent(t.agent), &conv.Command{Body: &conv.Command_Transfer{Transfer: &conv.Transfer{Queue: queue.Bytes()}}})
+	transfer := &conv.Transfer{Queue: queue.Bytes()}
+	t.do(event.Agent(t.agent), &conv.Command{Body: &conv.Command_Transfer{Transfer: transfer}})
 	t.release()
 	t.waitInQueue()
 	t.assign(queue)
@@ -145,10 +146,11 @@ func (t *generator) classify() {
 	if len(choices) == 0 || !t.chance(reasonPercent) {
 		return
 	}
-	t.do(agent, &conv.Command{Body: &conv.Command_SetAttributes{SetAttributes: &centre.ValueChange{Values: []*centre.Value{
+	attributes := &centre.ValueChange{Values: []*centre.Value{
 		{Key: reasonKey, Value: &centre.Value_Text{Text: choices[t.skewed(len(choices))]}},
 		{Key: refundKey, Value: &centre.Value_Checked{Checked: t.chance(refundPercent)}},
-	}}}})
+	}}
+	t.do(agent, &conv.Command{Body: &conv.Command_SetAttributes{SetAttributes: attributes}})
 }
 
 // resolve ends the conversation, lets some customers rate it, and waits until it is closed.

@@ -94,7 +94,8 @@ func TestThePastIsWhatTheRulesDecide(t *testing.T) {
 		t.Errorf("the statuses are %v", statuses)
 	}
 	if len(numbers) != p.Count || tickets < 20 || labelled < 200 || withReason < 300 {
-		t.Errorf("%d numbers, %d tickets, %d with labels and %d with a reason", len(numbers), tickets, labelled, withReason)
+		t.Errorf("%d numbers, %d tickets, %d with labels and %d with a reason",
+			len(numbers), tickets, labelled, withReason)
 	}
 	for _, kind := range []report.Kind{
 		report.Kind_ABANDONED, report.Kind_TRANSFERRED, report.Kind_RATED,

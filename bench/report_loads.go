@@ -154,7 +154,8 @@ func askAtOnce(ctx context.Context, conns []*client.Conn, requests []protocol.Re
 				var ok protocol.ReportsOK
 				err := conn.Do(ctx, "reports", request, &ok)
 				refusal, refused := errors.AsType[*client.Error](err)
-				if refused && refusal.Retry() || slices.ContainsFunc(slices.Concat(ok.Reports, ok.Previous), isPartial) {
+				overloaded := refused && refusal.Retry()
+				if overloaded || slices.ContainsFunc(slices.Concat(ok.Reports, ok.Previous), isPartial) {
 					incomplete.Add(1)
 					return nil
 				}

@@ -36,14 +36,17 @@ func (r *OverviewRush) write(w io.Writer) {
 	if r == nil {
 		return
 	}
-	fmt.Fprintf(w, "  while %d supervisors open the overview: acknowledgement p50 %.2f  p99 %.2f ms (%d notes), target %.0f ms\n",
-		r.Supervisors, r.Ack.P50, r.Ack.P99, r.Notes, RushAckTarget)
-	fmt.Fprintf(w, "  the last of them has it after %.0f ms (CPU %.0f ms, %d rounds)", r.Round.MS, r.Round.CPU, r.Rounds)
+	fmt.Fprintf(w, "  while %d supervisors open the overview: ", r.Supervisors)
+	fmt.Fprintf(w, "acknowledgement p50 %.2f  p99 %.2f ms (%d notes), target %.0f ms\n",
+		r.Ack.P50, r.Ack.P99, r.Notes, RushAckTarget)
+	fmt.Fprintf(w, "  the last of them has it after %.0f ms (CPU %.0f ms, %d rounds)",
+		r.Round.MS, r.Round.CPU, r.Rounds)
 	writeIncomplete(w, r.Incomplete)
 }
 
-// MeasureRush lets twenty supervisors open the overview again and again, until twice Queries notes are acknowledged. They
-// write these by a schedule, over connections of their own. The result is nil if no conversation is open.
+// MeasureRush lets twenty supervisors open the overview again and again, until twice Queries notes
+// are acknowledged. They write these by a schedule, over connections of their own.
+// The result is nil if no conversation is open.
 func (h History) MeasureRush(ctx context.Context, server *Child) (*OverviewRush, error) {
 	if err := h.AwaitList(ctx); err != nil {
 		return nil, err

@@ -101,7 +101,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.ExportContact{Contact: contact}
 	case "export_conversations", "export_customers", "export_views", "export_tables":
 		return protocol.ExportPage{After: "none"} // the rig has no lists
-	case "import_conversations", "import_customers", "import_file", "import_views", "lock_import", "lock_tables", "record_tables":
+	case "import_conversations", "import_customers", "import_file", "import_views",
+		"lock_import", "lock_tables", "record_tables":
 		return protocol.Empty{}
 	case "original_mail":
 		return protocol.OriginalMail{OfMessage: protocol.OfMessage{Conv: conv, Seq: 2}, Format: "eml"}

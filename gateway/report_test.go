@@ -48,7 +48,9 @@ func TestReportsAreThoseOfTheLog(t *testing.T) {
 					for _, m := range report.Metrics {
 						for _, by := range []string{"", "queue", "agent", "style", "hour"} {
 							q := protocol.Report{Metric: m.Name, By: by, Since: since.UnixMilli(), Until: since.Add(30 * time.Minute).UnixMilli()}
-							if !m.Groups(reports.Groups[by]) || strings.HasPrefix(m.Name, "bot_") || m == report.RepeatContacts { // no bot, and no contacts are recounted
+							// This centre has no bot, and the test recounts no contacts.
+							unmeasured := strings.HasPrefix(m.Name, "bot_") || m == report.RepeatContacts
+							if unmeasured || !m.Groups(reports.Groups[by]) {
 								continue
 							}
 							if by != "hour" {

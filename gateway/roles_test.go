@@ -194,7 +194,10 @@ func TestMaskingHoldsForEveryCommandAndPush(t *testing.T) {
 		p.ok(err)
 		done[protocol.HelloOK](resumed, "hello", protocol.Hello{Role: "agent", Token: strings.TrimPrefix(p.bearer, "Bearer "), Resume: []protocol.Cursor{{Conv: p.conv}}})
 		resumed.until(func(f frame) bool { return f.Ev == "started" })
-		unseen := []string{"view", "history", "list", "search", "card", "contacts", "open", "an export", "pushes", "the log"}
+		unseen := []string{
+			"view", "history", "list", "search", "card", "contacts", "open",
+			"an export", "pushes", "the log",
+		}
 		check := func(what, got string) {
 			if strings.Contains(got, "zebra") {
 				p.t.Errorf("%s reveals %s", what, got)

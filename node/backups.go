@@ -102,8 +102,9 @@ func (n *Node) startBackups(r prometheus.Registerer) error {
 	return nil
 }
 
-// runsSchedules reports whether this node makes the scheduled backups and tables. A restored centre does nothing during its pause,
-// because it may be a copy that has the settings of the original.
+// runsSchedules reports whether this node makes the scheduled backups and tables.
+// A restored centre does nothing during its pause, because it may be a copy that has the settings
+// of the original.
 func (n *Node) runsSchedules() bool {
 	leader, _ := n.replicas.Leader(0)
 	return leader == n.replicas.NodeID() && !n.Paused()

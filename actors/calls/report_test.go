@@ -119,7 +119,10 @@ func TestReportsOfAllNodesAreThoseOfTheRecount(t *testing.T) {
 		counts := d.compare("a node has lost its index")
 		d.compareOccupancy(time.Now().Add(ahead))
 		for _, m := range report.Metrics {
-			if counts[m.Name] == 0 && m != report.RepeatContacts && !strings.HasPrefix(m.Name, "overflow_") && !strings.HasPrefix(m.Name, "bot_") { // engine/report compares those with the recount
+			// Other tests compare these with the recount.
+			testedElsewhere := m == report.RepeatContacts ||
+				strings.HasPrefix(m.Name, "overflow_") || strings.HasPrefix(m.Name, "bot_")
+			if counts[m.Name] == 0 && !testedElsewhere {
 				c.T.Errorf("the steps lead to nothing for %s", m.Name)
 			}
 		}

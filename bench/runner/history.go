@@ -128,7 +128,9 @@ func (r HistoryReport) Write(w io.Writer) {
 }
 
 // measureHistory asks for the conversations. Unless the folder has them, it writes them first.
-func (r Runner) measureHistory(ctx context.Context, n *node.Node, run bench.History, h HistoryOptions) (report HistoryReport, err error) {
+func (r Runner) measureHistory(
+	ctx context.Context, n *node.Node, run bench.History, h HistoryOptions,
+) (report HistoryReport, err error) {
 	past, began := pastOf(n, run), time.Now()
 	if !h.Again {
 		if err := h.writePast(ctx, n, past, run.Progress); err != nil {

@@ -62,8 +62,11 @@ func (r Runner) measureReports(ctx context.Context, dir string, run bench.Histor
 	})
 }
 
-// whileServing serves a folder in another process until use returns. use gets run with the server's address.
-func (r Runner) whileServing(ctx context.Context, dir string, run bench.History, use func(context.Context, *child, bench.History) error) error {
+// serverUse uses a server in another process. run has the address of that server.
+type serverUse func(ctx context.Context, server *child, run bench.History) error
+
+// whileServing serves a folder in another process until use returns.
+func (r Runner) whileServing(ctx context.Context, dir string, run bench.History, use serverUse) error {
 	server, err := r.serveFolder(dir)
 	if err != nil {
 		return err
@@ -73,9 +76,11 @@ func (r Runner) whileServing(ctx context.Context, dir string, run bench.History,
 	return server.During(ctx, func(ctx context.Context) error { return use(ctx, server, run) })
 }
 
-// measureDuckDB writes the tables to a temporary folder with an administrator's token, and queries them after the server
-// has stopped.
-func (r Runner) measureDuckDB(ctx context.Context, h HistoryOptions, run bench.History, admin string) (_ *bench.DuckDBReport, err error) {
+// measureDuckDB writes the tables to a temporary folder with an administrator's token,
+// and queries them after the server has stopped.
+func (r Runner) measureDuckDB(
+	ctx context.Context, h HistoryOptions, run bench.History, admin string,
+) (_ *bench.DuckDBReport, err error) {
 	tables, remove, err := datadir.Temporary()
 	if err != nil {
 		return nil, err

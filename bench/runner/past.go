@@ -16,6 +16,9 @@ import (
 	"parley/node"
 )
 
+// progressFunc is the type of bench.History.Progress.
+type progressFunc = func(stage string, done, of int)
+
 func pastOf(n *node.Node, run bench.History) *bench.Past {
 	return &bench.Past{
 		Config: n.Core().Actors.Config(), Shards: n.Replicas().Shards(), Corpus: run.Corpus,
@@ -24,7 +27,7 @@ func pastOf(n *node.Node, run bench.History) *bench.Past {
 }
 
 // writePast writes all past conversations, and then the work of their agents, none of whom may have signed in.
-func (h HistoryOptions) writePast(ctx context.Context, n *node.Node, past *bench.Past, progress func(stage string, done, of int)) error {
+func (h HistoryOptions) writePast(ctx context.Context, n *node.Node, past *bench.Past, progress progressFunc) error {
 	if err := writeConversations(ctx, n, past, past.Count, progress); err != nil {
 		return err
 	}
@@ -49,7 +52,7 @@ func (h HistoryOptions) writePast(ctx context.Context, n *node.Node, past *bench
 
 // writeConversations writes the next past conversations to the log, one entry each. Actors load them only on request,
 // so those that wait are not offered to agents.
-func writeConversations(ctx context.Context, n *node.Node, past *bench.Past, count int, progress func(stage string, done, of int)) error {
+func writeConversations(ctx context.Context, n *node.Node, past *bench.Past, count int, progress progressFunc) error {
 	w, kind := newPastWriter(n), conversation.Type()
 	for done := range count {
 		c, err := past.Next()

@@ -40,7 +40,10 @@ func config() *centre.Config {
 	return (&centre.Config{
 		Queues: map[id.ID]*centre.Queue{sales: {Id: sales.Bytes(), Name: "Sales"}, support: {Id: support.Bytes(), Name: "Support"}},
 		Attributes: map[id.ID]*centre.Attribute{
-			stage.ID(21): {Key: "reason", Type: centre.AttributeType_CHOICE, Subject: centre.Subject_CONVERSATION, Choices: []string{"Late"}},
+			stage.ID(21): {
+				Key: "reason", Type: centre.AttributeType_CHOICE, Subject: centre.Subject_CONVERSATION,
+				Choices: []string{"Late"},
+			},
 			stage.ID(22): {Key: "parcel", Type: centre.AttributeType_NUMBER, Subject: centre.Subject_CONVERSATION},
 			stage.ID(23): {Key: "plan", Type: centre.AttributeType_TEXT, Subject: centre.Subject_CONTACT},
 		},

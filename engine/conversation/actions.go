@@ -83,9 +83,10 @@ func statusOf(a *act.Action) conv.Status {
 	return conv.Status(conv.Status_value[strings.ToUpper(a.Status)])
 }
 
-// inOrder returns actions in the order in which they run: labels, attributes, priority and messages, then the status, then those that hand the
-// conversation over, each group as given. The later groups can take the conversation from the sender, and an assignment takes effect
-// only when the agent has answered.
+// inOrder returns actions in the order in which they run: labels, attributes, priority and messages,
+// then the status, then those that hand the conversation over, each group as given.
+// The later groups can take the conversation from the sender, and an assignment takes effect only
+// when the agent has answered.
 func inOrder(actions []*act.Action) []*act.Action {
 	group := func(a *act.Action) int {
 		switch {

@@ -56,8 +56,14 @@ func TestF42ActionsFollowTheirMessage(t *testing.T) {
 		{"a transfer after the label", []*act.Action{moveTo(sales), addLabel(vip)}, "Labelled Transferred Unassigned Queued", nil, conv.Status_NEW},
 		{"parked with another agent", []*act.Action{assignTo(bo), withStatus("pending")}, "StatusSet Assigned", nil, conv.Status_PENDING},
 		{"an archived label", []*act.Action{addLabel(outdated), addLabel(vip)}, "ActionRefused Labelled", []string{"ADD_LABEL invalid"}, conv.Status_OPEN},
-		{"an attribute set and removed", []*act.Action{withValue("plan=gold"), withValue("plan=")}, "AttributesSet AttributesSet", nil, conv.Status_OPEN},
-		{"a removed choice", []*act.Action{withValue("plan=silver"), addLabel(vip)}, "ActionRefused Labelled", []string{"SET_ATTRIBUTE invalid"}, conv.Status_OPEN},
+		{
+			"an attribute set and removed", []*act.Action{withValue("plan=gold"), withValue("plan=")},
+			"AttributesSet AttributesSet", nil, conv.Status_OPEN,
+		},
+		{
+			"a removed choice", []*act.Action{withValue("plan=silver"), addLabel(vip)},
+			"ActionRefused Labelled", []string{"SET_ATTRIBUTE invalid"}, conv.Status_OPEN,
+		},
 		{"an agent of another queue", []*act.Action{assignTo(stranger)}, "ActionRefused", []string{"ASSIGN not_member"}, conv.Status_OPEN},
 		{"a deactivated agent", []*act.Action{assignTo(gone)}, "ActionRefused", []string{"ASSIGN unknown_agent"}, conv.Status_OPEN},
 	} {

@@ -1,4 +1,4 @@
-// Package facts defines what the tables of parley tables are made of: the state and the measurements of each conversation.
+// Package facts defines the source of parley tables: the state and the measurements of each conversation.
 package facts
 
 import (

@@ -76,8 +76,8 @@ func (x *Query) SortsByTime() bool {
 	return x.Column == Column_COLUMN_UNSET || x.Column == Column_STARTED || x.Column == Column_IDLE
 }
 
-// MayReadHistory reports whether the cost of the query can follow the number of ended conversations or of their events, and not
-// the size of its page.
+// MayReadHistory reports whether the cost of the query can follow the number of ended conversations
+// or of their events, and not the size of its page.
 func (x *Query) MayReadHistory() bool {
 	normal := x.Priority != nil && *x.Priority == 0
 	withoutTerm := x.Text != "" || len(x.Attributes) > 0 || len(x.Choices) > 0 || x.Commented || normal

@@ -8,7 +8,8 @@ type PutAnswer struct {
 	Actions []Action `json:"actions,omitempty" doc:"at most 10"`
 }
 
-// Action is done to a conversation after a message or a note. It needs the permission of the command of that name, or of label or set_attributes.
+// Action is done to a conversation after a message or a note.
+// It needs the permission of the command of that name, or of label or set_attributes.
 type Action struct {
 	Do    string `json:"do" class:"plain" enum:"add_label,remove_label,assign,set_status,transfer,set_priority,require_skill,set_style,set_attribute,reply,note,notify" doc:"require_skill, set_style, reply, note and notify only in rules"`
 	Value string `json:"value" class:"action" doc:"the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, the priority (urgent, high, normal or low), or KEY=VALUE of an attribute of conversations, which an empty VALUE removes. In rules also the status closed; the name of the skill; the style; the text; the agent to notify, or assignee or supervisors"`

@@ -2,7 +2,8 @@ package protocol
 
 import "encoding/json"
 
-// WhatIf asks what changes of the configuration would have done in a past time. docs/reference/simulate.md describes the replay.
+// WhatIf asks what changes of the configuration would have done in a past time.
+// docs/reference/simulate.md describes the replay.
 type WhatIf struct {
 	Since   int64          `json:"since"`
 	Until   int64          `json:"until" doc:"before that time, at most 31 days later; a time in the future means now"`

@@ -1,5 +1,6 @@
-// Package facts finds the conversations that have changed since a reader's last visit. It has no store: the feed names them, and
-// their events are read from the log. ../DESIGN.md has the decisions.
+// Package facts finds the conversations that have changed since a reader's last visit.
+// It has no store: the feed names them, and their events are read from the log.
+// ../DESIGN.md has the decisions.
 package facts
 
 import (
@@ -76,8 +77,8 @@ func (s *Source) Answer(ctx context.Context, q *facts.Query) (*facts.Answer, err
 	return p.answer, nil
 }
 
-// confirmed returns the shards that this node still leads, once it has applied all that they have committed. A deposed leader
-// could lack an erasure that a receipt then reports as exported.
+// confirmed returns the shards that this node still leads, once it has applied all that they have committed.
+// A deposed leader could lack an erasure that a receipt then reports as exported.
 func (s *Source) confirmed(ctx context.Context, shards []uint16) (led []uint16) {
 	results := make([]chan error, len(shards))
 	for n, shard := range shards {
@@ -105,10 +106,12 @@ type page struct {
 
 func (p *page) full() bool { return p.bytes >= maxBytes || p.reads >= maxReads }
 
-// read adds what has changed in a shard between a position and a view, as far as it fits, and returns the next position.
+// read adds what has changed in a shard between a position and a view, as far as it fits.
+// It returns the next position.
 func (p *page) read(ctx context.Context, v *journal.View, from *facts.Position) (*facts.Position, error) {
 	at := &facts.Position{
-		Shard: from.Shard, Origin: from.Origin, Index: from.Index, Scanning: from.Scanning, LastScanned: from.LastScanned,
+		Shard: from.Shard, Origin: from.Origin, Index: from.Index,
+		Scanning: from.Scanning, LastScanned: from.LastScanned,
 	}
 	if at.Origin != p.Origin || at.Index > v.Index() {
 		return at, journal.ErrFeedGone
@@ -150,8 +153,8 @@ func (p *page) scan(ctx context.Context, v *journal.View, at *facts.Position) er
 	return nil
 }
 
-// follow adds the conversations of the next entries of the feed, and advances at. A conversation has dozens of entries, and is
-// added only at the one with its last event.
+// follow adds the conversations of the next entries of the feed, and advances at.
+// A conversation has dozens of entries, and is added only at the one with its last event.
 func (p *page) follow(ctx context.Context, v *journal.View, at *facts.Position) error {
 	changes, upTo, err := p.Log.Changes(uint16(at.Shard), at.Index, batch, id.Conversation)
 	if err != nil {

@@ -87,7 +87,8 @@ func (x *Index) filter(q *listing.Query) filter {
 		ratedSince: q.RatedSince / 1000, score: uint8(q.Score), inbox: number(q.Inbox), everything: q.All, endedBefore: q.EndedBefore,
 		ended: q.Ended, parked: q.Parked, returnsTo: number(q.ReturnsTo), style: uint8(q.Style), onlyMine: q.Mine, onlyUnassigned: q.Unassigned,
 		sortsByText: q.Column == listing.Column_NAME || q.Column == listing.Column_EMAIL, sortsByInbox: q.Column == listing.Column_INBOX,
-		channel: uint8(q.Channel), priority: q.Priority, sla: q.Sla, now: q.Now, endedSince: q.EndedSince, commented: q.Commented,
+		channel: uint8(q.Channel), priority: q.Priority, sla: q.Sla, now: q.Now, endedSince: q.EndedSince,
+		commented: q.Commented,
 	}
 	if q.Figure != 0 {
 		f.figure, f.queue = figureFilter{index: x, figure: q.Figure, queue: id.FromBytes(q.Queue), number: f.queue, now: q.Now}, 0
@@ -171,11 +172,18 @@ func (f *filter) matchesSLA(e *entry) bool {
 	return f.sla == 0 || listing.Overdue(e.due, f.now) || f.sla == listing.Sla_BREACHED && e.missed
 }
 
+func (f *filter) matchesRating(e *entry) bool {
+	return f.ratedSince <= int64(e.rated) &&
+		(f.score == 0 || f.score == e.score) &&
+		(!f.commented || e.commented)
+}
+
 // matches checks all but the text and the viewer. w is nil for a posting.
 func (f *filter) matches(e *entry, w *firstWait) bool {
 	return f.matchesScope(e) && f.matchesOwner(e.owner) && (f.contact.IsZero() || f.contact == e.contact) &&
-		f.since <= e.times.Started && e.times.Started < f.until && f.ratedSince <= int64(e.rated) && (f.score == 0 || f.score == e.score) &&
-		(!f.abandoned || e.abandoned) && (!f.commented || e.commented) && f.unsentAt <= int64(e.unsent) && (f.returnsTo == 0 || f.returnsTo == e.returnsTo) &&
+		f.since <= e.times.Started && e.times.Started < f.until && f.matchesRating(e) &&
+		(!f.abandoned || e.abandoned) && f.unsentAt <= int64(e.unsent) &&
+		(f.returnsTo == 0 || f.returnsTo == e.returnsTo) &&
 		(f.everything || (e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted)) &&
 		(f.endedBefore == 0 || e.deleted != erased && e.times.Started+(int64(e.lasted)+1)*1000 < f.endedBefore) &&
 		(f.endedSince == 0 || e.ended() && e.times.Started+(int64(e.lasted)+1)*1000 > f.endedSince) &&

@@ -171,7 +171,8 @@ func (c *centre) happen(t *rapid.T) {
 		body.Body = &conv.Event_Closed{Closed: &conv.Closed{Late: rapid.Bool().Draw(t, "late")}}
 	case 8:
 		by, body.Body = event.Customer(contact), &conv.Event_Rated{Rated: &conv.Rated{
-			Score: rapid.Int32Range(1, 3).Draw(t, "score"), Comment: rapid.SampledFrom([]string{"", "Thanks"}).Draw(t, "comment"),
+			Score:   rapid.Int32Range(1, 3).Draw(t, "score"),
+			Comment: rapid.SampledFrom([]string{"", "Thanks"}).Draw(t, "comment"),
 		}}
 	case 9:
 		body.Body = &conv.Event_Deleted{Deleted: &conv.Delete{}}
@@ -194,7 +195,8 @@ func (c *centre) happen(t *rapid.T) {
 		if text := attributeValues.Draw(t, "value"); text != "" {
 			v.Value = &centreconfig.Value_Text{Text: text}
 		}
-		body.Body = &conv.Event_AttributesSet{AttributesSet: &centreconfig.ValueChange{Values: []*centreconfig.Value{v}}}
+		change := &centreconfig.ValueChange{Values: []*centreconfig.Value{v}}
+		body.Body = &conv.Event_AttributesSet{AttributesSet: change}
 	}
 	c.write(on, by, body)
 }
@@ -251,7 +253,9 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 		q.Until = q.Since + rapid.Int64Range(0, c.now-begin).Draw(t, "until")
 	}
 	if rapid.IntRange(0, 2).Draw(t, "column?") == 0 {
-		q.Column, q.Descending, q.Now = listing.Column(rapid.IntRange(1, 9).Draw(t, "column")), rapid.Bool().Draw(t, "descending"), c.now
+		q.Column = listing.Column(rapid.IntRange(1, 9).Draw(t, "column"))
+		q.Descending = rapid.Bool().Draw(t, "descending")
+		q.Now = c.now
 	}
 	switch rapid.IntRange(0, 26).Draw(t, "filter") {
 	case 0:
@@ -289,7 +293,10 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 	case 19:
 		q.Commented = true
 	case 20, 21:
-		q.Choices = []*listing.Choices{{Key: attributeKeys.Draw(t, "attribute"), Values: rapid.SliceOfN(attributeValues, 1, 2).Draw(t, "values")}}
+		q.Choices = []*listing.Choices{{
+			Key:    attributeKeys.Draw(t, "attribute"),
+			Values: rapid.SliceOfN(attributeValues, 1, 2).Draw(t, "values"),
+		}}
 	case 9, 10:
 		q.Figure = listing.Figure(rapid.IntRange(1, 3).Draw(t, "figure"))
 	}

@@ -13,7 +13,8 @@ import (
 
 // The text of a conversation contains what a row shows, as it is searched and sorted: name, e-mail address, number, subject and
 // last line. The customer's other addresses may follow, and then the attributes, each after a mark.
-// Each part ends with a zero byte. The part of an attribute is followed by the checksum of its exact value (choices.go).
+// Each part ends with a zero byte.
+// The part of an attribute is followed by the checksum of its exact value (choices.go).
 const (
 	endOfPart  = 0
 	attributes = 1 // begins each of them

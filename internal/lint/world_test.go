@@ -40,7 +40,7 @@ var providers = map[string]string{
 	"node/doctor/":                      "examines the machine itself",
 	"node/keystore/":                    "creates private keys, whose files need modes that the journal's file system does not have",
 	"node/ops/probe/":                   "measures the machine itself",
-	"node/tables/spool.go":              "reads a temporary file after removing it, which vfs.FS does not offer; used only for many rows",
+	"node/tables/spool.go":              "reads a temporary file after removing it, which vfs.FS does not offer",
 	"service/wire/genfields/":           "generator that make gen runs; nothing imports it",
 	"tools/":                            "programs that build a release",
 }

@@ -60,8 +60,11 @@ func Figures(store *journal.Store, q Query, now time.Time) (figures []*protocol.
 		if q.Metric != "" && q.Metric != m.Name || q.Metric == "" && !m.Groups(reports.Groups[q.By]) {
 			continue
 		}
-		asked := &protocol.Report{Metric: m.Name, By: q.By, Attribute: q.Attribute, Since: since.UnixMilli(), Until: until.UnixMilli(), Interval: q.Interval,
-			WithinMS: q.Within.Milliseconds(), ShortMS: q.Short.Milliseconds(), BusinessHours: q.BusinessHours}
+		asked := &protocol.Report{
+			Metric: m.Name, By: q.By, Attribute: q.Attribute,
+			Since: since.UnixMilli(), Until: until.UnixMilli(), Interval: q.Interval,
+			WithinMS: q.Within.Milliseconds(), ShortMS: q.Short.Milliseconds(), BusinessHours: q.BusinessHours,
+		}
 		figure, refused := reports.Count(asked, centre, now, func(checked *report.Query) (*report.Answer, bool) {
 			scope := report.Scope{Config: centre, Zone: zone.OrUTC}
 			if m == report.Occupancy {
@@ -139,7 +142,8 @@ func dayIn(c *centre.Config, text string, or time.Time) (time.Time, error) {
 	return t, nil
 }
 
-// recountAll reads all events of all conversations and contacts, and of the knowledge base. partial reports that the folder does not contain all shards.
+// recountAll reads all events of all conversations and contacts, and of the knowledge base.
+// partial reports that the folder does not contain all shards.
 func recountAll(store *journal.Store) (all []report.Recounted, partial bool, err error) {
 	partial, err = eachEntity(store, id.Conversation, func() event.Message { return &conv.Event{} }, func(conversation id.ID, events []event.Event) {
 		all = append(all, report.RecountConversation(conversation, events))
@@ -147,7 +151,8 @@ func recountAll(store *journal.Store) (all []report.Recounted, partial bool, err
 	if err != nil {
 		return nil, false, err
 	}
-	_, err = eachEntity(store, id.Contact, func() event.Message { return &ctc.Event{} }, func(_ id.ID, events []event.Event) {
+	contactEvent := func() event.Message { return &ctc.Event{} }
+	_, err = eachEntity(store, id.Contact, contactEvent, func(_ id.ID, events []event.Event) {
 		all = append(all, report.RecountContact(events)...)
 	})
 	if err != nil {

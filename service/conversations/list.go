@@ -116,7 +116,8 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		Queue: r.OptionalID(id.Queue, "queue", b.Queue), Owner: r.OptionalID(id.Agent, "owner", b.Owner), Contact: r.OptionalID(id.Contact, "contact", b.Contact),
 		Since: b.Since, Until: b.Until, Abandoned: b.Abandoned, RatedSince: b.RatedSince, Sort: service.Word(&r, "sort", b.Sort, sorts), Limit: service.PageDefault,
 		Mine: b.Mine, Unassigned: b.Unassigned, Ended: b.Ended, Deleted: b.Deleted, Text: r.LimitText("text", b.Text, maxListText),
-		Labels: readLabels(&r, b.Labels, config.Labels), Column: service.Word(&r, "column", b.Column, columns), Descending: b.Descending,
+		Labels: readLabels(&r, b.Labels, config.Labels),
+		Column: service.Word(&r, "column", b.Column, columns), Descending: b.Descending,
 		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent, Figure: service.Word(&r, "figure", b.Figure, queueFigures),
 		Owners: r.Team(b.Team, config).GetMembers(), Sla: service.Word(&r, "sla", b.SLA, slaStates), Backlog: b.Backlog,
 		EndedSince: b.EndedSince, Commented: b.Commented, Durations: b.Details,
@@ -171,7 +172,9 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 
 // readAttributeFilter divides the filter attributes into single values and lists of values. A list may name an archived
 // attribute or a removed choice, because conversations keep their values.
-func readAttributeFilter(r *service.Reader, filter protocol.Values, c *centre.Config) ([]*centre.Value, []*listing.Choices) {
+func readAttributeFilter(
+	r *service.Reader, filter protocol.Values, c *centre.Config,
+) ([]*centre.Value, []*listing.Choices) {
 	single := protocol.Values{}
 	var lists []*listing.Choices
 	for _, key := range slices.Sorted(maps.Keys(filter)) {

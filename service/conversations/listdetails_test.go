@@ -90,7 +90,8 @@ func TestListsByChoices(t *testing.T) {
 		}
 		for _, filter := range []protocol.Values{
 			{"reason": list{}}, {"reason": []int{1}}, {"reason": slices.Repeat(choices, 3)},
-			{"gift": list{"yes"}}, {"gift": []bool{true}}, {"order": list{"7"}}, {"plan": list{"Gold"}}, {"unknown": list{""}},
+			{"gift": list{"yes"}}, {"gift": []bool{true}},
+			{"order": list{"7"}}, {"plan": list{"Gold"}}, {"unknown": list{""}},
 		} {
 			if a := supervisor.Call("list", protocol.List{Attributes: filter}); a.Code() != protocol.Invalid {
 				t.Errorf("%.60v: %s", filter, a.Body)
@@ -106,7 +107,8 @@ func TestTheDurationsOfAListAreThoseOfTheReports(t *testing.T) {
 		r.Node.Connect(gatewaytest.Ana)
 		ana, supervisor := r.As(service.Agent), r.As(service.Supervisor)
 		start := func(customer byte) protocol.OfConv {
-			began := Do[protocol.StartOK](r.Visitor(customer), "start", protocol.Start{Text: "Hello", Name: fmt.Sprint(customer)})
+			body := protocol.Start{Text: "Hello", Name: fmt.Sprint(customer)}
+			began := Do[protocol.StartOK](r.Visitor(customer), "start", body)
 			return protocol.OfConv{Conv: began.Conv}
 		}
 		answered, abandoned := start(1), start(2)
@@ -117,7 +119,8 @@ func TestTheDurationsOfAListAreThoseOfTheReports(t *testing.T) {
 		r.Pass(2 * time.Second)
 		first := Do[protocol.SendOK](ana, "send", protocol.Send{Conv: answered.Conv, Text: "Wrong window"})
 		Do[protocol.Empty](ana, "delete_message", map[string]any{"conv": answered.Conv, "seq": first.Seq})
-		Do[protocol.Empty](ana, "set_attributes", map[string]any{"conv": answered.Conv, "values": protocol.Values{"gift": true}})
+		gift := protocol.Values{"gift": true}
+		Do[protocol.Empty](ana, "set_attributes", map[string]any{"conv": answered.Conv, "values": gift})
 		r.Pass(4 * time.Second)
 		Do[any](ana, "resolve", answered)
 		r.Pass(time.Minute)
@@ -142,7 +145,8 @@ func TestTheDurationsOfAListAreThoseOfTheReports(t *testing.T) {
 		if d.Attributes["gift"] != true || d.AbandonedMS != nil {
 			t.Errorf("answered: %+v", d)
 		}
-		if d := rows[1].Details; d.AbandonedMS == nil || *d.AbandonedMS/1000 != 3 || d.WaitingMS != nil || d.HandlingMS != nil {
+		d = rows[1].Details
+		if d.AbandonedMS == nil || *d.AbandonedMS/1000 != 3 || d.WaitingMS != nil || d.HandlingMS != nil {
 			t.Errorf("abandoned: %+v", d)
 		}
 		if d := rows[2].Details; d.WaitingMS != nil || d.FirstResponseMS != nil {

@@ -8,8 +8,10 @@ var folders = []struct {
 }{
 	{"start", "Start", []string{index, "tour", "install", "limitations"}},
 	{"guides", "Guides", []string{
-		"agents", "supervisors", "administration", "brands", "automation", "assistant", "finding-articles", "email", "whatsapp", "simulation", "staffing",
-		"sign-in", "roles", "privacy", "redaction", "changing-settings", "centre-files", "moving", "chatwoot-zendesk", "tables",
+		"agents", "supervisors", "administration", "brands", "automation", "assistant",
+		"finding-articles", "email", "whatsapp", "simulation", "staffing",
+		"sign-in", "roles", "privacy", "redaction", "changing-settings",
+		"centre-files", "moving", "chatwoot-zendesk", "tables",
 	}},
 	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "go-client", "webhooks", "bots", "channels", "panels"}},
 	{"operate", "Operate", []string{
