@@ -26,6 +26,9 @@ func (f *filter) sees(e *entry) bool {
 	if f.config == nil {
 		return f.queues[e.queue]
 	}
+	if f.seesAll {
+		return true
+	}
 	p := readScope{e.queue, e.inbox, e.topic}
 	if f.recent == nil {
 		f.recent = new([256]decision)
@@ -46,7 +49,7 @@ func (f *filter) sees(e *entry) bool {
 // seesScope reports whether the viewer sees some, and all, ended conversations in the scope of an entry without having taken part.
 func (f *filter) seesScope(e *entry) (some, all bool) {
 	switch {
-	case f.everything:
+	case f.everything, f.seesAll:
 		return true, true
 	case f.config == nil:
 		return f.queues[e.queue], f.queues[e.queue]

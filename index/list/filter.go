@@ -57,6 +57,7 @@ type filter struct {
 	onlyMine, onlyUnassigned bool
 
 	config  *centre.Config         // decides what the viewer may read; if it is nil, queues does
+	seesAll bool                   // by config, the viewer sees every queue
 	members map[uint32]bool        // of the teams that the viewer supervises, unless they see all queues anyway
 	team    []term                 // see teamTerms
 	seen    map[readScope]decision // by config, for the conversations checked so far
@@ -117,6 +118,8 @@ func (x *Index) filter(q *listing.Query) filter {
 	f.masked = x.masks(q)
 	if q.Readable && x.opts.Config != nil {
 		f.config, f.seen = x.opts.Config(), map[readScope]decision{}
+		viewer := f.config.Agents[f.viewer]
+		f.seesAll = viewer != nil && !viewer.Deactivated && f.config.SeesAll(viewer)
 		f.members = set(x.scopes.supervisedBy(f.config, f.viewer))
 		delete(f.members, nobody)
 	} else {

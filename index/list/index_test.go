@@ -71,6 +71,7 @@ var config = func() *centreconfig.Config {
 	}
 	c.Agents[number(anAgent, 4)] = &centreconfig.Agent{Role: centreconfig.Role_SUPERVISOR, Access: "own_queues"}
 	c.Agents[number(anAgent, 3)].Role, c.Agents[number(anAgent, 3)].Access = centreconfig.Role_SUPERVISOR, "own_queues"
+	c.Agents[number(anAgent, 5)] = &centreconfig.Agent{Role: centreconfig.Role_SUPERVISOR} // of all queues
 	c.Teams = map[id.ID]*centreconfig.Team{{0: 7}: {
 		Members: id.ListBytes([]id.ID{number(anAgent, 1), number(anAgent, 3)}), Supervisors: id.ListBytes([]id.ID{number(anAgent, 3), number(anAgent, 4)}),
 	}}
@@ -224,7 +225,7 @@ func (c *centre) counts(q *listing.Query) (counts [4]uint64) {
 }
 
 func (c *centre) query(t *rapid.T) *listing.Query {
-	q := &listing.Query{Viewer: pick(t, "viewer", anAgent, 4).Bytes(), Readable: rapid.Bool().Draw(t, "readable"), Sort: listing.Sort(rapid.IntRange(0, 2).Draw(t, "sort")), Limit: uint32(rapid.IntRange(1, 10).Draw(t, "limit"))}
+	q := &listing.Query{Viewer: pick(t, "viewer", anAgent, 5).Bytes(), Readable: rapid.Bool().Draw(t, "readable"), Sort: listing.Sort(rapid.IntRange(0, 2).Draw(t, "sort")), Limit: uint32(rapid.IntRange(1, 10).Draw(t, "limit"))}
 	for n := range rapid.IntRange(0, 3).Draw(t, "memberships") {
 		q.Queues = append(q.Queues, number(aQueue, byte(n+1)).Bytes())
 	}

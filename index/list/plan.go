@@ -145,6 +145,9 @@ func (f *filter) repeats(p *plan, t term, e *entry) bool {
 // scoped returns the plan that reads the scopes which the filter selects. In place of those that the viewer does not see, it reads the
 // conversations of the viewer and of their teams, if these are fewer. partly is that plan without the scopes that the viewer sees wholly.
 func (f *filter) scoped(s *sizes) (p, partly plan) {
+	if f.seesAll && !f.narrowsScopes() && !f.parked && !f.sortsByInbox { // a large centre has thousands of scopes
+		return s.plan(term{kind: listed}), plan{}
+	}
 	var hidden plan
 	own := s.plan(f.teamTerms()...)
 	visible, anyQueue := f.index.scopes.visibleTo(f)

@@ -95,7 +95,7 @@ func (s *scopes) supervisedBy(config *centre.Config, viewer id.ID) [][]byte {
 // visibleTo returns the sorted queues in which the viewer of a filter may see a conversation because of its scope, or that any queue may have one.
 func (s *scopes) visibleTo(f *filter) (queues []uint32, all bool) {
 	switch {
-	case f.everything, f.viewer.IsZero():
+	case f.everything, f.seesAll, f.viewer.IsZero():
 		return nil, true
 	case f.config == nil:
 		return slices.Sorted(maps.Keys(f.queues)), false
