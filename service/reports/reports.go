@@ -5,11 +5,11 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 
 	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/report"
+	"parley/engine/spelling"
 	"parley/gateway/protocol"
 	"parley/internal/zone"
 	"parley/service"
@@ -81,7 +81,8 @@ func reportsOn(ctx context.Context, x *service.Exec, b *protocol.Reports) (*prot
 	}
 	if rows > most {
 		return nil, service.Invalid("metrics").With("rows", rows).With("most", most).
-			Say("These reports have %d rows, and at most %d are possible. Ask for fewer metrics, groups or intervals.", rows, most)
+			Say("These reports have %d rows, and at most %d are possible. Ask for fewer metrics, groups or intervals.",
+				rows, most)
 	}
 	return ok, nil
 }
@@ -93,7 +94,8 @@ func figuresOf(b *protocol.Reports, config *centre.Config) (figures []*figure, _
 	case len(b.Metrics) == 0 || len(b.Metrics) > maxMetrics:
 		return nil, service.Invalid("metrics").Say("Name 1 to %d metrics.", maxMetrics)
 	case isPaged && (b.By == "" || b.Interval != ""):
-		return nil, service.Invalid("limit").Say("Only groups can be sorted and paged: name by, and leave out interval.")
+		return nil, service.Invalid("limit").
+			Say("Only groups can be sorted and paged: name by, and leave out interval.")
 	case b.Limit < 0 || b.Limit > maxPageRows:
 		return nil, service.Invalid("limit").Say("A page has 1 to %d groups.", maxPageRows)
 	case b.Offset < 0:
@@ -117,7 +119,8 @@ func figuresOf(b *protocol.Reports, config *centre.Config) (figures []*figure, _
 		for _, metric := range b.Metrics {
 			q, bad := reportQuery(&protocol.Report{
 				Metric: metric, By: b.By, Since: period.Since, Until: period.Until, Interval: b.Interval,
-				Queue: b.Queue, Inbox: b.Inbox, Agent: b.Agent, Team: b.Team, Attribute: b.Attribute, Attributes: b.Attributes,
+				Queue: b.Queue, Inbox: b.Inbox, Agent: b.Agent, Team: b.Team,
+				Attribute: b.Attribute, Attributes: b.Attributes,
 				WithinMS: b.WithinMS, ShortMS: b.ShortMS, BusinessHours: b.BusinessHours,
 			}, config, zone.OrUTC(config.Settings.GetZone()))
 			if bad != nil {
@@ -146,7 +149,7 @@ func sortedGroups(b *protocol.Reports, figures []*figure, config *centre.Config)
 				name := groupName(f.query.By, r.Key, config)
 				groups[r.Key] = &rankedGroup{
 					ReportGroup: protocol.ReportGroup{Key: r.Key, Name: name},
-					sortName:    strings.ToLower(cmp.Or(name, r.Key)),
+					sortName:    spelling.SortKey(cmp.Or(name, r.Key)),
 				}
 			}
 		}
