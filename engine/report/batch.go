@@ -15,39 +15,38 @@ type batch struct {
 	isSparse bool
 	rows     []int32 // of the facts, if it is sparse; otherwise they follow the first
 
-	cells  []int32 // see dropped
-	values []int64
-	hits   []uint8 // 1 if the fact counts, and 0 if it is only compared with
+	isPlain bool    // all cells are plainCell
+	cells   []int32 // see dropped
+	values  []int64
+	codes   []int64 // of the column that a loop needs beside the values
+	hits    []uint8 // 1 if the fact counts, and 0 if it is only compared with
 }
 
-// reset makes the batch that of some rows. The content of its slices is undefined.
+// reset makes the batch that of some rows. The content of its slices is undefined, except for the cells.
 func (b *batch) reset(block *Block, kind Kind, from, before int) {
-	b.block, b.kind, b.first, b.isSparse = block, kind, from, false
+	b.block, b.kind, b.first, b.isSparse, b.isPlain = block, kind, from, false, true
 	b.resize(before - from)
+	clear(b.cells)
 }
 
 func (b *batch) resize(n int) {
 	b.cells = slices.Grow(b.cells[:0], n)[:n]
 	b.values = slices.Grow(b.values[:0], n)[:n]
+	b.codes = slices.Grow(b.codes[:0], n)[:n]
 	b.hits = slices.Grow(b.hits[:0], n)[:n]
 }
 
 // keep removes the facts whose code in a column is dropped, unless their list may have other codes.
 // It pays if few remain, as on the dashboard of one queue or one team.
 func (b *batch) keep(col int, v verdicts, withLists bool) {
-	c, lists, rows := b.block.columns[col], b.block.columns[colList], b.rows[:0]
-	v = v[c.base:]
-	if c.width == 1 && !withLists {
-		for n, code := range c.data[b.first:][:len(b.cells)] {
-			if v[code] != dropped {
-				rows = append(rows, int32(b.first+n))
-			}
-		}
-	} else {
-		for row := b.first; row < b.first+len(b.cells); row++ {
-			if v[c.at(row)-c.base] != dropped || withLists && lists.at(row) != 0 {
-				rows = append(rows, int32(row))
-			}
+	rows := b.rows[:0]
+	b.read(col, b.codes)
+	if withLists {
+		b.read(colList, b.values)
+	}
+	for n, code := range b.codes {
+		if v[code] != dropped || withLists && b.values[n] != 0 {
+			rows = append(rows, int32(b.first+n))
 		}
 	}
 	b.rows, b.isSparse = rows, true
@@ -61,40 +60,41 @@ func (b *batch) row(n int) int {
 	return b.first + n
 }
 
-func (b *batch) at(col, n int) int64 { return b.block.columns[col].at(b.row(n)) }
+func (b *batch) at(col, n int) int64 { return b.block.column(col).at(b.row(n)) }
 
 func (b *batch) list(n int) varints { return b.block.list(b.row(n)) }
 
-func (b *batch) hasLists() bool {
-	lists := &b.block.columns[colList]
-	return lists.base > 0 || lists.width > 0
+// hasSeveralAgents reports whether a fact of the block may have a list of agents.
+func (b *batch) hasSeveralAgents() bool {
+	return b.kind != Kind_ENTERED && b.block.columns[colList].hasData(colList)
 }
+
+// lowestValue returns that of the whole block, without loading a column.
+func (b *batch) lowestValue() int64 { return b.block.columns[colValue].base }
 
 // join adds the verdicts on the codes of a column to the cells.
 func (b *batch) join(col int, v verdicts) {
-	if v == nil {
+	if v == nil || len(b.cells) == 0 {
 		return
 	}
-	if b.isSparse {
-		b.refine(func(n int) int32 { return v[b.at(col, n)] })
-		return
-	}
-	c, cells := b.block.columns[col], b.cells
-	data, v := c.data[b.first*c.width:], v[c.base:]
-	if c.width == 1 {
-		for n, code := range data[:len(cells)] {
+	b.isPlain = false
+	c, cells := b.block.column(col), b.cells
+	if c.width == 1 && !b.isSparse {
+		v = v[c.base:]
+		for n, code := range c.data[b.first:][:len(cells)] {
 			cells[n] |= v[code]
 		}
 		return
 	}
-	for n := range cells {
-		at := n * c.width
-		cells[n] |= v[binary.LittleEndian.Uint64(data[at:at+8])&c.mask]
+	b.read(col, b.codes)
+	for n, code := range b.codes[:len(cells)] {
+		cells[n] |= v[code]
 	}
 }
 
 // refine adds a verdict to the cell of each fact that is not dropped yet.
 func (b *batch) refine(decide func(n int) int32) {
+	b.isPlain = false
 	for n, cell := range b.cells {
 		if cell != dropped {
 			b.cells[n] = cell | decide(n)
@@ -102,9 +102,12 @@ func (b *batch) refine(decide func(n int) int32) {
 	}
 }
 
-// read sets the values to those of a column.
-func (b *batch) read(col int) {
-	c, values := b.block.columns[col], b.values
+// read sets values to those of a column.
+func (b *batch) read(col int, values []int64) {
+	if len(values) == 0 {
+		return
+	}
+	c := *b.block.column(col)
 	data := c.data[b.first*c.width:]
 	switch {
 	case b.isSparse:
@@ -116,19 +119,55 @@ func (b *batch) read(col int) {
 			values[n] = c.base + int64(value)
 		}
 	default:
+		at := 0
 		for n := range values {
-			at := n * c.width
-			values[n] = c.base + int64(binary.LittleEndian.Uint64(data[at:at+8])&c.mask)
+			values[n] = c.base + int64(binary.LittleEndian.Uint64(data[at:at+padding:at+padding])&c.mask)
+			at += c.width
 		}
 	}
 }
 
-// hitFrom sets the hits to the values that are not below a limit.
+// hitAll sets all hits to 0 or 1.
+func (b *batch) hitAll(hit uint8) {
+	if len(b.hits) == 0 {
+		return
+	}
+	b.hits[0] = hit
+	for done := 1; done < len(b.hits); done *= 2 {
+		copy(b.hits[done:], b.hits[:done])
+	}
+}
+
+// hitFrom sets the hits to the facts whose value is not below a limit.
 func (b *batch) hitFrom(lowest int64) {
-	hits := b.hits[:len(b.values)]
-	for n, value := range b.values {
+	if b.lowestValue() >= lowest {
+		b.hitAll(1)
+		return
+	}
+	c, hits := b.block.column(colValue), b.hits
+	if c.width == 1 && !b.isSparse {
+		limit := lowest - c.base
+		for n, value := range c.data[b.first:][:len(hits)] {
+			hits[n] = oneIf(int64(value) >= limit)
+		}
+		return
+	}
+	b.read(colValue, b.values)
+	for n, value := range b.values[:len(hits)] {
 		hits[n] = oneIf(value >= lowest)
 	}
+}
+
+// countHits returns their number.
+func (b *batch) countHits() (count uint64) {
+	hits := b.hits
+	for ; len(hits) >= 8; hits = hits[8:] {
+		count += binary.LittleEndian.Uint64(hits) * 0x0101010101010101 >> 56 // the sum of eight bytes
+	}
+	for _, hit := range hits {
+		count += uint64(hit)
+	}
+	return count
 }
 
 // oneIf compiles to an instruction without a branch, which the processor could not predict.

@@ -20,7 +20,9 @@ const (
 	colAgent
 	colClass
 	colList // where the list of the row begins in the block's lists; 0 = it has none
-	columns
+
+	// Columns is their number.
+	Columns
 )
 
 // Fact is a measurement as a row of a block. An Encoder makes it.
@@ -37,21 +39,30 @@ func CompareFacts(a, b Fact) int {
 	if a.At() != b.At() {
 		return cmp.Compare(a.At(), b.At())
 	}
-	return cmp.Or(cmp.Compare(a.values[colOrdinal], b.values[colOrdinal]), cmp.Compare(a.values[colSeq], b.values[colSeq]))
+	return cmp.Or(
+		cmp.Compare(a.values[colOrdinal], b.values[colOrdinal]),
+		cmp.Compare(a.values[colSeq], b.values[colSeq]),
+	)
 }
 
 // Block has facts of one kind as columns, in the order of CompareFacts. It is read in place.
 //
-// The format is the number of rows, the lowest value and the width of each column, the columns, and the lists.
+// Its head has the number of rows, the last time, and the lowest value and the width of each column.
 // A column has the distance of each value from the lowest one, in as few whole bytes as the largest needs.
+// The lists follow the values of colList.
 type Block struct {
 	rows    int
-	columns [columns]column
-	lists   []byte
+	last    int64
+	columns [Columns]column
+	load    ColumnLoader
+	err     error
 }
 
+// ColumnLoader returns a column that EncodeBlock has made. It has to stay valid while the block is used.
+type ColumnLoader func(col int) ([]byte, error)
+
 type column struct {
-	data  []byte // continues for at least padding bytes behind the last value
+	data  []byte // continues for at least padding bytes behind the last value; nil until it is loaded
 	base  int64
 	width int
 	mask  uint64
@@ -60,70 +71,145 @@ type column struct {
 // padding lets each value be read as eight bytes.
 const padding = 8
 
+// zeros is the data of a column in which all values are the same.
+var zeros [padding]byte
+
 func (c *column) at(row int) int64 {
 	return c.base + int64(binary.LittleEndian.Uint64(c.data[row*c.width:])&c.mask)
 }
 
-// ErrBlock is returned for data that AppendBlock has not written.
+// hasData reports whether the head is not enough to know the column with a number.
+func (c *column) hasData(col int) bool { return c.width > 0 || col == colList && c.base > 0 }
+
+// ErrBlock is returned for data that is not from EncodeBlock or AppendBlock.
 var ErrBlock = errors.New("report: malformed block")
 
-// AppendBlock appends the block of facts, which must be sorted.
-func AppendBlock(data []byte, facts []Fact) []byte {
-	lists, listAt := []byte{0}, make([]int64, len(facts))
-	for n := range facts {
-		if facts[n].list != "" {
-			listAt[n] = int64(len(lists))
-			lists = append(binary.AppendUvarint(lists, uint64(len(facts[n].list))), facts[n].list...)
-		}
+// EncodeBlock returns the block of sorted facts in parts, so that a query can read only the columns that it needs.
+// A column is nil if it will never be loaded.
+func EncodeBlock(facts []Fact) (head []byte, columns [Columns][]byte) {
+	head = binary.AppendUvarint(make([]byte, 0, 64), uint64(len(facts)))
+	if len(facts) == 0 {
+		return head, columns
 	}
-	value := func(row, col int) int64 {
-		if col == colList {
-			return listAt[row]
+	head = binary.AppendUvarint(head, uint64(facts[len(facts)-1].At()))
+	values := make([]int64, len(facts))
+	for col := range columns {
+		lists := takeColumn(values, facts, col)
+		c := layoutOf(values)
+		head = append(binary.AppendUvarint(head, uint64(c.base)), byte(c.width))
+		if !c.hasData(col) {
+			continue
 		}
-		return facts[row].values[col]
+		data := make([]byte, len(values)*c.width, len(values)*c.width+len(lists)+padding)
+		for row, value := range values {
+			binary.LittleEndian.PutUint64(data[row*c.width:][:padding], uint64(value-c.base))
+		}
+		columns[col] = append(append(data, lists...), zeros[:]...)
 	}
-	data = binary.AppendUvarint(data, uint64(len(facts)))
-	var layout [columns]column
-	for col := range layout {
-		low, high := int64(math.MaxInt64), int64(math.MinInt64)
-		for row := range facts {
-			v := value(row, col)
-			low, high = min(low, v), max(high, v)
-		}
-		if len(facts) > 0 {
-			layout[col] = column{base: low, width: (bits.Len64(uint64(high-low)) + 7) / 8}
-		}
-		data = append(binary.AppendUvarint(data, uint64(layout[col].base)), byte(layout[col].width))
-	}
-	for col, c := range layout {
-		for row := 0; row < len(facts) && c.width > 0; row++ {
-			end := len(data) + c.width
-			data = binary.LittleEndian.AppendUint64(data, uint64(value(row, col)-c.base))[:end]
-		}
-	}
-	return append(append(data, lists...), make([]byte, padding)...)
+	return head, columns
 }
 
-// Read makes b a view of data. Errors: ErrBlock.
-func (b *Block) Read(data []byte) error {
-	rest := varints(data)
-	b.rows = int(int32(rest.next()))
-	for col := range b.columns {
-		c := &b.columns[col]
-		c.base = int64(rest.next())
-		c.width = int(uint8(rest.next()))
-		c.mask = 1<<(8*c.width) - 1
+// takeColumn sets the values to those of a column. For colList it returns the lists.
+func takeColumn(values []int64, facts []Fact, col int) (lists []byte) {
+	if col != colList {
+		for row := range facts {
+			values[row] = facts[row].values[col]
+		}
+		return nil
 	}
+	clear(values)
+	lists = []byte{0}
+	for row := range facts {
+		list := facts[row].list
+		if list != "" {
+			values[row] = int64(len(lists))
+			lists = append(binary.AppendUvarint(lists, uint64(len(list))), list...)
+		}
+	}
+	return lists
+}
+
+func layoutOf(values []int64) column {
+	low, high := int64(math.MaxInt64), int64(math.MinInt64)
+	for _, value := range values {
+		low, high = min(low, value), max(high, value)
+	}
+	return column{base: low, width: (bits.Len64(uint64(high-low)) + 7) / 8}
+}
+
+// AppendBlock appends the block of sorted facts in one piece: the head, and then the columns.
+func AppendBlock(data []byte, facts []Fact) []byte {
+	head, columns := EncodeBlock(facts)
+	data = append(data, head...)
+	for _, c := range columns {
+		if c != nil {
+			data = append(data, c[:len(c)-padding]...)
+		}
+	}
+	return append(data, zeros[:]...)
+}
+
+// Read makes b a view of the result of AppendBlock. Errors: ErrBlock.
+func (b *Block) Read(data []byte) error {
+	rest := b.readHead(data)
 	for col := range b.columns {
 		c := &b.columns[col]
-		if b.rows < 0 || b.rows*c.width+padding > len(rest) {
+		size := b.rows * c.width
+		if size+padding > len(rest) {
 			return ErrBlock
 		}
-		c.data = rest
-		rest = rest[b.rows*c.width:]
+		c.data, rest = rest, rest[size:]
 	}
-	b.lists = rest
 	return nil
+}
+
+// ReadHead makes b a view of a head of EncodeBlock. Each column is loaded when it is first needed; see Err.
+func (b *Block) ReadHead(head []byte, load ColumnLoader) {
+	b.readHead(head)
+	b.load = load
+}
+
+func (b *Block) readHead(data varints) (rest []byte) {
+	*b = Block{rows: int(uint16(data.next()))}
+	if b.rows == 0 {
+		return data
+	}
+	b.last = int64(data.next())
+	for col := range b.columns {
+		c := &b.columns[col]
+		c.base = int64(data.next())
+		c.width = int(uint8(data.next()))
+		c.mask = 1<<(8*c.width) - 1
+	}
+	return data
+}
+
+// Err returns the first error in loading a column: ErrBlock, or that of the loader.
+// What was read from the block is wrong then.
+func (b *Block) Err() error { return b.err }
+
+func (b *Block) column(col int) *column {
+	c := &b.columns[col]
+	if c.data == nil {
+		b.loadColumn(col)
+	}
+	return c
+}
+
+func (b *Block) loadColumn(col int) {
+	c := &b.columns[col]
+	if !c.hasData(col) {
+		c.data = zeros[:]
+		return
+	}
+	data, err := b.load(col)
+	if err == nil && len(data) < b.rows*c.width+padding {
+		err = ErrBlock
+	}
+	c.data = data
+	if err != nil {
+		*c, b.err = column{data: zeros[:]}, cmp.Or(b.err, err)
+	}
 }
 
 // Len returns the number of facts.
@@ -140,10 +226,9 @@ func (b *Block) Facts() []Fact {
 
 // Find returns the row of the fact that f would replace.
 func (b *Block) Find(f Fact) (row int, found bool) {
-	for row = b.search(f.At()); row < b.rows; row++ {
-		order := CompareFacts(b.fact(row), f)
-		if order >= 0 {
-			return row, order == 0
+	for row = b.search(f.At()); row < b.rows && b.time(row) == f.At(); row++ {
+		if b.column(colOrdinal).at(row) == f.values[colOrdinal] && b.column(colSeq).at(row) == f.values[colSeq] {
+			return row, true
 		}
 	}
 	return row, false
@@ -151,7 +236,7 @@ func (b *Block) Find(f Fact) (row int, found bool) {
 
 func (b *Block) fact(row int) (f Fact) {
 	for col := range f.values {
-		f.values[col] = b.columns[col].at(row)
+		f.values[col] = b.column(col).at(row)
 	}
 	f.list = string(b.list(row))
 	return f
@@ -159,18 +244,31 @@ func (b *Block) fact(row int) (f Fact) {
 
 // list returns the codes in the list of a row.
 func (b *Block) list(row int) varints {
-	rest := varints(b.lists[b.columns[colList].at(row):])
+	c := b.column(colList)
+	start := c.at(row)
+	if start == 0 {
+		return nil
+	}
+	rest := varints(c.data[b.rows*c.width:][start:])
 	return rest.nextBytes()
+}
+
+// time returns that of a row. The first one is in the head.
+func (b *Block) time(row int) int64 {
+	if row == 0 {
+		return b.columns[colAt].base
+	}
+	return b.column(colAt).at(row)
 }
 
 // search returns the first row that is not before a time.
 func (b *Block) search(at int64) int {
-	times := &b.columns[colAt]
 	switch {
-	case b.rows == 0 || at <= times.base:
+	case b.rows == 0 || at <= b.time(0):
 		return 0
-	case at > times.at(b.rows-1):
+	case at > b.last:
 		return b.rows
 	}
+	times := b.column(colAt)
 	return sort.Search(b.rows, func(row int) bool { return times.at(row) >= at })
 }

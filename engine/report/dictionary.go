@@ -12,7 +12,7 @@ const (
 )
 
 // Dictionary has the values of each dimension by their codes. The code 0 is the empty value.
-// It grows with the configuration of a centre, and not with its conversations.
+// It grows with the configuration of a centre and the topics that imports name, and not with its conversations.
 type Dictionary [dimensions][]string
 
 // Encoder gives codes to values. It only appends, so a copy of its Dictionary stays valid.
@@ -72,36 +72,4 @@ func classOf(m *Measurement) []byte {
 	}
 	data, _ := class.MarshalVT() // has no error
 	return data
-}
-
-// TagPageSize is the number of conversations whose tags are stored together.
-const TagPageSize = 256
-
-// SetTags returns a page with new tags for some of its conversations, which are given by their ordinals.
-// Only the tags for which isCommon is true get into the dictionary.
-//
-// A page has the size and the tags of each conversation, and is empty if none has any.
-// A tag is its code, or else 0, its size and its text. All numbers are varints.
-func (e *Encoder) SetTags(page []byte, changed map[uint32]Tags, isCommon func(tag string) bool) []byte {
-	var entries [TagPageSize][]byte
-	rest := varints(page)
-	for n := range entries {
-		entries[n] = rest.nextBytes()
-	}
-	for ordinal, tags := range changed {
-		var codes []byte
-		for _, tag := range tags {
-			if e.codes[dimTag][tag] != 0 || isCommon(tag) {
-				codes = binary.AppendUvarint(codes, uint64(e.Code(dimTag, []byte(tag))))
-			} else {
-				codes = append(binary.AppendUvarint(append(codes, 0), uint64(len(tag))), tag...)
-			}
-		}
-		entries[ordinal%TagPageSize] = codes
-	}
-	out := make([]byte, 0, max(len(page), TagPageSize)+64)
-	for _, codes := range entries {
-		out = append(binary.AppendUvarint(out, uint64(len(codes))), codes...)
-	}
-	return out
 }

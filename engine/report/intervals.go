@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// MaxRows is the largest number of rows in a report, so that the answer fits into the buffer of a session.
+// MaxRows is the largest number of rows in an answer that is not paged, so that it fits into the buffer of a session.
 const MaxRows = 1_000
 
 // MaxGroups is the largest number of rows in a report that is paged.

@@ -57,12 +57,18 @@ func WithoutConversation(e *event.Event) (out []Recounted) {
 	seq := func(n int) uint64 { return e.Seq<<24 | uint64(n) }
 	for n, c := range body.GetArticlesCounted().GetCounts() {
 		if c.Solved > 0 {
-			m := &Measurement{Kind: Kind_SOLVED, At: e.At.UnixMilli(), Seq: seq(n), Value: int64(c.Solved), Queue: c.Queue}
+			m := &Measurement{
+				Kind: Kind_SOLVED, At: e.At.UnixMilli(), Seq: seq(n), Value: int64(c.Solved),
+				Queue: c.Queue,
+			}
 			out = append(out, Recounted{Conversation: id.FromBytes(c.Id), Measured: []*Measurement{m}})
 		}
 	}
 	for n, c := range body.GetImpressionsCounted().GetCounts() {
-		m := &Measurement{Kind: Kind_PROACTIVE_SHOWN, At: e.At.UnixMilli(), Seq: seq(n), Value: int64(c.Count), Queue: c.Queue, Agent: c.Rule}
+		m := &Measurement{
+			Kind: Kind_PROACTIVE_SHOWN, At: e.At.UnixMilli(), Seq: seq(n), Value: int64(c.Count),
+			Queue: c.Queue, Agent: c.Rule,
+		}
 		out = append(out, Recounted{Conversation: id.FromBytes(c.Rule), Measured: []*Measurement{m}})
 	}
 	return out

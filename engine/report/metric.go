@@ -15,6 +15,9 @@ type Metric struct {
 	within  bool   // only values up to the threshold of the service level are counted
 	policy  bool   // only measurements with an SLA policy are counted, of all kinds in of
 	of      []Kind // what the count is compared with; none: nothing
+
+	noTarget       bool // a value below good misses no target
+	inQueueOfInbox bool // its measurements have their inbox in place of a queue
 }
 
 // Unit is how a figure is shown.
@@ -130,7 +133,7 @@ func (x *Query) Since() uint32 {
 func (m *Metric) isCounted(k Kind) bool { return k == m.counts || k == Kind_ENTERED || m.policy }
 
 // HasTarget reports whether the figure is the share of conversations that meet a target, which the others miss.
-func (m *Metric) HasTarget() bool { return m.within || m.good > 0 && m != RepeatContacts }
+func (m *Metric) HasTarget() bool { return m.within || m.good > 0 && !m.noTarget }
 
 // Kinds returns the measurements that the figure needs.
 func (m *Metric) Kinds() []Kind {

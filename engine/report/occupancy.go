@@ -2,7 +2,6 @@ package report
 
 import (
 	"bytes"
-	"encoding/binary"
 	"slices"
 
 	"parley/engine/event"
@@ -62,77 +61,24 @@ func (x *Workload) activity() Activity {
 	return Activity_AWAY
 }
 
-// with adds a change to a timeline, which may be nil. A change that is not later than the last one replaces its activity, so no time
-// counts twice after a clock was set back.
-func (x *Timeline) with(at int64, a Activity) *Timeline {
-	if x == nil {
-		x = &Timeline{}
-	}
-	if last := len(x.Times) - 1; last >= 0 && at <= x.Times[last] {
-		x.Activities[last] = a
-	} else {
-		x.Times, x.Activities = append(x.Times, at), append(x.Activities, a)
-	}
-	return x
-}
-
-// Pack encodes a timeline: for each change its distance from the one before, and its activity in two bits.
-func (x *Timeline) Pack() (data []byte) {
-	var before int64
-	for n, at := range x.Times {
-		data = binary.AppendUvarint(data, uint64(at-before)<<2|uint64(x.Activities[n]))
-		before = at
-	}
-	return data
-}
-
-// AppendPacked appends the changes of a result of Pack.
-func (x *Timeline) AppendPacked(data []byte) {
-	times, activities := x.Times, x.Activities
-	var at int64
-	for len(data) > 0 {
-		change, size := binary.Uvarint(data)
-		if size <= 0 {
-			break
-		}
-		data = data[size:]
-		at += int64(change) >> 2
-		times, activities = append(times, at), append(activities, Activity(change&3))
-	}
-	x.Times, x.Activities = times, activities
-}
-
-// AddAgent counts the time of an agent up to now in a table of Occupancy. It calls read only if the agent belongs to the report. The
-// timeline may leave out changes that do not matter for the intervals of the query. Errors: those of read.
-func (t *Table) AddAgent(agent id.ID, now int64, read func() (*Timeline, error)) error {
+// AddAgent counts the time of an agent up to now in a table of Occupancy.
+// It calls workedUntil only if the agent belongs to the report, and with times that never fall.
+// Errors: those of workedUntil.
+func (t *Table) AddAgent(agent id.ID, now int64, workedUntil func(at int64) (Worked, error)) error {
 	keys := t.groupsOf(agent)
 	if len(keys) == 0 {
 		return nil
 	}
-	line, err := read()
-	if err != nil {
-		return err
-	}
-	bounds, times := t.query.Bounds, line.GetTimes()
-	var busy, working int64 // in the interval n
-	for i, n := 0, 0; i < len(times) && n < len(bounds)-1; {
-		end := now
-		if i+1 < len(times) {
-			end = min(times[i+1], now)
+	var before Worked
+	for n, bound := range t.query.Bounds {
+		worked, err := workedUntil(min(bound, now))
+		if err != nil {
+			return err
 		}
-		if lasted := min(end, bounds[n+1]) - max(times[i], bounds[n]); lasted > 0 && line.Activities[i] != Activity_AWAY {
-			if working += lasted; line.Activities[i] == Activity_BUSY {
-				busy += lasted
-			}
+		if n > 0 && worked.Working > before.Working {
+			t.addTime(n-1, keys, worked.Busy-before.Busy, worked.Working-before.Working)
 		}
-		if end < bounds[n+1] && i+1 < len(times) {
-			i++
-			continue
-		}
-		if working > 0 {
-			t.addTime(n, keys, busy, working)
-		}
-		n, busy, working = n+1, 0, 0
+		before = worked
 	}
 	return nil
 }

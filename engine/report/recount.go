@@ -177,7 +177,9 @@ func RecountTimeline(events []event.Event) (line *Timeline) {
 func CountTimelines(q *Query, s Scope, all map[id.ID]*Timeline, now int64) *Answer {
 	table := NewTable(q, s)
 	for agent, line := range all {
-		_ = table.AddAgent(agent, now, func() (*Timeline, error) { return line, nil }) // reading has no error
+		reader := line.Reader()
+		workedUntil := func(at int64) (Worked, error) { return reader.WorkedUntil(at), nil }
+		_ = table.AddAgent(agent, now, workedUntil) // it has no error
 	}
 	return table.Answer()
 }

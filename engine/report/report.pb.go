@@ -740,29 +740,29 @@ func (x *Progress) GetAttributes() []*centre.Value {
 	return nil
 }
 
-// Customer is what is known of a contact to measure its next event.
-type Customer struct {
+// ContactHistory is what is known of a contact to measure its next event.
+type ContactHistory struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`      // of the last event that changed it
-	Visits        []*Visit               `protobuf:"bytes,2,rep,name=visits,proto3" json:"visits,omitempty"` // the latest ones, in the order of their events
+	Starts        []*Start               `protobuf:"bytes,2,rep,name=starts,proto3" json:"starts,omitempty"` // the latest ones, ascending by time
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
-func (x *Customer) Reset() {
-	*x = Customer{}
+func (x *ContactHistory) Reset() {
+	*x = ContactHistory{}
 	mi := &file_engine_report_report_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
 
-func (x *Customer) String() string {
+func (x *ContactHistory) String() string {
 	return protoimpl.X.MessageStringOf(x)
 }
 
-func (*Customer) ProtoMessage() {}
+func (*ContactHistory) ProtoMessage() {}
 
-func (x *Customer) ProtoReflect() protoreflect.Message {
+func (x *ContactHistory) ProtoReflect() protoreflect.Message {
 	mi := &file_engine_report_report_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
@@ -774,27 +774,27 @@ func (x *Customer) ProtoReflect() protoreflect.Message {
 	return mi.MessageOf(x)
 }
 
-// Deprecated: Use Customer.ProtoReflect.Descriptor instead.
-func (*Customer) Descriptor() ([]byte, []int) {
+// Deprecated: Use ContactHistory.ProtoReflect.Descriptor instead.
+func (*ContactHistory) Descriptor() ([]byte, []int) {
 	return file_engine_report_report_proto_rawDescGZIP(), []int{2}
 }
 
-func (x *Customer) GetSeq() uint64 {
+func (x *ContactHistory) GetSeq() uint64 {
 	if x != nil {
 		return x.Seq
 	}
 	return 0
 }
 
-func (x *Customer) GetVisits() []*Visit {
+func (x *ContactHistory) GetStarts() []*Start {
 	if x != nil {
-		return x.Visits
+		return x.Starts
 	}
 	return nil
 }
 
-// Visit is the start of a conversation in the log of its contact.
-type Visit struct {
+// Start is the beginning of a conversation in the log of its contact.
+type Start struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
 	Inbox         []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"`
@@ -806,20 +806,20 @@ type Visit struct {
 	sizeCache     protoimpl.SizeCache
 }
 
-func (x *Visit) Reset() {
-	*x = Visit{}
+func (x *Start) Reset() {
+	*x = Start{}
 	mi := &file_engine_report_report_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
 
-func (x *Visit) String() string {
+func (x *Start) String() string {
 	return protoimpl.X.MessageStringOf(x)
 }
 
-func (*Visit) ProtoMessage() {}
+func (*Start) ProtoMessage() {}
 
-func (x *Visit) ProtoReflect() protoreflect.Message {
+func (x *Start) ProtoReflect() protoreflect.Message {
 	mi := &file_engine_report_report_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
@@ -831,47 +831,47 @@ func (x *Visit) ProtoReflect() protoreflect.Message {
 	return mi.MessageOf(x)
 }
 
-// Deprecated: Use Visit.ProtoReflect.Descriptor instead.
-func (*Visit) Descriptor() ([]byte, []int) {
+// Deprecated: Use Start.ProtoReflect.Descriptor instead.
+func (*Start) Descriptor() ([]byte, []int) {
 	return file_engine_report_report_proto_rawDescGZIP(), []int{3}
 }
 
-func (x *Visit) GetConversation() []byte {
+func (x *Start) GetConversation() []byte {
 	if x != nil {
 		return x.Conversation
 	}
 	return nil
 }
 
-func (x *Visit) GetInbox() []byte {
+func (x *Start) GetInbox() []byte {
 	if x != nil {
 		return x.Inbox
 	}
 	return nil
 }
 
-func (x *Visit) GetAt() int64 {
+func (x *Start) GetAt() int64 {
 	if x != nil {
 		return x.At
 	}
 	return 0
 }
 
-func (x *Visit) GetSeq() uint64 {
+func (x *Start) GetSeq() uint64 {
 	if x != nil {
 		return x.Seq
 	}
 	return 0
 }
 
-func (x *Visit) GetValue() int64 {
+func (x *Start) GetValue() int64 {
 	if x != nil {
 		return x.Value
 	}
 	return 0
 }
 
-func (x *Visit) GetOrdinal() uint32 {
+func (x *Start) GetOrdinal() uint32 {
 	if x != nil {
 		return x.Ordinal
 	}
@@ -883,6 +883,8 @@ type Timeline struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Times         []int64                `protobuf:"varint,1,rep,packed,name=times,proto3" json:"times,omitempty"`                                       // unix ms, ascending
 	Activities    []Activity             `protobuf:"varint,2,rep,packed,name=activities,proto3,enum=parley.report.Activity" json:"activities,omitempty"` // from the time with the same index on
+	BusyBefore    int64                  `protobuf:"varint,3,opt,name=busy_before,json=busyBefore,proto3" json:"busy_before,omitempty"`                  // ms in the changes that came before these
+	WorkingBefore int64                  `protobuf:"varint,4,opt,name=working_before,json=workingBefore,proto3" json:"working_before,omitempty"`         // the same with the idle time
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -929,6 +931,20 @@ func (x *Timeline) GetActivities() []Activity {
 		return x.Activities
 	}
 	return nil
+}
+
+func (x *Timeline) GetBusyBefore() int64 {
+	if x != nil {
+		return x.BusyBefore
+	}
+	return 0
+}
+
+func (x *Timeline) GetWorkingBefore() int64 {
+	if x != nil {
+		return x.WorkingBefore
+	}
+	return 0
 }
 
 // Workload is what is known of an agent to follow the next event.
@@ -1711,22 +1727,25 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\tserved_in\x18\x1a \x03(\fR\bservedIn\x124\n" +
 	"\n" +
 	"attributes\x18\x1b \x03(\v2\x14.parley.centre.ValueR\n" +
-	"attributes\"J\n" +
-	"\bCustomer\x12\x10\n" +
+	"attributes\"P\n" +
+	"\x0eContactHistory\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12,\n" +
-	"\x06visits\x18\x02 \x03(\v2\x14.parley.report.VisitR\x06visits\"\x93\x01\n" +
-	"\x05Visit\x12\"\n" +
+	"\x06starts\x18\x02 \x03(\v2\x14.parley.report.StartR\x06starts\"\x93\x01\n" +
+	"\x05Start\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x0e\n" +
 	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x10\n" +
 	"\x03seq\x18\x04 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05value\x18\x05 \x01(\x03R\x05value\x12\x18\n" +
-	"\aordinal\x18\x06 \x01(\rR\aordinal\"Y\n" +
+	"\aordinal\x18\x06 \x01(\rR\aordinal\"\xa1\x01\n" +
 	"\bTimeline\x12\x14\n" +
 	"\x05times\x18\x01 \x03(\x03R\x05times\x127\n" +
 	"\n" +
 	"activities\x18\x02 \x03(\x0e2\x17.parley.report.ActivityR\n" +
-	"activities\"\xb1\x01\n" +
+	"activities\x12\x1f\n" +
+	"\vbusy_before\x18\x03 \x01(\x03R\n" +
+	"busyBefore\x12%\n" +
+	"\x0eworking_before\x18\x04 \x01(\x03R\rworkingBefore\"\xb1\x01\n" +
 	"\bWorkload\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x120\n" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x18\n" +
@@ -1869,8 +1888,8 @@ var file_engine_report_report_proto_goTypes = []any{
 	(By)(0),                 // 2: parley.report.By
 	(*Measurement)(nil),     // 3: parley.report.Measurement
 	(*Progress)(nil),        // 4: parley.report.Progress
-	(*Customer)(nil),        // 5: parley.report.Customer
-	(*Visit)(nil),           // 6: parley.report.Visit
+	(*ContactHistory)(nil),  // 5: parley.report.ContactHistory
+	(*Start)(nil),           // 6: parley.report.Start
 	(*Timeline)(nil),        // 7: parley.report.Timeline
 	(*Workload)(nil),        // 8: parley.report.Workload
 	(*Query)(nil),           // 9: parley.report.Query
@@ -1893,7 +1912,7 @@ var file_engine_report_report_proto_depIdxs = []int32{
 	17, // 4: parley.report.Progress.channel:type_name -> parley.conv.Channel
 	3,  // 5: parley.report.Progress.arrivals:type_name -> parley.report.Measurement
 	18, // 6: parley.report.Progress.attributes:type_name -> parley.centre.Value
-	6,  // 7: parley.report.Customer.visits:type_name -> parley.report.Visit
+	6,  // 7: parley.report.ContactHistory.starts:type_name -> parley.report.Start
 	1,  // 8: parley.report.Timeline.activities:type_name -> parley.report.Activity
 	19, // 9: parley.report.Workload.presence:type_name -> parley.agt.Presence
 	7,  // 10: parley.report.Workload.timeline:type_name -> parley.report.Timeline

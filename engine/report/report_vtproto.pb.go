@@ -475,7 +475,7 @@ func (m *Progress) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	return len(dAtA) - i, nil
 }
 
-func (m *Customer) MarshalVT() (dAtA []byte, err error) {
+func (m *ContactHistory) MarshalVT() (dAtA []byte, err error) {
 	if m == nil {
 		return nil, nil
 	}
@@ -488,12 +488,12 @@ func (m *Customer) MarshalVT() (dAtA []byte, err error) {
 	return dAtA[:n], nil
 }
 
-func (m *Customer) MarshalToVT(dAtA []byte) (int, error) {
+func (m *ContactHistory) MarshalToVT(dAtA []byte) (int, error) {
 	size := m.SizeVT()
 	return m.MarshalToSizedBufferVT(dAtA[:size])
 }
 
-func (m *Customer) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
+func (m *ContactHistory) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m == nil {
 		return 0, nil
 	}
@@ -505,9 +505,9 @@ func (m *Customer) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
-	if len(m.Visits) > 0 {
-		for iNdEx := len(m.Visits) - 1; iNdEx >= 0; iNdEx-- {
-			size, err := m.Visits[iNdEx].MarshalToSizedBufferVT(dAtA[:i])
+	if len(m.Starts) > 0 {
+		for iNdEx := len(m.Starts) - 1; iNdEx >= 0; iNdEx-- {
+			size, err := m.Starts[iNdEx].MarshalToSizedBufferVT(dAtA[:i])
 			if err != nil {
 				return 0, err
 			}
@@ -525,7 +525,7 @@ func (m *Customer) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	return len(dAtA) - i, nil
 }
 
-func (m *Visit) MarshalVT() (dAtA []byte, err error) {
+func (m *Start) MarshalVT() (dAtA []byte, err error) {
 	if m == nil {
 		return nil, nil
 	}
@@ -538,12 +538,12 @@ func (m *Visit) MarshalVT() (dAtA []byte, err error) {
 	return dAtA[:n], nil
 }
 
-func (m *Visit) MarshalToVT(dAtA []byte) (int, error) {
+func (m *Start) MarshalToVT(dAtA []byte) (int, error) {
 	size := m.SizeVT()
 	return m.MarshalToSizedBufferVT(dAtA[:size])
 }
 
-func (m *Visit) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
+func (m *Start) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m == nil {
 		return 0, nil
 	}
@@ -621,6 +621,16 @@ func (m *Timeline) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.WorkingBefore != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.WorkingBefore))
+		i--
+		dAtA[i] = 0x20
+	}
+	if m.BusyBefore != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.BusyBefore))
+		i--
+		dAtA[i] = 0x18
 	}
 	if len(m.Activities) > 0 {
 		var pksize2 int
@@ -1592,7 +1602,7 @@ func (m *Progress) SizeVT() (n int) {
 	return n
 }
 
-func (m *Customer) SizeVT() (n int) {
+func (m *ContactHistory) SizeVT() (n int) {
 	if m == nil {
 		return 0
 	}
@@ -1601,8 +1611,8 @@ func (m *Customer) SizeVT() (n int) {
 	if m.Seq != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.Seq))
 	}
-	if len(m.Visits) > 0 {
-		for _, e := range m.Visits {
+	if len(m.Starts) > 0 {
+		for _, e := range m.Starts {
 			l = e.SizeVT()
 			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
@@ -1611,7 +1621,7 @@ func (m *Customer) SizeVT() (n int) {
 	return n
 }
 
-func (m *Visit) SizeVT() (n int) {
+func (m *Start) SizeVT() (n int) {
 	if m == nil {
 		return 0
 	}
@@ -1660,6 +1670,12 @@ func (m *Timeline) SizeVT() (n int) {
 			l += protohelpers.SizeOfVarint(uint64(e))
 		}
 		n += 1 + protohelpers.SizeOfVarint(uint64(l)) + l
+	}
+	if m.BusyBefore != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.BusyBefore))
+	}
+	if m.WorkingBefore != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.WorkingBefore))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -3290,7 +3306,7 @@ func (m *Progress) UnmarshalVT(dAtA []byte) error {
 	}
 	return nil
 }
-func (m *Customer) UnmarshalVT(dAtA []byte) error {
+func (m *ContactHistory) UnmarshalVT(dAtA []byte) error {
 	l := len(dAtA)
 	iNdEx := 0
 	for iNdEx < l {
@@ -3313,10 +3329,10 @@ func (m *Customer) UnmarshalVT(dAtA []byte) error {
 		fieldNum := int32(wire >> 3)
 		wireType := int(wire & 0x7)
 		if wireType == 4 {
-			return fmt.Errorf("proto: Customer: wiretype end group for non-group")
+			return fmt.Errorf("proto: ContactHistory: wiretype end group for non-group")
 		}
 		if fieldNum <= 0 {
-			return fmt.Errorf("proto: Customer: illegal tag %d (wire type %d)", fieldNum, wire)
+			return fmt.Errorf("proto: ContactHistory: illegal tag %d (wire type %d)", fieldNum, wire)
 		}
 		switch fieldNum {
 		case 1:
@@ -3340,7 +3356,7 @@ func (m *Customer) UnmarshalVT(dAtA []byte) error {
 			}
 		case 2:
 			if wireType != 2 {
-				return fmt.Errorf("proto: wrong wireType = %d for field Visits", wireType)
+				return fmt.Errorf("proto: wrong wireType = %d for field Starts", wireType)
 			}
 			var msglen int
 			for shift := uint(0); ; shift += 7 {
@@ -3367,8 +3383,8 @@ func (m *Customer) UnmarshalVT(dAtA []byte) error {
 			if postIndex > l {
 				return io.ErrUnexpectedEOF
 			}
-			m.Visits = append(m.Visits, &Visit{})
-			if err := m.Visits[len(m.Visits)-1].UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+			m.Starts = append(m.Starts, &Start{})
+			if err := m.Starts[len(m.Starts)-1].UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
 				return err
 			}
 			iNdEx = postIndex
@@ -3394,7 +3410,7 @@ func (m *Customer) UnmarshalVT(dAtA []byte) error {
 	}
 	return nil
 }
-func (m *Visit) UnmarshalVT(dAtA []byte) error {
+func (m *Start) UnmarshalVT(dAtA []byte) error {
 	l := len(dAtA)
 	iNdEx := 0
 	for iNdEx < l {
@@ -3417,10 +3433,10 @@ func (m *Visit) UnmarshalVT(dAtA []byte) error {
 		fieldNum := int32(wire >> 3)
 		wireType := int(wire & 0x7)
 		if wireType == 4 {
-			return fmt.Errorf("proto: Visit: wiretype end group for non-group")
+			return fmt.Errorf("proto: Start: wiretype end group for non-group")
 		}
 		if fieldNum <= 0 {
-			return fmt.Errorf("proto: Visit: illegal tag %d (wire type %d)", fieldNum, wire)
+			return fmt.Errorf("proto: Start: illegal tag %d (wire type %d)", fieldNum, wire)
 		}
 		switch fieldNum {
 		case 1:
@@ -3762,6 +3778,44 @@ func (m *Timeline) UnmarshalVT(dAtA []byte) error {
 				}
 			} else {
 				return fmt.Errorf("proto: wrong wireType = %d for field Activities", wireType)
+			}
+		case 3:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field BusyBefore", wireType)
+			}
+			m.BusyBefore = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.BusyBefore |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 4:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field WorkingBefore", wireType)
+			}
+			m.WorkingBefore = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.WorkingBefore |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
 			}
 		default:
 			iNdEx = preIndex

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 
@@ -32,7 +33,8 @@ type Scanner struct {
 	candidates candidates
 	batch      batch
 
-	// The cells have facts of one kind and one interval. A cell is at its verdict plus one, so dropped facts need no branch.
+	// The cells have facts of one kind and one interval.
+	// A cell is at its verdict plus one, so dropped facts need no branch.
 	cells    []cell
 	kind     Kind
 	interval int
@@ -44,6 +46,9 @@ type cell struct {
 	facts     [2]uint64 // by their hit
 	threshold int64
 	values    []int64
+
+	rows     []*row // in the table, so that they are not looked up for each shard
+	interval int    // of the rows
 }
 
 // NewScanner returns a Scanner for blocks whose codes are all in the dictionary.
@@ -71,7 +76,8 @@ func (s *Scanner) Scan(shard Shard) error {
 		}
 		for b, err := range shard.Blocks(kind, bounds[0], bounds[len(bounds)-1]) {
 			if err == nil {
-				err = s.scanBlock(b, kind)
+				s.scanBlock(b, kind)
+				err = cmp.Or(b.Err(), s.selector.tags.err)
 			}
 			if err != nil {
 				return err
@@ -85,12 +91,12 @@ func (s *Scanner) Scan(shard Shard) error {
 }
 
 // scanBlock counts the part of a block in each interval.
-func (s *Scanner) scanBlock(b *Block, kind Kind) error {
+func (s *Scanner) scanBlock(b *Block, kind Kind) {
 	q := s.table.query
-	for from := b.search(q.Bounds[0]); from < b.rows; {
-		n, in := interval(q.Bounds, b.columns[colAt].at(from))
+	for from := b.search(q.Bounds[0]); from < b.rows && b.err == nil; {
+		n, in := interval(q.Bounds, b.time(from))
 		if !in {
-			return nil
+			return
 		}
 		if n != s.interval || kind != s.kind || s.buffered >= minBuffered+2*s.table.buckets {
 			s.Flush()
@@ -99,14 +105,11 @@ func (s *Scanner) scanBlock(b *Block, kind Kind) error {
 		before := b.search(q.Bounds[n+1])
 		if q.By != By_HOUR || q.wants(hourKey(q.Hours[n])) {
 			s.batch.reset(b, kind, from, before)
-			if err := s.selector.decide(&s.batch); err != nil {
-				return err
-			}
+			s.selector.decide(&s.batch)
 			s.count(&s.batch)
 		}
 		from = before
 	}
-	return nil
 }
 
 // count adds the facts to their cells.
@@ -114,8 +117,8 @@ func (s *Scanner) count(b *batch) {
 	metric := s.table.metric
 	missing := len(s.selector.keys) + 1 - len(s.cells)
 	s.cells = append(s.cells, make([]cell, missing)...)
-	b.read(colValue)
 	if b.kind.isWeighted() {
+		b.read(colValue, b.values)
 		for n, cell := range b.cells {
 			s.cells[cell+1].facts[1] += uint64(b.values[n])
 		}
@@ -124,19 +127,16 @@ func (s *Scanner) count(b *batch) {
 	if metric.isCounted(b.kind) {
 		b.hitFrom(metric.good)
 	} else {
-		clear(b.hits)
+		b.hitAll(0)
 	}
 	hasValues := metric.Unit == Duration || metric.Unit == Messages
 	if hasValues || metric.within {
-		s.adjustValues(b)
+		s.readValues(b)
 	}
 	if metric.within {
 		s.checkThresholds(b)
 	}
-	cells, hits := s.cells, b.hits[:len(b.cells)]
-	for n, cell := range b.cells {
-		cells[cell+1].facts[hits[n]&1]++
-	}
+	s.countFacts(b)
 	if hasValues {
 		s.collectValues(b)
 	}
@@ -145,19 +145,36 @@ func (s *Scanner) count(b *batch) {
 	}
 }
 
-// adjustValues does what Table.value does.
-func (s *Scanner) adjustValues(b *batch) {
-	q := s.table.query
-	if s.table.metric.Unit == Messages {
-		b.read(colExtra)
+func (s *Scanner) countFacts(b *batch) {
+	if b.isPlain {
+		facts, hits := &s.cells[plainCell+1].facts, b.countHits()
+		facts[0] += uint64(len(b.hits)) - hits
+		facts[1] += hits
 		return
 	}
-	if b.kind == Kind_RESPONDED && q.ofAgents() {
-		for n := range b.values {
-			if b.at(colAgent, n) != 0 {
-				b.values[n] = b.at(colExtra, n)
+	cells, hits := s.cells, b.hits[:len(b.cells)]
+	for n, cell := range b.cells {
+		cells[cell+1].facts[hits[n]&1]++
+	}
+}
+
+// readValues sets the values of a batch as Table.value does.
+func (s *Scanner) readValues(b *batch) {
+	q := s.table.query
+	switch {
+	case s.table.metric.Unit == Messages:
+		b.read(colExtra, b.values)
+		return
+	case b.kind == Kind_RESPONDED && q.ofAgents():
+		b.read(colExtra, b.values)
+		b.read(colAgent, b.codes)
+		for n, agent := range b.codes {
+			if agent == 0 {
+				b.values[n] = b.at(colValue, n)
 			}
 		}
+	default:
+		b.read(colValue, b.values)
 	}
 	for n := 0; q.BusinessHours && n < len(b.cells); n++ {
 		if b.cells[n] != dropped {
@@ -168,20 +185,19 @@ func (s *Scanner) adjustValues(b *batch) {
 
 // checkThresholds takes the hits from the waits that were too long. See Table.threshold.
 func (s *Scanner) checkThresholds(b *batch) {
+	b.read(colQueue, b.codes)
+	queues, values, hits := b.codes[:len(b.cells)], b.values[:len(b.cells)], b.hits[:len(b.cells)]
 	for n, cell := range b.cells {
-		if cell == dropped {
-			continue
-		}
-		thresholds := &s.thresholds[b.at(colQueue, n)]
+		thresholds := &s.thresholds[queues[n]]
 		threshold := thresholds.present
 		if len(thresholds.past) > 0 {
 			threshold = thresholds.at(max(b.at(colAt, n), b.at(colExtra, n)))
 		}
 		c := &s.cells[cell+1]
-		if c.threshold != severalThresholds {
+		if c.threshold != threshold && c.threshold != severalThresholds {
 			c.threshold = joinThresholds(c.threshold, threshold)
 		}
-		b.hits[n] &= oneIf(b.values[n] <= threshold)
+		hits[n] &= oneIf(values[n] <= threshold)
 	}
 }
 
@@ -205,7 +221,8 @@ func (s *Scanner) collectConversations(b *batch, hasValues bool) {
 		if cell == dropped || b.hits[n] == oneIf(missed) || len(s.selector.keys[cell]) == 0 {
 			continue
 		}
-		one := candidate{at: b.at(colAt, n), ordinal: uint32(b.at(colOrdinal, n)), abandoned: missed && b.kind == Kind_ABANDONED}
+		one := candidate{at: b.at(colAt, n), ordinal: uint32(b.at(colOrdinal, n))}
+		one.abandoned = missed && b.kind == Kind_ABANDONED
 		if withValue {
 			one.value = b.values[n]
 		}
@@ -223,7 +240,7 @@ func (s *Scanner) Flush() {
 		if n > 0 {
 			s.addCell(c, s.selector.keys[n-1])
 		}
-		*c = cell{values: c.values[:0]}
+		c.facts, c.threshold, c.values = [2]uint64{}, 0, c.values[:0]
 	}
 	s.buffered = 0
 }
@@ -235,8 +252,13 @@ func (s *Scanner) addCell(c *cell, keys []string) {
 		from, keys = q.Bounds[0], []string{hourKey(q.Hours[s.interval])}
 	}
 	isCompared := s.kind.isWeighted() || slices.Contains(t.metric.of, s.kind)
-	for _, key := range keys {
-		r := t.row(from, key)
+	if len(c.rows) == 0 || c.interval != s.interval {
+		c.rows, c.interval = c.rows[:0], s.interval
+		for _, key := range keys {
+			c.rows = append(c.rows, t.row(from, key))
+		}
+	}
+	for _, r := range c.rows {
 		r.Count += c.facts[1]
 		if isCompared {
 			r.Of += all

@@ -74,11 +74,13 @@ type selector struct {
 
 	keys       [][]string // of the rows for which each cell counts
 	cellByKeys map[string]int32
+	unions     map[[2]int32]int32
 }
 
 func newSelector(t *Table, d *Dictionary) *selector {
 	q := t.query
-	s := &selector{table: t, dictionary: d, keys: [][]string{plainCell: {""}}, cellByKeys: map[string]int32{"": plainCell}}
+	s := &selector{table: t, dictionary: d, cellByKeys: map[string]int32{}, unions: map[[2]int32]int32{}}
+	s.internCell("", []string{""}) // plainCell
 	s.seen = verdictsOn(d[dimQueue], func(code int64) int32 { return passIf(t.seen(s.queueOf(code))) })
 	s.queues = verdictsOn(d[dimQueue], s.decideQueue)
 	byClass := slices.Contains([]By{By_TOPIC, By_STYLE, By_INBOX, By_CHANNEL, By_PRIORITY, By_POLICY}, q.By)
@@ -86,20 +88,19 @@ func newSelector(t *Table, d *Dictionary) *selector {
 		s.classes = verdictsOn(d[dimClass], func(code int64) int32 { return s.decideClass(code, byClass) })
 	}
 	if q.ofAgents() {
-		s.agents = verdictsOn(d[dimAgent], func(code int64) int32 { return s.decideAgents(true, code) })
+		s.agents = verdictsOn(d[dimAgent], func(code int64) int32 { return s.decideAgent(true, code) })
 	}
 	if q.ofAgents() && s.seen != nil {
 		s.members = verdictsOn(d[dimAgent], func(code int64) int32 {
 			if s.agents.on(code) == dropped {
 				return dropped
 			}
-			return s.decideAgents(false, code)
+			return s.decideAgent(false, code)
 		})
 	}
 	s.fewQueues, s.fewAgents = s.queues.passFew(), s.agents.passFew()
 	if q.needsTags() {
-		needed := verdictsOn(d[dimTag], func(code int64) int32 { return passIf(q.needsTag(d[dimTag][code])) })
-		s.tags = tagVerdicts{query: q, needed: needed, decide: s.decideTags, known: map[string]int32{}}
+		s.tags = newTagVerdicts(q, d, s.decideTags)
 	}
 	return s
 }
@@ -125,7 +126,7 @@ func (s *selector) internCell(name string, keys []string) int32 {
 
 func (s *selector) queueOf(code int64) id.ID {
 	queue := id.FromBytes([]byte(s.dictionary[dimQueue][code]))
-	if s.table.metric == RepeatContacts {
+	if s.table.metric.inQueueOfInbox {
 		return s.table.queueOfInbox(queue)
 	}
 	return queue
@@ -154,41 +155,38 @@ func (s *selector) decideClass(code int64, groups bool) int32 {
 	return plainCell
 }
 
-// decideAgents decides on the agents for whom a fact counts, in a queue that the viewer sees or not.
-func (s *selector) decideAgents(seen bool, codes ...int64) int32 {
-	t := s.table
-	var agents []id.ID
-	for _, code := range codes {
-		agent := id.FromBytes([]byte(s.dictionary[dimAgent][code]))
-		if t.countsFor(agent, seen) {
-			agents = append(agents, agent)
-		}
-	}
+// decideAgent decides on the agent for whom a fact counts, in a queue that the viewer sees or not.
+func (s *selector) decideAgent(seen bool, code int64) int32 {
+	t, agent := s.table, id.FromBytes([]byte(s.dictionary[dimAgent][code]))
 	switch {
-	case len(agents) == 0:
+	case !t.countsFor(agent, seen):
 		return dropped
 	case t.query.By == By_TEAM:
-		return s.cellOf(t.teamKeys(agents...)...)
-	case t.query.By != By_AGENT:
-		return plainCell
+		return s.cellOf(t.teamKeys(agent)...)
+	case t.query.By == By_AGENT:
+		return s.cellOf(agentKey(t.metric.counts, agent))
 	}
-	keys := make([]string, len(agents))
-	for n, agent := range agents {
-		keys[n] = agentKey(t.metric.counts, agent)
-	}
-	return s.cellOf(keys...)
+	return plainCell
 }
 
-func (s *selector) decideTags(codes varints) int32 {
-	q := s.table.query
-	var tags Tags
-	for len(codes) > 0 {
-		tag := s.dictionary[dimTag][codes.next()]
-		if tag == "" {
-			tag = string(codes.nextBytes())
-		}
-		tags = append(tags, tag)
+// union returns the cell for the rows of two cells.
+func (s *selector) union(a, b int32) int32 {
+	if a == dropped || b == dropped || a == b {
+		return max(a, b)
 	}
+	pair := [2]int32{min(a, b), max(a, b)}
+	cell, known := s.unions[pair]
+	if !known {
+		keys := slices.Concat(s.keys[a], s.keys[b])
+		slices.Sort(keys)
+		cell = int32(len(s.keys))
+		s.unions[pair], s.keys = cell, append(s.keys, slices.Compact(keys))
+	}
+	return cell
+}
+
+func (s *selector) decideTags(tags Tags) int32 {
+	q := s.table.query
 	switch {
 	case !tags.pass(q.Attributes):
 		return dropped
@@ -198,55 +196,57 @@ func (s *selector) decideTags(codes varints) int32 {
 	return plainCell
 }
 
-// decide sets the cells of a batch of facts. Errors: those of the shard.
-func (s *selector) decide(b *batch) error {
+// decide sets the cells of a batch of facts.
+func (s *selector) decide(b *batch) {
 	q := s.table.query
-	hasSeveralAgents := b.kind != Kind_ENTERED && b.hasLists()
 	switch {
 	case s.fewQueues:
 		b.keep(colQueue, s.queues, false)
 	case s.fewAgents:
-		b.keep(colAgent, s.agents, hasSeveralAgents)
+		b.keep(colAgent, s.agents, b.hasSeveralAgents())
 	}
-	clear(b.cells)
 	b.join(colQueue, s.queues)
 	b.join(colClass, s.classes)
 	switch {
-	case b.kind == Kind_ABANDONED:
+	case b.kind == Kind_ABANDONED && b.lowestValue() < q.Short:
 		b.refine(func(n int) int32 { return passIf(b.at(colValue, n) >= q.Short) })
-	case b.kind == Kind_CONTACTED:
+	case b.kind == Kind_CONTACTED && b.lowestValue() == refused:
 		b.refine(func(n int) int32 { return passIf(b.at(colValue, n) != refused) })
 	case b.kind == Kind_ENTERED && !q.OfQueues():
 		b.refine(func(n int) int32 { return passIf(!s.seen.passAny(b.list(n))) })
 	}
-	switch {
-	case !q.ofAgents():
-	case s.seen == nil && !hasSeveralAgents:
-		b.join(colAgent, s.agents)
-	default:
-		b.refine(func(n int) int32 { return s.decideAgentsOf(b, n) })
+	if q.ofAgents() {
+		s.joinAgents(b)
 	}
 	if q.By == By_REASON {
 		s.groupByReason(b)
 	}
 	if q.needsTags() {
-		b.refine(func(n int) int32 { return s.tags.on(b.at(colOrdinal, n)) })
+		s.tags.join(b)
 	}
-	return s.tags.err
 }
 
-func (s *selector) decideAgentsOf(b *batch, n int) int32 {
-	seen := s.seen.on(b.at(colQueue, n)) != dropped
-	switch {
-	case b.kind != Kind_ENTERED && b.at(colList, n) != 0:
-		if !s.agents.passAny(b.list(n)) {
-			return dropped
-		}
-		return s.decideAgents(seen, b.list(n).all()...)
-	case seen:
-		return s.agents.on(b.at(colAgent, n))
+// joinAgents is batch.join for the agents, of whom a fact can have several.
+func (s *selector) joinAgents(b *batch) {
+	hasSeveral := b.hasSeveralAgents()
+	if s.seen == nil && !hasSeveral {
+		b.join(colAgent, s.agents)
+		return
 	}
-	return s.members.on(b.at(colAgent, n))
+	b.read(colAgent, b.codes)
+	b.refine(func(n int) int32 {
+		v := s.agents
+		if s.seen != nil && s.seen[b.at(colQueue, n)] == dropped {
+			v = s.members
+		}
+		cell := v.on(b.codes[n])
+		if hasSeveral {
+			for others := b.list(n); len(others) > 0; {
+				cell = s.union(cell, v.on(int64(others.next())))
+			}
+		}
+		return cell
+	})
 }
 
 // groupByReason drops no fact, because each reason is compared with all.

@@ -75,8 +75,9 @@ func NewTable(q *Query, s Scope) *Table {
 
 // Add counts a measurement if it belongs to the report. The recount uses it, and so checks Scanner.
 func (t *Table) Add(conversation id.ID, m *Measurement) {
-	if m.Kind == Kind_CONTACTED {
-		m = &Measurement{Kind: m.Kind, At: m.At, Value: m.Value, Inbox: m.Inbox, Queue: t.queueOfInbox(id.FromBytes(m.Inbox)).Bytes()}
+	if t.metric.inQueueOfInbox {
+		queue := t.queueOfInbox(id.FromBytes(m.Queue))
+		m = &Measurement{Kind: m.Kind, At: m.At, Value: m.Value, Inbox: m.Inbox, Queue: queue.Bytes()}
 	}
 	n, in := interval(t.query.Bounds, m.At)
 	if !in || !t.includes(m) {

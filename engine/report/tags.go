@@ -79,5 +79,6 @@ func (x *Query) needsTag(tag string) bool {
 	if key == "" {
 		return x.By == By_LABEL
 	}
-	return key == x.Attribute || slices.ContainsFunc(x.Attributes, func(f *AttributeFilter) bool { return f.Key == key })
+	isFiltered := slices.ContainsFunc(x.Attributes, func(f *AttributeFilter) bool { return f.Key == key })
+	return key == x.Attribute || isFiltered
 }

@@ -20,7 +20,10 @@ func (t *Table) selects(agent id.ID) bool {
 // countsFor reports whether a measurement counts for one of its agents. In a queue that the viewer does not see, it counts only for the members of
 // the viewer's teams, and only in reports about agents. Other reports would have a part of the figures of such a queue.
 func (t *Table) countsFor(agent id.ID, seen bool) bool {
-	return t.selects(agent) && (seen || t.query.ofAgents() && t.scope.Config.SupervisesMember(id.FromBytes(t.query.Viewer), agent))
+	if !t.selects(agent) {
+		return false
+	}
+	return seen || t.query.ofAgents() && t.scope.Config.SupervisesMember(id.FromBytes(t.query.Viewer), agent)
 }
 
 // teamKeys returns the keys of the teams of some agents, each once. Agents without a team have the empty key.

@@ -29,11 +29,3 @@ func (v *varints) nextBytes() []byte {
 	*v = (*v)[size:]
 	return data
 }
-
-// all returns the remaining numbers.
-func (v varints) all() (numbers []int64) {
-	for len(v) > 0 {
-		numbers = append(numbers, int64(v.next()))
-	}
-	return numbers
-}

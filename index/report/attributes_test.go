@@ -31,7 +31,8 @@ func withValue(n int, key, text string) *madeLog {
 func TestAttributesBeforeTheirDefinition(t *testing.T) {
 	known := &centre.Config{}
 	x, err := reportindex.Open(reportindex.Options{
-		Dir: "reports", FS: vfs.NewMem(), Now: time.Now, Config: func() *centre.Config { return known },
+		Dir: "reports", FS: vfs.NewMem(), Now: time.Now,
+		Config: func() *centre.Config { return known },
 	})
 	must(t, err)
 	defer x.Close()

@@ -13,8 +13,8 @@ import (
 )
 
 var (
-	benchConversations = flag.Int("conversations", 1_000_000, "the history of BenchmarkLargeCentre, 200,000 for each day")
-	benchDir           = flag.String("index", "", "a folder that keeps the index of BenchmarkLargeCentre for the next run")
+	benchConversations = flag.Int("conversations", 1_000_000, "of BenchmarkLargeCentre, 200,000 for each day")
+	benchDir           = flag.String("index", "", "a folder that keeps the index of BenchmarkLargeCentre")
 )
 
 const perDay, benchAgents, benchQueues = 200_000, 5000, 200
@@ -42,7 +42,8 @@ func BenchmarkLargeCentre(b *testing.B) {
 	}
 	query := func(by report.By, metric string) *report.Query {
 		return &report.Query{
-			Metric: metric, By: by, Viewer: supervisor.Bytes(), Shards: shards, Bounds: []int64{firstDay.UnixMilli(), now.UnixMilli()},
+			Metric: metric, By: by, Viewer: supervisor.Bytes(), Shards: shards,
+			Bounds:  []int64{firstDay.UnixMilli(), now.UnixMilli()},
 			Entered: true, ExtraBits: report.MaxExtraBits, Packed: true, MaxRows: report.MaxGroups,
 		}
 	}
@@ -72,7 +73,10 @@ func BenchmarkLargeCentre(b *testing.B) {
 
 	// The overview, without a previous period: the history has none.
 	ofAgents := []string{"sla_attainment", "first_response", "handling", "satisfaction", "occupancy"}
-	ofQueues := []string{"volume", "service_level", "sla_attainment", "waiting", "abandoned", "handling", "satisfaction"}
+	ofQueues := []string{
+		"volume", "service_level", "sla_attainment", "waiting", "abandoned", "handling",
+		"satisfaction",
+	}
 	heatMap := query(report.By_NOTHING, "volume")
 	heatMap.Bounds, _ = report.Bounds(now.AddDate(0, 0, -35), now, "hour", time.UTC)
 	overview := []*report.Query{heatMap, byReason}

@@ -19,7 +19,7 @@ const (
 )
 
 // hour identifies the facts of one kind in one hour. Its block number 0 is the tail, which takes new facts.
-// The others are sealed. No fact is in two blocks, but their times can overlap.
+// The others are sealed, and have a key for each column. No fact is in two blocks, but their times can overlap.
 type hour struct {
 	kind report.Kind
 	n    int64 // since 1970
@@ -36,21 +36,43 @@ func (h hour) blockKey(shard uint16, n int) []byte {
 	return binary.BigEndian.AppendUint32(h.key(shard), uint32(n))
 }
 
-// A stored block begins with the time of the newest sealed fact of its hour, which only that of a tail keeps
-// up to date. A later fact replaces no sealed one.
-const headerBytes = 8
+// columnKey returns the key of a column of a sealed block. That column of the next block follows it in the store.
+func columnKey(blockKey []byte, col int) []byte {
+	key := append(make([]byte, 0, len(blockKey)+1), keyColumn)
+	key = append(key, blockKey[1:kindKeyBytes]...)
+	return append(append(key, byte(col)), blockKey[kindKeyBytes:]...)
+}
 
-func encodeBlock(sealedUntil int64, facts []report.Fact) []byte {
+// kindKeyBytes is the length of a block's key up to its kind.
+const kindKeyBytes = 1 + 2 + 1
+
+func isTail(blockKey []byte) bool { return binary.BigEndian.Uint32(blockKey[len(blockKey)-4:]) == 0 }
+
+// A tail begins with the time of the newest sealed fact of its hour. A later fact replaces no sealed one.
+const tailHeaderBytes = 8
+
+func encodeTail(sealedUntil int64, facts []report.Fact) []byte {
 	header := binary.BigEndian.AppendUint64(make([]byte, 0, 96+24*len(facts)), uint64(sealedUntil))
 	return report.AppendBlock(header, facts)
 }
 
-// readBlock makes b a view of a stored block. Errors: report.ErrBlock.
-func readBlock(b *report.Block, data []byte) (sealedUntil int64, err error) {
-	if len(data) < headerBytes {
+// decodeTail makes b a view of a stored tail. Errors: report.ErrBlock.
+func decodeTail(b *report.Block, data []byte) (sealedUntil int64, err error) {
+	if len(data) < tailHeaderBytes {
 		return 0, report.ErrBlock
 	}
-	return int64(binary.BigEndian.Uint64(data)), b.Read(data[headerBytes:])
+	return int64(binary.BigEndian.Uint64(data)), b.Read(data[tailHeaderBytes:])
+}
+
+// putSealed writes a block. A column that it does not need any more stays, and is never read.
+func putSealed(b *store.Batch, key []byte, facts []report.Fact) {
+	head, columns := report.EncodeBlock(facts)
+	b.Set(key, head)
+	for col, data := range columns {
+		if data != nil {
+			b.Set(columnKey(key, col), data)
+		}
+	}
 }
 
 // hourWriter adds facts to the blocks of an hour.
@@ -85,10 +107,15 @@ func (w *hourWriter) put(b *store.Batch, facts []report.Fact) error {
 	if len(w.tail) >= tailFacts {
 		w.seal()
 	}
-	for n, facts := range w.changed {
-		b.Set(w.blockKey(w.shard, n+1), encodeBlock(0, facts))
+	for _, block := range w.sealed {
+		if block.Err() != nil {
+			return block.Err()
+		}
 	}
-	b.Set(w.blockKey(w.shard, 0), encodeBlock(w.sealedUntil, w.tail))
+	for n, facts := range w.changed {
+		putSealed(b, w.blockKey(w.shard, n+1), facts)
+	}
+	b.Set(w.blockKey(w.shard, 0), encodeTail(w.sealedUntil, w.tail))
 	return nil
 }
 
@@ -99,7 +126,7 @@ func (w *hourWriter) readTail() error {
 		return err
 	}
 	var tail report.Block
-	w.sealedUntil, err = readBlock(&tail, data)
+	w.sealedUntil, err = decodeTail(&tail, data)
 	if err == nil {
 		w.tail = tail.Facts()
 	}
@@ -112,13 +139,11 @@ func (w *hourWriter) readSealed() error {
 		return nil
 	}
 	for e, err := range w.store.Range(w.blockKey(w.shard, 1), w.blockKey(w.shard, math.MaxInt32)) {
-		block := &report.Block{}
-		if err == nil {
-			_, err = readBlock(block, slices.Clone(e.Value))
-		}
 		if err != nil {
 			return err
 		}
+		block, key := &report.Block{}, slices.Clone(e.Key)
+		block.ReadHead(e.Value, func(col int) ([]byte, error) { return w.store.Get(columnKey(key, col)) })
 		w.sealed = append(w.sealed, block)
 	}
 	return nil

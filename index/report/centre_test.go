@@ -55,16 +55,22 @@ func newMadeCentre(seed uint64, queues, agents int) *madeCentre {
 	for n := range 30 {
 		m.reasons = append(m.reasons, fmt.Sprintf("Reason=%d", n))
 	}
+	firstQueue := []*centre.Member{{Queue: madeID(madeQueue, 0).Bytes()}}
+	const subject = centre.Subject_CONVERSATION
 	c := &centre.Config{
-		Version: 1, Queues: map[id.ID]*centre.Queue{}, Teams: map[id.ID]*centre.Team{}, Inboxes: map[id.ID]*centre.Inbox{},
+		Version: 1,
+		Queues:  map[id.ID]*centre.Queue{}, Teams: map[id.ID]*centre.Team{}, Inboxes: map[id.ID]*centre.Inbox{},
 		Agents: map[id.ID]*centre.Agent{
 			supervisor: {Role: centre.Role_SUPERVISOR},
-			m.teamLead: {Role: centre.Role_SUPERVISOR, Access: "own_queues", Queues: []*centre.Member{{Queue: madeID(madeQueue, 0).Bytes()}}},
+			m.teamLead: {Role: centre.Role_SUPERVISOR, Access: "own_queues", Queues: firstQueue},
 		},
 		Attributes: map[id.ID]*centre.Attribute{
-			madeID(madeAttribute, 0): {Key: "reason", Type: centre.AttributeType_CHOICE, Subject: centre.Subject_CONVERSATION, Choices: m.reasons[2:]},
-			madeID(madeAttribute, 1): {Key: "refund", Type: centre.AttributeType_CHECKBOX, Subject: centre.Subject_CONVERSATION},
-			madeID(madeAttribute, 2): {Key: "order", Type: centre.AttributeType_TEXT, Subject: centre.Subject_CONVERSATION},
+			madeID(madeAttribute, 0): {
+				Key: "reason", Type: centre.AttributeType_CHOICE, Subject: subject,
+				Choices: m.reasons[2:],
+			},
+			madeID(madeAttribute, 1): {Key: "refund", Type: centre.AttributeType_CHECKBOX, Subject: subject},
+			madeID(madeAttribute, 2): {Key: "order", Type: centre.AttributeType_TEXT, Subject: subject},
 		},
 	}
 	for n := range queues {
@@ -134,7 +140,8 @@ func (m *madeCentre) conversation(n int, at time.Time) *madeLog {
 	if m.percent(5) {
 		bot := id.ID{0: 9}.Bytes()
 		l.write(event.System, &conv.Event{Body: &conv.Event_BotAssigned{BotAssigned: &conv.BotAssigned{Bot: bot}}})
-		l.write(event.System, &conv.Event{Body: &conv.Event_HandedOver{HandedOver: &conv.HandedOver{Bot: bot, Why: conv.Handover(m.IntN(4))}}})
+		handedOver := &conv.HandedOver{Bot: bot, Why: conv.Handover(m.IntN(4))}
+		l.write(event.System, &conv.Event{Body: &conv.Event_HandedOver{HandedOver: handedOver}})
 	}
 	l.write(event.System, &conv.Event{Body: &conv.Event_Queued{Queued: &conv.Queued{Queue: start.Queue}}})
 	m.wait(l, 25*time.Second)
@@ -158,7 +165,8 @@ func (m *madeCentre) conversation(n int, at time.Time) *madeLog {
 func (m *madeCentre) serve(l *madeLog, queue int) {
 	agent := madeID(madeAgent, queue+m.queues*m.IntN(m.agents/m.queues))
 	by := event.Agent(agent)
-	l.write(event.System, &conv.Event{Body: &conv.Event_Assigned{Assigned: &conv.Assigned{R: []byte{1}, Agent: agent.Bytes()}}})
+	assigned := &conv.Assigned{R: []byte{1}, Agent: agent.Bytes()}
+	l.write(event.System, &conv.Event{Body: &conv.Event_Assigned{Assigned: assigned}})
 	m.wait(l, 20*time.Second)
 	l.write(by, &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{Text: "Hello"}}})
 	m.meetTarget(l, conv.Target_FIRST_REPLY, true)
@@ -214,7 +222,8 @@ func (m *madeCentre) contact(n int, from time.Time, within time.Duration) *madeL
 		starting := &ctc.Starting{Conversation: conversation, Inbox: madeID(madeInbox, m.IntN(madeInboxes)).Bytes()}
 		l.write(customer, &ctc.Event{Body: &ctc.Event_Starting{Starting: starting}})
 		if m.percent(10) {
-			l.write(event.System, &ctc.Event{Body: &ctc.Event_StartRefused{StartRefused: &ctc.StartRefused{Conversation: conversation}}})
+			refused := &ctc.StartRefused{Conversation: conversation}
+			l.write(event.System, &ctc.Event{Body: &ctc.Event_StartRefused{StartRefused: refused}})
 		}
 	}
 	return l

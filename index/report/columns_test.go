@@ -35,7 +35,10 @@ func TestAnyQueryIsThatOfTheRecount(t *testing.T) {
 		l := m.contact(n, firstDay, 20*24*time.Hour)
 		logs, all = append(logs, l), append(all, report.RecountContact(l.events)...)
 	}
-	options := reportindex.Options{Dir: "reports", FS: vfs.NewMem(), Now: time.Now, Config: func() *centre.Config { return m.config }}
+	options := reportindex.Options{
+		Dir: "reports", FS: vfs.NewMem(), Now: time.Now,
+		Config: func() *centre.Config { return m.config },
+	}
 	applied := make([]int, len(logs))
 	var x *reportindex.Index
 	for _, isLast := range []bool{false, false, true} {
@@ -85,14 +88,18 @@ func TestAnyQueryIsThatOfTheRecount(t *testing.T) {
 
 // anyQuery returns a valid query for the first two shards, with a few options.
 func (m *madeCentre) anyQuery() *report.Query {
-	metric := report.Find(oneOf(m.Rand, "volume", "waiting", "service_level", "abandoned", "first_response", "handling", "messages",
-		"transfers", "satisfaction", "bot_resolved", "bot_handovers", "sla_attainment", "repeat_contacts", "demand", "served"))
+	metric := report.Find(oneOf(m.Rand,
+		"volume", "waiting", "service_level", "abandoned", "first_response", "handling", "messages", "transfers",
+		"satisfaction", "bot_resolved", "bot_handovers", "sla_attainment", "repeat_contacts", "demand", "served",
+	))
 	q := &report.Query{
 		Metric: metric.Name, Viewer: oneOf(m.Rand, supervisor, m.teamLead).Bytes(), Shards: []uint32{1, 2},
 		Entered: m.percent(80), ExtraBits: oneOf[uint32](m.Rand, 0, report.MaxExtraBits), Packed: m.percent(80),
 		Short: oneOf[int64](m.Rand, 0, 5000), Within: oneOf[int64](m.Rand, 0, 0, 15_000), BusinessHours: m.percent(10),
 		Conversations: oneOf[uint32](m.Rand, 0, 3, 50), Missed: metric.HasTarget() && m.percent(40),
-		PastThresholds: []*report.PastThreshold{{Queue: madeID(madeQueue, 1).Bytes(), Until: firstDay.UnixMilli() + 1_000_000, Ms: 5000}},
+		PastThresholds: []*report.PastThreshold{
+			{Queue: madeID(madeQueue, 1).Bytes(), Until: firstDay.UnixMilli() + 1_000_000, Ms: 5000},
+		},
 	}
 	by := report.By(m.IntN(len(report.By_name)))
 	if metric.Groups(by) {

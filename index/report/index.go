@@ -39,7 +39,7 @@ type Options struct {
 const Name = "reports"
 
 // format numbers the keys and values of the store, and the rules by which events are measured. An index of another format is rebuilt.
-const format = 8
+const format = 9
 
 // resetBatch is the number of events that are written together when a shard is read again.
 const resetBatch = 50_000
@@ -47,14 +47,15 @@ const resetBatch = 50_000
 // The keys of the store: one of these bytes and the shard, followed by what is named here.
 const (
 	keyProgress    = 2  // conversation: see progress
-	keyBlock       = 3  // kind, hour, number: a block of facts
+	keyBlock       = 3  // kind, hour, number: a tail, or the head of a sealed block
 	keyTags        = 4  // number of the page: the present tags of its conversations
 	keyWorkload    = 5  // agent: report.Workload, with the newest part of the timeline
 	keyTimeline    = 6  // agent, time: the block of the timeline that ends then
-	keyCustomer    = 7  // contact: report.Customer
+	keyContact     = 7  // contact: report.ContactHistory
 	keyOrdinal     = 8  // ordinal: the id of the conversation
 	keyLastOrdinal = 9  // the highest ordinal
-	keyDictionary  = 10 // dimension, code: the value. It is of all shards, and is never dropped
+	keyColumn      = 10 // kind, column, hour, number: a column of a sealed block
+	keyDictionary  = 11 // dimension, code: the value. It is of all shards, and is never dropped
 )
 
 func numberedKey(kind byte, shard uint16, n uint32) []byte {
@@ -80,7 +81,8 @@ func Open(o Options) (*Index, error) {
 	if o.ClusterVersion == nil {
 		o.ClusterVersion = func() uint32 { return feed.Version }
 	}
-	s, err := store.OpenSharded(store.Options{Dir: o.Dir, FS: o.FS, Logger: o.Logger, Cache: 16 << 20, Stamp: fmt.Sprintf("reports %d of %s", format, o.Log)}, o.CatchUp)
+	stamp := fmt.Sprintf("reports %d of %s", format, o.Log)
+	s, err := store.OpenSharded(store.Options{Dir: o.Dir, FS: o.FS, Logger: o.Logger, Stamp: stamp}, o.CatchUp)
 	if err != nil {
 		return nil, err
 	}
@@ -155,5 +157,5 @@ func (x *Index) Drop(shard uint16) error {
 	defer x.purger.Schedule()
 	b := x.store.Batch()
 	x.eraseShard(b, shard)
-	return x.store.CommitDrop(b, shard, keyLastOrdinal)
+	return x.store.CommitDrop(b, shard, keyColumn)
 }

@@ -157,7 +157,11 @@ func TestFiguresAreThoseOfTheRecount(t *testing.T) {
 		defer x.Close()
 		for _, m := range report.Metrics {
 			for by := range report.By(len(report.By_name)) {
-				q := &report.Query{Metric: m.Name, By: by, Attribute: "reason", Entered: true, ExtraBits: report.MaxExtraBits, Viewer: supervisor.Bytes(), Shards: []uint32{uint32(l.shard)}}
+				q := &report.Query{
+					Metric: m.Name, By: by, Attribute: "reason", Entered: true,
+					ExtraBits: report.MaxExtraBits, Viewer: supervisor.Bytes(),
+					Shards: []uint32{uint32(l.shard)},
+				}
 				q.Bounds, _ = report.Bounds(begin, l.now.Add(time.Millisecond), "hour", berlin)
 				if by == report.By_HOUR {
 					q.Bounds, q.Hours = report.Hours(begin, l.now.Add(time.Millisecond), berlin)

@@ -1,7 +1,9 @@
 package report
 
 import (
+	"bytes"
 	"encoding/binary"
+	"math"
 	"slices"
 
 	"parley/cluster/feed"
@@ -13,8 +15,8 @@ import (
 	"parley/index/store"
 )
 
-// blockChanges is the number of changes in one block of an agent's timeline. A report reads a row for each block, and each change rewrites
-// up to that many.
+// blockChanges is the number of changes in one block of an agent's timeline.
+// Each change rewrites up to that many.
 const blockChanges = 32
 
 // workloadKinds are the events of agents that matter to occupancy.
@@ -63,8 +65,7 @@ func (w *writer) worked(agent id.ID, events []journal.Event) error {
 func (w *writer) putWorkloads(b *store.Batch) {
 	for agent, load := range w.workloads {
 		for line := load.Timeline; len(line.GetTimes()) > blockChanges; {
-			block := (&report.Timeline{Times: line.Times[:blockChanges], Activities: line.Activities[:blockChanges]}).Pack()
-			line.Times, line.Activities = line.Times[blockChanges:], line.Activities[blockChanges:]
+			block := line.Cut(blockChanges)
 			b.Set(timelineKey(w.shard, agent, line.Times[0]), block)
 		}
 		value, _ := load.MarshalVT() // has no error
@@ -73,23 +74,19 @@ func (w *writer) putWorkloads(b *store.Batch) {
 }
 
 // countAgents counts the time of a shard's agents whom the viewer supervises.
-func (x *Index) countAgents(view *store.View, shard uint16, q *report.Query, table *report.Table) error {
+func (x *Index) countAgents(s *shardView, q *report.Query, table *report.Table) error {
 	config, viewer, now := x.opts.Config(), id.FromBytes(q.Viewer), x.opts.Now().UnixMilli()
-	workloads := map[id.ID][]byte{}
-	var agents []id.ID // ascending, as their timelines are stored
-	for e, err := range view.Range(store.Key(keyWorkload, shard), store.Key(keyWorkload, shard+1)) {
+	timeline := storedTimeline{blocks: s.others, shard: s.shard}
+	for e, err := range s.view.Range(store.Key(keyWorkload, s.shard), store.Key(keyWorkload, s.shard+1)) {
 		if err != nil {
 			return err
 		}
-		agent := id.FromBytes(e.Key[len(e.Key)-16:])
-		if config.Supervises(viewer, agent) {
-			agents = append(agents, agent)
-			workloads[agent] = slices.Clone(e.Value)
+		agent := id.FromBytes(e.Key[len(e.Key)-len(id.ID{}):])
+		if !config.Supervises(viewer, agent) {
+			continue
 		}
-	}
-	reader := timelineReader{view: view, shard: shard, bounds: q.Bounds}
-	for _, agent := range agents {
-		err := table.AddAgent(agent, now, func() (*report.Timeline, error) { return reader.read(agent, workloads[agent]) })
+		timeline.reset(agent, e.Value)
+		err = table.AddAgent(agent, now, timeline.workedUntil)
 		if err != nil || table.Len() > q.RowLimit() {
 			return err
 		}
@@ -97,34 +94,44 @@ func (x *Index) countAgents(view *store.View, shard uint16, q *report.Query, tab
 	return nil
 }
 
-// timelineReader reads the parts of timelines that cover some bounds.
-type timelineReader struct {
-	view   *store.View
+// storedTimeline reads only those blocks of an agent's timeline that contain a time for which it is asked.
+type storedTimeline struct {
+	blocks *store.Seeker
 	shard  uint16
-	bounds []int64
-	line   report.Timeline
+
+	agent    id.ID
+	workload []byte
+	block    report.Timeline
+	reader   report.TimelineReader
+	until    int64 // the reader is for earlier times
 }
 
-// read returns the timeline of an agent. It is valid until the next call.
-func (r *timelineReader) read(agent id.ID, workload []byte) (*report.Timeline, error) {
+func (t *storedTimeline) reset(agent id.ID, workload []byte) {
+	t.agent, t.workload, t.until = agent, workload, math.MinInt64
+}
+
+func (t *storedTimeline) workedUntil(at int64) (_ report.Worked, err error) {
+	if at >= t.until {
+		err = t.seek(at)
+	}
+	return t.reader.WorkedUntil(at), err
+}
+
+// seek moves to the first block that ends after a time, or else to the newest changes, which are in the workload.
+func (t *storedTimeline) seek(at int64) error {
+	key := timelineKey(t.shard, t.agent, at+1)
+	e, err := t.blocks.Seek(key)
+	if err != nil {
+		return err
+	}
+	end, isOfAgent := bytes.CutPrefix(e.Key, key[:len(key)-8])
+	if isOfAgent {
+		t.block.Unpack(e.Value)
+		t.reader, t.until = t.block.Reader(), int64(binary.BigEndian.Uint64(end))
+		return nil
+	}
 	var load report.Workload
-	if err := load.UnmarshalVT(workload); err != nil {
-		return nil, err
-	}
-	recent, line := load.Timeline, &r.line
-	if len(recent.GetTimes()) == 0 || recent.Times[0] <= r.bounds[0] {
-		return recent, nil
-	}
-	line.Times, line.Activities = line.Times[:0], line.Activities[:0]
-	for e, err := range r.view.Range(timelineKey(r.shard, agent, r.bounds[0]+1), timelineKey(r.shard, agent, recent.Times[0]+1)) {
-		if err != nil {
-			return nil, err
-		}
-		line.AppendPacked(e.Value)
-		if line.Times[len(line.Times)-1] >= r.bounds[len(r.bounds)-1] {
-			return line, nil
-		}
-	}
-	line.Times, line.Activities = append(line.Times, recent.Times...), append(line.Activities, recent.Activities...)
-	return line, nil
+	err = load.UnmarshalVT(t.workload)
+	t.reader, t.until = load.Timeline.Reader(), math.MaxInt64
+	return err
 }

@@ -40,11 +40,13 @@ func (x *Index) report(q *report.Query, held *store.Query, a *report.Answer) (er
 	}
 	defer func() { err = errors.Join(err, view.Close()) }()
 	scanner := table.NewScanner(x.dictionary.published.Load())
+	shard := newShardView(view)
 	for _, n := range shards {
+		shard.shard = uint16(n)
 		if q.Metric == report.Occupancy.Name {
-			err = x.countAgents(view, uint16(n), q, table)
+			err = x.countAgents(shard, q, table)
 		} else {
-			err = scanner.Scan(shardView{view, uint16(n)})
+			err = scanner.Scan(shard)
 		}
 		if err != nil {
 			return err
@@ -65,18 +67,35 @@ func (x *Index) report(q *report.Query, held *store.Query, a *report.Answer) (er
 
 // shardView implements report.Shard.
 type shardView struct {
-	view  *store.View
-	shard uint16
+	view    *store.View
+	shard   uint16
+	columns [report.Columns]*store.Seeker
+	others  *store.Seeker
 }
 
-func (s shardView) Blocks(kind report.Kind, from, before int64) iter.Seq2[*report.Block, error] {
+func newShardView(view *store.View) *shardView {
+	s := &shardView{view: view, others: view.Seeker()}
+	for col := range s.columns {
+		s.columns[col] = view.Seeker()
+	}
+	return s
+}
+
+func (s *shardView) Blocks(kind report.Kind, from, before int64) iter.Seq2[*report.Block, error] {
 	first, end := hourOf(kind, from), hourOf(kind, before-1)
 	end.n++
 	return func(yield func(*report.Block, error) bool) {
+		var key []byte
 		block := &report.Block{}
+		load := func(col int) ([]byte, error) { return s.columns[col].Get(columnKey(key, col)) }
 		for e, err := range s.view.Range(first.key(s.shard), end.key(s.shard)) {
-			if err == nil {
-				_, err = readBlock(block, e.Value)
+			key = e.Key
+			switch {
+			case err != nil:
+			case isTail(key):
+				_, err = decodeTail(block, e.Value)
+			default:
+				block.ReadHead(e.Value, load)
 			}
 			if !yield(block, err) {
 				return
@@ -85,11 +104,11 @@ func (s shardView) Blocks(kind report.Kind, from, before int64) iter.Seq2[*repor
 	}
 }
 
-func (s shardView) TagPage(n uint32) ([]byte, error) {
-	return s.view.Get(numberedKey(keyTags, s.shard, n))
+func (s *shardView) TagPage(n uint32) ([]byte, error) {
+	return s.others.Get(numberedKey(keyTags, s.shard, n))
 }
 
-func (s shardView) Conversation(ordinal uint32) (id.ID, error) {
-	value, err := s.view.Get(numberedKey(keyOrdinal, s.shard, ordinal))
+func (s *shardView) Conversation(ordinal uint32) (id.ID, error) {
+	value, err := s.others.Get(numberedKey(keyOrdinal, s.shard, ordinal))
 	return id.FromBytes(value), err
 }

@@ -18,9 +18,9 @@ type writer struct {
 	x     *Index
 	shard uint16
 
-	progress  map[id.ID]*progress        // by conversation
-	customers map[id.ID]*report.Customer // those that have changed, by contact
-	workloads map[id.ID]*report.Workload // the same by agent
+	progress  map[id.ID]*progress              // by conversation
+	contacts  map[id.ID]*report.ContactHistory // those that have changed, by contact
+	workloads map[id.ID]*report.Workload       // the same by agent
 	facts     map[hour][]report.Fact
 	purges    bool // a conversation with attributes was erased
 
@@ -30,8 +30,9 @@ type writer struct {
 
 func (x *Index) writer(shard uint16) *writer {
 	return &writer{
-		x: x, shard: shard, facts: map[hour][]report.Fact{},
-		progress: map[id.ID]*progress{}, customers: map[id.ID]*report.Customer{}, workloads: map[id.ID]*report.Workload{},
+		x: x, shard: shard, facts: map[hour][]report.Fact{}, progress: map[id.ID]*progress{},
+		contacts:  map[id.ID]*report.ContactHistory{},
+		workloads: map[id.ID]*report.Workload{},
 	}
 }
 
@@ -68,8 +69,8 @@ func (w *writer) lastSeq(entity id.Ref) (uint64, error) {
 		load, err := w.workload(entity.ID)
 		return load.Seq, err
 	case id.Contact:
-		customer, err := w.customer(entity.ID)
-		return customer.Seq, err
+		history, err := w.history(entity.ID)
+		return history.Seq, err
 	}
 	p, err := w.find(entity.ID)
 	return p.Seq, err
@@ -205,7 +206,7 @@ func (w *writer) commit(upTo uint64) error {
 	}
 	b.Fail(w.putTags(b))
 	w.putConversations(b)
-	w.putCustomers(b)
+	w.putContacts(b)
 	w.putWorkloads(b)
 	w.x.dictionary.put(b)
 	err := w.x.store.CommitUpTo(b, w.shard, upTo)

@@ -16,8 +16,8 @@ import (
 type View struct {
 	ctx    context.Context
 	ranges *pebble.Iterator
-	points *pebble.Iterator // made by the first Get
-	read   int              // cost since the query has last let other work run
+	others []*pebble.Iterator // of the seekers that were used
+	read   int                // cost since the query has last let other work run
 }
 
 // A query lets other work run after yieldAfter bytes. Each entry counts as entryCost more than it has.
@@ -32,7 +32,7 @@ func (q *Query) View() (*View, error) {
 	return &View{ctx: q.ctx, ranges: it, read: yieldAfter}, err
 }
 
-// Range is Query.Range. A view has one range at a time, but Get may be called during it.
+// Range is Query.Range. A view has one range at a time, but its seekers may be used during it.
 func (v *View) Range(from, before []byte) iter.Seq2[Entry, error] {
 	return func(yield func(Entry, error) bool) {
 		it := v.ranges
@@ -50,18 +50,38 @@ func (v *View) Range(from, before []byte) iter.Seq2[Entry, error] {
 	}
 }
 
-// Get returns the value of a key, or nil if it does not exist. The value is valid until the next Get.
-func (v *View) Get(key []byte) (value []byte, err error) {
-	if v.points == nil {
-		v.points, err = v.ranges.Clone(pebble.CloneOptions{IterOptions: &pebble.IterOptions{}})
+// Seeker reads single entries of a view. It is fastest if each key is shortly after the one before.
+// What it returns is valid until its next call.
+type Seeker struct {
+	view *View
+	it   *pebble.Iterator // made by the first call
+}
+
+// Seeker returns a new one, which costs nothing until it is used.
+func (v *View) Seeker() *Seeker { return &Seeker{view: v} }
+
+// Seek returns the first entry whose key is not before one. Its key is nil if there is none.
+func (s *Seeker) Seek(key []byte) (e Entry, err error) {
+	if s.it == nil {
+		s.it, err = s.view.ranges.Clone(pebble.CloneOptions{IterOptions: &pebble.IterOptions{}})
+		if err != nil {
+			return e, err
+		}
+		s.view.others = append(s.view.others, s.it)
 	}
-	if err != nil {
+	if s.it.SeekGE(key) {
+		e = Entry{s.it.Key(), s.it.Value()}
+	}
+	return e, errors.Join(s.it.Error(), s.view.spend(len(e.Value)))
+}
+
+// Get returns the value of a key, or nil if it does not exist.
+func (s *Seeker) Get(key []byte) ([]byte, error) {
+	e, err := s.Seek(key)
+	if !bytes.Equal(e.Key, key) {
 		return nil, err
 	}
-	if v.points.SeekGE(key) && bytes.Equal(v.points.Key(), key) {
-		value = v.points.Value()
-	}
-	return value, errors.Join(v.points.Error(), v.spend(len(value)))
+	return e.Value, err
 }
 
 func (v *View) spend(size int) error {
@@ -76,8 +96,8 @@ func (v *View) spend(size int) error {
 // Close releases the view.
 func (v *View) Close() error {
 	err := v.ranges.Close()
-	if v.points != nil {
-		err = errors.Join(err, v.points.Close())
+	for _, it := range v.others {
+		err = errors.Join(err, it.Close())
 	}
 	return err
 }

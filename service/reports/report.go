@@ -37,10 +37,12 @@ func reportOn(ctx context.Context, x *service.Exec, b *protocol.Report) (*protoc
 	var counted []*report.Counted
 	var tooNew bool
 	ok, bad := Count(b, x.Backend.Config(), x.Now(), func(q *report.Query) (*report.Answer, bool) {
-		if tooNew = q.Since() > x.Backend.ClusterVersion(); tooNew {
+		tooNew = q.Since() > x.Backend.ClusterVersion()
+		if tooNew {
 			return &report.Answer{}, true
 		}
-		if q.Viewer = x.Caller.ID.Bytes(); q.Conversations > 0 {
+		q.Viewer = x.Caller.ID.Bytes()
+		if q.Conversations > 0 {
 			q.Conversations++ // one more shows that others follow
 		}
 		a, partial := ask(ctx, x.Env, q)
@@ -61,8 +63,12 @@ func reportOn(ctx context.Context, x *service.Exec, b *protocol.Report) (*protoc
 		// A conversation may have moved to a queue that the caller does not see. A deleted one is listed only among the deleted ones.
 		conv := id.FromBytes(c.Conversation)
 		if v, err := x.View(ctx, conv); err == nil && v.DeletedAt == 0 {
-			one := protocol.ReportConversation{Conv: id.Format(id.Conversation, conv), Number: v.Number, Name: conversation.Customer(v).Name,
-				Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), At: c.At, Abandoned: c.Abandoned, Score: wire.Score(v.Score), Comment: conversation.Shorten(v.Comment)}
+			one := protocol.ReportConversation{
+				Conv: id.Format(id.Conversation, conv), Number: v.Number,
+				Name:  conversation.Customer(v).Name,
+				Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), At: c.At, Abandoned: c.Abandoned,
+				Score: wire.Score(v.Score), Comment: conversation.Shorten(v.Comment),
+			}
 			if report.Find(b.Metric).Unit == report.Messages {
 				one.Messages = c.Value
 			} else {
@@ -105,7 +111,9 @@ func Count(b *protocol.Report, config *centre.Config, now time.Time, count func(
 }
 
 // reportOf returns the answer that has the rows of a query.
-func reportOf(q *report.Query, rows []*report.Row, partial bool, config *centre.Config, now time.Time) *protocol.ReportOK {
+func reportOf(
+	q *report.Query, rows []*report.Row, partial bool, config *centre.Config, now time.Time,
+) *protocol.ReportOK {
 	metric, at := report.Find(q.Metric), zone.OrUTC(config.Settings.GetZone())
 	ok := &protocol.ReportOK{Partial: partial, Rows: []protocol.ReportRow{},
 		Definition: protocol.ReportDefinition{Metric: metric.Name, Unit: units[metric.Unit], Text: metric.Means, Zone: at.String()}}
@@ -163,9 +171,16 @@ func isReported(m *report.Metric) bool {
 
 func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (*report.Query, *protocol.Error) {
 	r := service.Reader{}
-	q := &report.Query{Metric: b.Metric, By: service.Word(&r, "by", b.By, Groups), Queue: r.OptionalID(id.Queue, "queue", b.Queue), Agent: r.Principal("agent", b.Agent), Within: b.WithinMS,
-		Team: r.Team(b.Team, config).GetId(), Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed,
-		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Entered: b.Metric == "volume", ExtraBits: report.MaxExtraBits, Packed: true}
+	q := &report.Query{
+		Metric: b.Metric, By: service.Word(&r, "by", b.By, Groups),
+		Queue: r.OptionalID(id.Queue, "queue", b.Queue),
+		Agent: r.Principal("agent", b.Agent), Within: b.WithinMS,
+		Team: r.Team(b.Team, config).GetId(), Short: b.ShortMS,
+		BusinessHours: b.BusinessHours, Key: b.Key,
+		Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed,
+		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Entered: b.Metric == "volume",
+		ExtraBits: report.MaxExtraBits, Packed: true,
+	}
 	metric := report.Find(b.Metric)
 	switch {
 	case !isReported(metric):
@@ -208,7 +223,8 @@ func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (
 	}
 	since, until := time.UnixMilli(b.Since), time.UnixMilli(b.Until)
 	if q.By == report.By_HOUR {
-		if q.Bounds, q.Hours = report.Hours(since, until, at); q.Hours == nil {
+		q.Bounds, q.Hours = report.Hours(since, until, at)
+		if q.Hours == nil {
 			return nil, service.Invalid("since").Say("A report by hour covers at most ten years.")
 		}
 		return q, nil
