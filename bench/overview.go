@@ -45,7 +45,7 @@ func (s ReportScope) overview() []protocol.Reports {
 	if s.HasReason {
 		requests = slices.Insert(requests, 1, protocol.Reports{
 			Metrics: []string{"volume"}, By: "attribute", Attribute: reasonKey, Previous: previous,
-			Sort: "name", Ascending: true, Limit: 500,
+			Sort: "name", Ascending: true, Limit: 5000,
 		})
 	}
 	return s.within(requests...)

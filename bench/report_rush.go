@@ -29,8 +29,9 @@ type OverviewRush struct {
 	Ack         Quantiles `json:"ack_ms"` // of the notes, from when each was due
 }
 
-// OK reports whether the acknowledgements met their target. A rush that was not measured is nil.
-func (r *OverviewRush) OK() bool { return r == nil || r.Ack.P99 < RushAckTarget }
+// OK reports whether all overviews came and the acknowledgements met their target.
+// A rush that was not measured is nil.
+func (r *OverviewRush) OK() bool { return r == nil || r.Ack.P99 < RushAckTarget && r.Incomplete == 0 }
 
 func (r *OverviewRush) write(w io.Writer) {
 	if r == nil {
