@@ -22,9 +22,9 @@ const (
 
 // bucketOf returns the number of the bucket that contains a value.
 func bucketOf(value int64, extra uint32) uint32 {
-	v, sub := uint64(max(value, 0)), int(subBits+extra)
-	shift := max(bits.Len64(v)-sub-1, 0)
-	return uint32(shift)<<sub + uint32(v>>shift)
+	v, sub := uint64(max(value, 0)), (subBits+extra)&31 // the masks spare the checks of large shifts
+	shift := uint32(bits.Len64(v|1<<sub)) - 1 - sub
+	return shift<<sub + uint32(v>>(shift&63))
 }
 
 // rangeOf returns the lowest value of a bucket, and its width.
@@ -126,17 +126,17 @@ func (c *bucketCounter) grow(words int) {
 	c.counts = append(c.counts, make([]uint64, words*64-len(c.counts))...)
 }
 
-// addHistogram adds the histogram of another table's row.
-func (t *Table) addHistogram(to *row, from *Row) {
-	added := slices.Collect(from.buckets())
+// addHistogram adds a histogram of any precision to a row.
+func (t *Table) addHistogram(to *row, added []bucket, extra uint32) {
 	if len(added) == 0 {
 		return
 	}
-	if from.ExtraBits < t.extraBits {
-		t.coarsen(from.ExtraBits)
+	if extra < t.extraBits {
+		t.coarsen(extra)
 	}
-	for _, b := range coarsened(added, from.ExtraBits, t.extraBits) {
-		t.counter.count(b.n, b.count)
+	for _, b := range added {
+		low, _ := rangeOf(b.n, extra)
+		t.counter.count(bucketOf(low, t.extraBits), b.count)
 	}
 	t.setHistogram(to, t.counter.add(to.histogram, nil, t.extraBits))
 }

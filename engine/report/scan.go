@@ -39,6 +39,8 @@ type Scanner struct {
 	kind     Kind
 	interval int
 	buffered int // values in the cells
+	seen     int // values since the kind or the interval has changed
+	dense    denseHistograms
 }
 
 // cell adds up the facts that count for the same rows.
@@ -46,6 +48,8 @@ type cell struct {
 	facts     [2]uint64 // by their hit
 	threshold int64
 	values    []int64
+
+	sum, longest int64 // of the values in the dense histograms
 
 	rows     []*row // in the table, so that they are not looked up for each shard
 	interval int    // of the rows
@@ -98,9 +102,9 @@ func (s *Scanner) scanBlock(b *Block, kind Kind) {
 		if !in {
 			return
 		}
-		if n != s.interval || kind != s.kind || s.buffered >= minBuffered+2*s.table.buckets {
+		if n != s.interval || kind != s.kind {
 			s.Flush()
-			s.interval, s.kind = n, kind
+			s.interval, s.kind, s.seen = n, kind, 0
 		}
 		before := b.search(q.Bounds[n+1])
 		if q.By != By_HOUR || q.wants(hourKey(q.Hours[n])) {
@@ -117,6 +121,10 @@ func (s *Scanner) count(b *batch) {
 	metric := s.table.metric
 	missing := len(s.selector.keys) + 1 - len(s.cells)
 	s.cells = append(s.cells, make([]cell, missing)...)
+	isFull := s.buffered >= minBuffered+2*s.table.buckets
+	if isFull || s.dense.isUsed() && !s.dense.grow(len(s.cells)) {
+		s.Flush()
+	}
 	if b.kind.isWeighted() {
 		b.read(colValue, b.values)
 		for n, cell := range b.cells {
@@ -202,6 +210,14 @@ func (s *Scanner) checkThresholds(b *batch) {
 }
 
 func (s *Scanner) collectValues(b *batch) {
+	s.seen += len(b.cells)
+	if !s.dense.isUsed() {
+		s.dense.beginIfCheaper(s.seen, len(s.cells), s.table.extraBits)
+	}
+	if s.dense.isUsed() {
+		s.dense.add(b, s.cells)
+		return
+	}
 	cells, hits, values := s.cells, b.hits[:len(b.cells)], b.values[:len(b.cells)]
 	for n, cell := range b.cells {
 		if cell != dropped && hits[n] == 1 {
@@ -234,18 +250,16 @@ func (s *Scanner) collectConversations(b *batch, hasValues bool) {
 func (s *Scanner) Flush() {
 	for n := range s.cells {
 		c := &s.cells[n]
-		if c.facts == [2]uint64{} {
-			continue
+		if n > 0 && c.facts != [2]uint64{} {
+			s.addCell(c, s.selector.keys[n-1], s.dense.take(n))
 		}
-		if n > 0 {
-			s.addCell(c, s.selector.keys[n-1])
-		}
-		c.facts, c.threshold, c.values = [2]uint64{}, 0, c.values[:0]
+		*c = cell{values: c.values[:0], rows: c.rows, interval: c.interval}
 	}
 	s.buffered = 0
+	s.dense.end()
 }
 
-func (s *Scanner) addCell(c *cell, keys []string) {
+func (s *Scanner) addCell(c *cell, keys []string, histogram []bucket) {
 	t, q := s.table, s.table.query
 	from, all := q.Bounds[s.interval], c.facts[0]+c.facts[1]
 	if q.By == By_HOUR {
@@ -264,6 +278,9 @@ func (s *Scanner) addCell(c *cell, keys []string) {
 			r.Of += all
 		}
 		r.AddThreshold(c.threshold)
+		r.Sum += c.sum
+		r.Longest = max(r.Longest, c.longest)
+		t.addHistogram(r, histogram, s.dense.extra)
 		t.addValues(r, c.values...)
 	}
 	if q.By != By_REASON || t.metric.of == nil {

@@ -375,7 +375,7 @@ func Merge(q *Query, answers ...*Answer) *Answer {
 			sum.Sum += r.Sum
 			sum.Longest = max(sum.Longest, r.Longest)
 			sum.AddThreshold(r.Threshold)
-			t.addHistogram(sum, r)
+			t.addHistogram(sum, slices.Collect(r.buckets()), r.ExtraBits)
 		}
 	}
 	all.Rows, all.Conversations = t.Rows(), first(int(q.Conversations), all.Conversations)

@@ -41,6 +41,9 @@ const Name = "reports"
 // format numbers the keys and values of the store, and the rules by which events are measured. An index of another format is rebuilt.
 const format = 9
 
+// fileBlockBytes is how much the store reads at once. With its default, each read costs a scan more than its bytes do.
+const fileBlockBytes = 24 << 10
+
 // resetBatch is the number of events that are written together when a shard is read again.
 const resetBatch = 50_000
 
@@ -82,7 +85,8 @@ func Open(o Options) (*Index, error) {
 		o.ClusterVersion = func() uint32 { return feed.Version }
 	}
 	stamp := fmt.Sprintf("reports %d of %s", format, o.Log)
-	s, err := store.OpenSharded(store.Options{Dir: o.Dir, FS: o.FS, Logger: o.Logger, Stamp: stamp}, o.CatchUp)
+	options := store.Options{Dir: o.Dir, FS: o.FS, Logger: o.Logger, BlockBytes: fileBlockBytes, Stamp: stamp}
+	s, err := store.OpenSharded(options, o.CatchUp)
 	if err != nil {
 		return nil, err
 	}
