@@ -19,11 +19,11 @@ import (
 
 const (
 	// historyDays is how far back staffing reads: the weeks of the forecast, those of its backtest, and as many for the age of an import.
-	historyDays      = 3 * 7 * planning.ForecastWeeks
-	intervalsInQuery = report.MaxRows / 5 // each has a row for each style
-	sampledAgents    = 8                  // about so many show the past concurrency
-	sampledChats     = 5000               // of one agent in a week
-	ticketKey        = "ticket"           // of a row by style
+	historyDays    = 3 * 7 * planning.ForecastWeeks
+	rowsOfInterval = 5        // at most: it has one for each style
+	sampledAgents  = 8        // about so many show the past concurrency
+	sampledChats   = 5000     // of one agent in a week
+	ticketKey      = "ticket" // of a row by style
 )
 
 // queueHistory reads what staffing and intraday need of a queue's past from the index of the reports.
@@ -59,7 +59,16 @@ func (h *queueHistory) query(metric string, bounds []int64) *report.Query {
 	if q.Since() > h.Backend.ClusterVersion() { // an older node measures no demand
 		q.Metric = map[string]string{report.Demand.Name: "volume", report.Served.Name: "waiting"}[metric]
 	}
+	q.MaxRows = h.maxRows()
 	return q
+}
+
+// maxRows returns the number of rows that all nodes can answer with.
+func (h *queueHistory) maxRows() uint32 {
+	if h.Backend.ClusterVersion() < report.ColumnsSince {
+		return report.MaxRows
+	}
+	return report.MaxGroups
 }
 
 // count returns the rows of that query.
@@ -78,6 +87,7 @@ func (h *queueHistory) demand(ctx context.Context, since, until time.Time) (chat
 		chats = append(chats, planning.Count{From: from})
 	}
 	tickets = slices.Clone(chats)
+	intervalsInQuery := int(h.maxRows()) / rowsOfInterval
 	for first := 0; first < len(chats); first += intervalsInQuery {
 		var bounds []int64
 		for i := range min(intervalsInQuery, len(chats)-first) + 1 {
@@ -151,9 +161,12 @@ func (h *queueHistory) pastConcurrency(ctx context.Context, until time.Time) (fl
 	var mean float64
 	for key, share := range sampleAgents(agents.Rows) {
 		agent, _ := id.Parse(id.Agent, key)
-		all, partial := handling(&report.Query{Agent: agent.Bytes(), Conversations: sampledChats})
-		tickets, partialToo := handling(&report.Query{Agent: agent.Bytes(), Conversations: sampledChats, By: report.By_STYLE, Key: new(ticketKey)})
-		if partial || partialToo {
+		all, partial := handling(&report.Query{Agent: agent.Bytes(), Conversations: sampledChats, By: report.By_STYLE})
+		tickets := &report.Answer{}
+		if !partial && slices.ContainsFunc(all.Rows, func(r *report.Row) bool { return r.Key == ticketKey }) {
+			tickets, partial = handling(&report.Query{Agent: agent.Bytes(), Conversations: sampledChats, By: report.By_STYLE, Key: new(ticketKey)})
+		}
+		if partial {
 			return 0, errPartial()
 		}
 		steps := map[int64]float64{} // by which the agent's chats change at a time
