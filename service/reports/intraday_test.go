@@ -134,6 +134,23 @@ func TestIntradayFindsAChangeBehindManyOthers(t *testing.T) {
 	})
 }
 
+func TestIntradayKeepsTheChangeOfAQueueBeforeManyOfAgents(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		h.ChangeQueue("Support", func(q *protocol.Queue) { q.Limit = 2 })
+		support := h.QueueNamed("Support")
+		h.Pass(time.Second)
+		for n := range 110 {
+			changeAgent(h, 0, func(a *protocol.AgentConfig) { a.Queues = []protocol.Member{{Queue: support.ID}}[:n%2] })
+		}
+		h.Pass(time.Second)
+		got := Do[protocol.IntradayOK](h.Agent(3), "intraday", protocol.Intraday{})
+		limited := func(c protocol.IntradayChange) bool { return c.Object.Name == "Support" && !c.New }
+		if len(got.Changes) != 100 || !got.MoreChanges || !slices.ContainsFunc(got.Changes, limited) {
+			t.Errorf("%d changes, more: %t, the first: %+v", len(got.Changes), got.MoreChanges, got.Changes[0])
+		}
+	})
+}
+
 func TestIntradayFollowsTheClocksOfTheCentre(t *testing.T) {
 	runPlanner(t, func(t *testing.T, p *planner) {
 		settings := &centre.Settings{Name: "Shop", Zone: "Europe/Berlin"}

@@ -32,7 +32,7 @@ func (d *pastDay) addChanges(ctx context.Context) {
 	q := &audit.Query{Since: d.bounds[0], Until: d.bounds[len(d.bounds)-1], Limit: audit.MaxLimit,
 		Kinds: []audit.EntryKind{audit.EntryKind_SETTINGS, audit.EntryKind_RIGHTS}}
 	changes, more := []protocol.IntradayChange{}, true
-	for n := 0; more && n < maxChangePages && len(changes) <= maxDayChanges; n++ {
+	for n := 0; more && n < maxChangePages; n++ {
 		page, partial := index.Audit.Ask(ctx, d.Backend, q)
 		d.ok.Partial = d.ok.Partial || partial
 		more = len(page.Entries) > audit.MaxLimit
@@ -43,8 +43,23 @@ func (d *pastDay) addChanges(ctx context.Context) {
 			q.After = e.Position()
 		}
 	}
-	d.ok.Changes, d.ok.MoreChanges = changes[:min(len(changes), maxDayChanges)], more || len(changes) > maxDayChanges
-	slices.Reverse(d.ok.Changes)
+	slices.Reverse(changes)
+	d.ok.Changes, d.ok.MoreChanges = mainChanges(changes), more || len(changes) > maxDayChanges
+}
+
+// mainChanges cuts changes, which are in the order of their times, to maxDayChanges.
+// Those of agents go first, because a large centre has many of them, and each affects few chats.
+func mainChanges(changes []protocol.IntradayChange) []protocol.IntradayChange {
+	excess := len(changes) - maxDayChanges
+	kept := []protocol.IntradayChange{}
+	for _, c := range changes {
+		if excess > 0 && c.Object.Kind == centre.Agents.Kind {
+			excess--
+		} else {
+			kept = append(kept, c)
+		}
+	}
+	return kept[max(excess, 0):]
 }
 
 // changeOf returns what a reader of reports may know of an entry, and whether it can affect the queues.
