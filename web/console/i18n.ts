@@ -115,8 +115,14 @@ export const { t, count, list } = translator<Main>();
 export const tag = () => state.tag;
 export const locale = () => state.locale;
 
+/** Creating a formatter takes far longer than using it, and a table has hundreds of numbers. */
+const numberFormats = new Map<string, Intl.NumberFormat>();
+
 export function number(n: number, options?: Intl.NumberFormatOptions): string {
-  return new Intl.NumberFormat(state.tag, options).format(n);
+  const name = `${state.tag} ${JSON.stringify(options)}`;
+  let format = numberFormats.get(name);
+  if (!format) numberFormats.set(name, (format = new Intl.NumberFormat(state.tag, options)));
+  return format.format(n);
 }
 
 /** Arabic uses Western digits, because conversation numbers, durations and addresses have them too. */

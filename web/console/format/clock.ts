@@ -13,7 +13,7 @@ const DAY = 86_400_000;
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** Each formatter is created once, because creating one takes longer than drawing a row that needs three. */
-function format(locale: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+export function dateFormat(locale: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const name = `${locale} ${JSON.stringify(options)}`;
   let made = formats.get(name);
   if (!made) formats.set(name, (made = new Intl.DateTimeFormat(locale, options)));
@@ -33,14 +33,14 @@ export function stamp(at: number, now: number, locale = tag()): string {
   const clockTime = time(at, locale);
   const days = Math.round((midnight(now) - midnight(at)) / DAY);
   if (days <= 0) return clockTime;
-  if (days < 7) return `${format(locale, { weekday: 'short' }).format(at)} ${clockTime}`;
+  if (days < 7) return `${dateFormat(locale, { weekday: 'short' }).format(at)} ${clockTime}`;
   const year = new Date(at).getFullYear() === new Date(now).getFullYear() ? undefined : ('numeric' as const);
-  return format(locale, { day: 'numeric', month: 'short', year }).format(at);
+  return dateFormat(locale, { day: 'numeric', month: 'short', year }).format(at);
 }
 
 /** A time to come, with its day: `Mon, 21 Dec, 09:00`; zone: whose clock shows it, the reader's when left out. */
 export function moment(at: number, zone?: string, locale = tag()): string {
-  return format(locale, {
+  return dateFormat(locale, {
     weekday: 'short',
     day: 'numeric',
     month: 'short',
@@ -52,21 +52,21 @@ export function moment(at: number, zone?: string, locale = tag()): string {
 
 /** Only the time of day. */
 export function time(at: number, locale = tag()): string {
-  return format(locale, { hour: '2-digit', minute: '2-digit' }).format(at);
+  return dateFormat(locale, { hour: '2-digit', minute: '2-digit' }).format(at);
 }
 
 /** Date and time with the time zone, for tooltips. */
 export function full(at: number, locale = tag()): string {
-  return format(locale, { dateStyle: 'full', timeStyle: 'long' }).format(at);
+  return dateFormat(locale, { dateStyle: 'full', timeStyle: 'long' }).format(at);
 }
 
 /** The heading of a day in a timeline: `Today, 22 November`, `Yesterday, …`, `Tuesday, 3 October 2025`. */
 export function day(at: number, now: number, locale = tag()): string {
   const days = Math.round((midnight(now) - midnight(at)) / DAY);
   const sameYear = new Date(at).getFullYear() === new Date(now).getFullYear();
-  const date = format(locale, { day: 'numeric', month: 'long', year: sameYear ? undefined : 'numeric' }).format(at);
+  const date = dateFormat(locale, { day: 'numeric', month: 'long', year: sameYear ? undefined : 'numeric' }).format(at);
   return t('dayAndDate', {
-    day: days === 0 ? t('today') : days === 1 ? t('yesterday') : format(locale, { weekday: 'long' }).format(at),
+    day: days === 0 ? t('today') : days === 1 ? t('yesterday') : dateFormat(locale, { weekday: 'long' }).format(at),
     date,
   });
 }

@@ -1,3 +1,5 @@
+import { dateFormat } from './clock';
+
 /**
  * The moments at which the clocks of a zone show 9:00 tomorrow and next Monday. They are only shown: the server
  * computes the end of the snooze (engine/centre/snooze.go).
@@ -32,7 +34,7 @@ export function momentOf(wall: string, zone: string): number {
 
 /** What clocks of a zone show, as a field for date and time has it: 2026-12-24T09:30. */
 export function wallTime(at: number, zone: string): string {
-  return new Intl.DateTimeFormat('sv', {
+  return dateFormat('sv', {
     timeZone: zone,
     year: 'numeric',
     month: '2-digit',
