@@ -128,9 +128,14 @@ test('how many agents all queues need on Thursday of this week', async () => {
   const total = page.getByRole('row', { name: /^All queues/ });
   assert.equal(Number(await total.getByRole('cell').nth(3).textContent()), Math.max(...needed));
   await look(ines, 'staffing-total', total);
+  // Neither a queue of the total nor the way back is planned again.
+  await page.route('**/api/v1/staffing', (route) => route.abort());
   await page.getByRole('link', { name: 'Support', exact: true }).click();
   await page.getByRole('heading', { name: 'Basis of the forecast' }).waitFor();
   await page.getByRole('heading', { name: 'Agents needed this week' }).waitFor();
+  await page.goBack();
+  await total.waitFor();
+  await page.unroute('**/api/v1/staffing');
 });
 
 test('why the worst half hour was bad', async () => {

@@ -2,7 +2,10 @@ import type { AnswerOf, BodyOf } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { useLive, useLiveState } from '../session/context';
 
-/** Sends a query, and again after a reconnect or when `version` changes. The last answer to it stays meanwhile. */
+/**
+ * Sends a query, and again after a reconnect or when `version` changes. The last answer to it stays meanwhile, and also
+ * if that attempt fails.
+ */
 export function useAnswer<C extends 'intraday' | 'report'>(command: C, body: BodyOf<C>, version: number) {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
@@ -14,7 +17,8 @@ export function useAnswer<C extends 'intraday' | 'report'>(command: C, body: Bod
     let outdated = false;
     live.connection.call(command, (JSON.parse(question) as [BodyOf<C>])[0]).then(
       (answer) => outdated || setLast({ question, answer }),
-      (error: unknown) => outdated || setLast({ question, error }),
+      (error: unknown) =>
+        outdated || setLast((before) => ({ ...(before?.question === question && before), question, error })),
     );
     return () => {
       outdated = true;
