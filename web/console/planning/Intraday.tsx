@@ -1,8 +1,7 @@
 import { useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { isDay } from '../format/day';
-import { percent } from '../format/units';
-import { begins, dateOf, plus } from '../reports/report';
+import { dateOf } from '../reports/report';
 import { useLive, useLiveState, useNow, useZone } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Strips } from '../shell/Strips';
@@ -14,14 +13,12 @@ import { activePart, type Day, worstOf } from './halfHours';
 import { IntradayChanges } from './IntradayChanges';
 import { IntradayChart } from './IntradayChart';
 import { IntradayFigures, IntradayTable } from './IntradayFigures';
+import { IntradayWeeks } from './IntradayWeeks';
 import { t } from './locales';
-import { shortDayText } from './staffingFigures';
 import { useAnswer } from './useAnswer';
 import './staffing.css';
 import './intraday.css';
 
-/** On a Monday, these days and today contain all of last week. */
-const PAST_DAYS = 7;
 /** How often the figures of today are loaded again. */
 const REFRESH_MS = 300_000;
 
@@ -69,7 +66,7 @@ export function Intraday() {
               <DayField required max={today} value={date} onDay={(chosen) => set({ day: chosen })} />
             </label>
           </div>
-          <LastDays today={today} chosen={date} queue={queue} version={version} />
+          <IntradayWeeks today={today} chosen={date} queue={queue} version={version} />
         </div>
         {day ? (
           <DayView key={`${date} ${queue}`} day={day} now={now} />
@@ -84,36 +81,6 @@ export function Intraday() {
         )}
       </div>
     </>
-  );
-}
-
-/** A button for each of the last days. It shows the service level, so that a bad day is found at once. */
-function LastDays(props: { today: string; chosen: string; queue: string | undefined; version: number }) {
-  const { today, chosen, queue, version } = props;
-  const zone = useZone();
-  const set = useChange();
-  const days = Array.from({ length: PAST_DAYS + 1 }, (_, n) => plus(today, n - PAST_DAYS));
-  const period = { since: begins(days[0]!, zone), until: begins(plus(today, 1), zone) };
-  const { answer } = useAnswer('report', { metric: 'service_level', interval: 'day', queue, ...period }, version);
-  const goal = answer?.definition.goal ?? 0;
-  return (
-    <div className="intraday-days" role="group" aria-labelledby="intraday-days">
-      <span id="intraday-days">{t('intradayLastDays')}</span>
-      {days.map((day) => {
-        const { count = 0, of = 0 } = answer?.rows.find((row) => dateOf(row.from, zone) === day) ?? {};
-        const below = 100 * count < goal * of;
-        return (
-          <button key={day} type="button" className="btn" aria-pressed={day === chosen} onClick={() => set({ day })}>
-            <span>{day === today ? t('today') : shortDayText(day)}</span>{' '}
-            <b className={below ? 'num below' : 'num'}>
-              {below && <Icon name="warn" className="sm" />}
-              {of > 0 ? percent(count / of) : '–'}
-              {below && <span className="vh"> {t('intradayBelowGoal')}</span>}
-            </b>
-          </button>
-        );
-      })}
-    </div>
   );
 }
 

@@ -4,6 +4,8 @@ import { sum } from './staffingFigures';
 
 export type Day = AnswerOf<'intraday'>;
 export type HalfHour = Day['intervals'][number];
+/** The chats of a half hour that count for the service level, and those of them that met it. */
+export type Waits = Pick<HalfHour, 'waits' | 'in_time'>;
 export type Change = Day['changes'][number];
 
 export const HALF_HOUR_MS = 1_800_000;
@@ -16,10 +18,10 @@ export const spanText = ({ from }: HalfHour, zone: string): string =>
 export const contains = ({ from }: HalfHour, at: number): boolean => from <= at && at < from + HALF_HOUR_MS;
 
 /** The chats of a half hour that missed the service level. */
-export const missed = (i: HalfHour): number => i.waits - i.in_time;
+export const missed = (i: Waits): number => i.waits - i.in_time;
 
 /** Returns the service level as a share, or undefined without chats. */
-export function levelOf(intervals: readonly HalfHour[]): number | undefined {
+export function levelOf(intervals: readonly Waits[]): number | undefined {
   const waits = sum(intervals, 'waits');
   return waits > 0 ? sum(intervals, 'in_time') / waits : undefined;
 }
@@ -32,7 +34,8 @@ export const handleOf = (intervals: readonly HalfHour[]): number =>
  * Returns the half hour in which the most chats missed the service level, if any did. The lowest service level would
  * often be that of a single chat at night. A half hour below the goal is worse than one that met it.
  */
-export function worstOf({ intervals, goal = 100 }: Pick<Day, 'intervals' | 'goal'>): HalfHour | undefined {
+export function worstOf<T extends Waits>(of: { intervals: readonly T[]; goal?: number }): T | undefined {
+  const { intervals, goal = 100 } = of;
   const below = intervals.filter((i) => 100 * i.in_time < goal * i.waits);
   return (below.length > 0 ? below : intervals)
     .filter((i) => missed(i) > 0)

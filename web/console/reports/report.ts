@@ -121,6 +121,9 @@ export const dateOf = (at: number, zone: string): string => wallTime(at, zone).s
 export const plus = (day: string, n: number) =>
   new Date(Date.parse(`${day}T00:00Z`) + n * DAY).toISOString().slice(0, 10);
 
+/** The first day of a day's week. */
+export const mondayOf = (day: string): string => plus(day, 1 - (new Date(day).getUTCDay() || 7));
+
 /** The first day of the month that is n months after that of a day. */
 export const monthBegins = (day: string, n = 0): string =>
   new Date(Date.UTC(Number(day.slice(0, 4)), Number(day.slice(5, 7)) - 1 + n, 1)).toISOString().slice(0, 10);
@@ -143,10 +146,8 @@ function daysOf(period: Period, today: string): [first: string, last: string] {
       return [today, today];
     case 'yesterday':
       return [plus(today, -1), plus(today, -1)];
-    case 'last_week': {
-      const sunday = plus(today, -(new Date(today).getUTCDay() || 7));
-      return [plus(sunday, -6), sunday];
-    }
+    case 'last_week':
+      return [plus(mondayOf(today), -7), plus(mondayOf(today), -1)];
     case 'this_month':
       return [monthBegins(today), today];
     case 'last_month':

@@ -161,7 +161,7 @@ export const GUIDE_PICTURES = {
     return page;
   },
   async intraday({ open }) {
-    const page = await open('/reports/intraday', 'Service level of the last days');
+    const page = await open('/reports/intraday', 'Service level last week');
     await page.setViewportSize(TALL);
     await chooseWorstDay(page);
     return page;

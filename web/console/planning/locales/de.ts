@@ -142,7 +142,8 @@ export const words = {
   staffingRecent:
     'Die Prognose folgt den letzten sieben Tagen, die um {change} vom üblichen Volumen abweichen. Waren sie eine Ausnahme, lässt sich das mit dem zusätzlichen Volumen ausgleichen.',
   intradayDay: 'Tag',
-  intradayLastDays: 'Servicelevel der letzten Tage',
+  intradayLastWeek: 'Servicelevel letzte Woche',
+  intradayThisWeek: 'Servicelevel diese Woche',
   intradayPartial:
     'Ein Teil des Clusters hat nicht geantwortet. Zahlen können zu niedrig sein, und die Prognose oder Änderungen können fehlen.',
   intradayEmpty: 'An diesem Tag gibt es keine Chats.',

@@ -133,7 +133,8 @@ export const words = {
   staffingRecent:
     'The forecast follows the last seven days, which differ from the usual volume by {change}. If they were an exception, correct it with the extra volume.',
   intradayDay: 'Day',
-  intradayLastDays: 'Service level of the last days',
+  intradayLastWeek: 'Service level last week',
+  intradayThisWeek: 'Service level this week',
   intradayPartial:
     'Part of the cluster did not answer. Numbers may be too low, and the forecast or changes may be missing.',
   intradayEmpty: 'This day has no chats.',

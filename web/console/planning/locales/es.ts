@@ -139,7 +139,8 @@ export const words = {
   staffingRecent:
     'La previsión sigue los últimos siete días, que difieren un {change} del volumen habitual. Si fueron una excepción, se puede corregir con el volumen adicional.',
   intradayDay: 'Día',
-  intradayLastDays: 'Nivel de servicio de los últimos días',
+  intradayLastWeek: 'Nivel de servicio de la semana pasada',
+  intradayThisWeek: 'Nivel de servicio de esta semana',
   intradayPartial:
     'Parte del clúster no respondió. Las cifras pueden ser demasiado bajas, y pueden faltar la previsión o cambios.',
   intradayEmpty: 'Este día no tiene chats.',

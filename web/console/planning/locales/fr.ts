@@ -140,7 +140,8 @@ export const words = {
   staffingRecent:
     'La prévision suit les sept derniers jours, qui s’écartent de {change} du volume habituel. S’ils étaient une exception, corrigez-la avec le volume supplémentaire.',
   intradayDay: 'Jour',
-  intradayLastDays: 'Niveau de service des derniers jours',
+  intradayLastWeek: 'Niveau de service de la semaine dernière',
+  intradayThisWeek: 'Niveau de service de cette semaine',
   intradayPartial:
     'Une partie du cluster n’a pas répondu. Les chiffres peuvent être trop bas, et la prévision ou des modifications peuvent manquer.',
   intradayEmpty: 'Il n’y a aucun chat ce jour-là.',

@@ -136,7 +136,8 @@ export const words = {
   staffingRecent:
     'Prognoza uwzględnia ostatnie siedem dni, które odbiegają od zwykłego ruchu o {change}. Jeśli były wyjątkiem, skoryguj ją dodatkowym ruchem.',
   intradayDay: 'Dzień',
-  intradayLastDays: 'Poziom obsługi w ostatnich dniach',
+  intradayLastWeek: 'Poziom obsługi w poprzednim tygodniu',
+  intradayThisWeek: 'Poziom obsługi w tym tygodniu',
   intradayPartial: 'Część klastra nie odpowiedziała. Liczby mogą być zaniżone i może brakować prognozy lub zmian.',
   intradayEmpty: 'Tego dnia nie ma czatów.',
   intradayWorst: 'Najgorsze pół godziny',
