@@ -50,6 +50,9 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
   // A conversation that was transferred or has overflowed counts in each of its queues.
   const inQueues = rows.reduce((n, row) => n + Number(row.split(',')[1]), 0);
   assert.ok(inQueues > volume && inQueues < 1.1 * volume, `${inQueues} in the queues, and ${volume} in all`);
+  const conversations = await saved(page, page.getByRole('button', { name: 'Export conversations' }));
+  assert.match(conversations[0], /,Wait time \(s\),.*,First reply \(s\),Handle time \(s\),Topic,Reason,/);
+  assert.equal(conversations.length, 1 + volume);
   await agents
     .getByRole('row', { name: /^Marta/ })
     .getByRole('link')

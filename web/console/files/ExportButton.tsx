@@ -11,7 +11,7 @@ import { grouped, MOST_ROWS, readPages } from './exportPages';
 import { t } from './locales';
 
 /** Saves a whole list of conversations as a CSV file. Meanwhile it shows the progress, and a click stops it. */
-export function ExportButton({ of }: { of: Source }) {
+export function ExportButton({ of, label = t('exportList') }: { of: Source; label?: string }) {
   const live = useLive();
   const zone = useZone();
   const phone = usePhone();
@@ -42,7 +42,7 @@ export function ExportButton({ of }: { of: Source }) {
   return (
     <button type="button" className="btn sm" onClick={progress ? stop : () => void run()}>
       <Icon name={progress ? 'x' : 'down'} className="sm" />
-      <span className={phone ? 'vh' : undefined}>{t(progress ? 'exportStop' : 'exportList')}</span>
+      <span className={phone ? 'vh' : undefined}>{progress ? t('exportStop') : label}</span>
       {progress?.total ? (
         <span className="num">{t('ofMost', { n: number(progress.done), most: number(progress.total) })}</span>
       ) : null}

@@ -10,11 +10,11 @@ const Button = lazyComponent(
 );
 
 /** The button that saves a list of conversations as a file. Only supervisors and administrators have it. */
-export function Export({ of }: { of: Source }) {
+export function Export(props: { of: Source; label?: string }) {
   if (useLive().session.agent.role === 'agent') return null;
   return (
     <Suspense>
-      <Button of={of} />
+      <Button {...props} />
     </Suspense>
   );
 }

@@ -28,7 +28,7 @@ interface Props {
 
 /** The conversations behind a figure: the longest first, then the newest. */
 export function DrillDown({ body, title, all, zone, pages, show }: Props) {
-  const { loaded, found, loading, why, hasMore, more } = useDrillDown(body, pages, show);
+  const { loaded, found, longest, loading, why, hasMore, more } = useDrillDown(body, pages, show);
   const { search } = useLocation();
   const list = { body, title, all, pages: loaded.length, from: search.slice(1) };
   return (
@@ -46,7 +46,7 @@ export function DrillDown({ body, title, all, zone, pages, show }: Props) {
               >
                 #{c.number} <bdi>{c.name || t('anonymous')}</bdi>
               </Link>{' '}
-              <CountedFacts of={c} target={title !== undefined} zone={zone} className="meta num" />
+              <CountedFacts of={c} target={title !== undefined} longest={longest} zone={zone} className="meta num" />
               {c.comment && <div dir="auto">{c.comment}</div>}
             </li>
           ))}

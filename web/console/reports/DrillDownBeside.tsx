@@ -32,7 +32,7 @@ function Pane({ current, quiet }: Props) {
   const pane = useRef<HTMLElement>(null);
   const address = drillDownIn(search);
   const [pages, setPages] = useState(address.pages);
-  const { loaded, found, loading, why, hasMore, more } = useDrillDown(address.body, pages, setPages);
+  const { loaded, found, longest, loading, why, hasMore, more } = useDrillDown(address.body, pages, setPages);
   const rows = eachOnce(found);
   const pathOf = (c: Counted) => drillDownPath({ ...address, pages: loaded.length }, c);
 
@@ -79,7 +79,13 @@ function Pane({ current, quiet }: Props) {
                   </b>{' '}
                   <span className="meta num">#{c.number}</span>
                 </span>
-                <CountedFacts of={c} target={address.title !== undefined} zone={zone} className="sub num facts" />
+                <CountedFacts
+                  of={c}
+                  target={address.title !== undefined}
+                  longest={longest}
+                  zone={zone}
+                  className="sub num facts"
+                />
                 {c.comment && (
                   <span className="cm" dir="auto" title={c.comment}>
                     {c.comment}

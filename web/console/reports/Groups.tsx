@@ -38,6 +38,7 @@ export function Groups({ by, choice, zone }: { by: GroupedBy; choice: Choice; zo
   const nothing = useNothingText(choice);
   const inbox = useInboxName(choice.inbox);
   const columns = tableColumns(by, choice);
+  const nameless = t(by === 'agent' ? 'withoutAgent' : 'noGroup');
   // The first click on a metric brings the worst groups to the top.
   const rising = columns.filter((c) => c.better > 0).map(columnId);
   const sort = useSort(`sort_${by}`, columns.map(columnId), { column: 'volume', descending: true }, rising);
@@ -58,7 +59,7 @@ export function Groups({ by, choice, zone }: { by: GroupedBy; choice: Choice; zo
     const lines = [
       [list('groupNames')[by]!, ...columns.map((c) => heading(c) + (c.unit === 'duration' ? ' (s)' : ''))],
       ...groups.map(({ name, values }) => [
-        name || t('noGroup'),
+        name || nameless,
         ...values.map((value, i) => csvValue(value, columns[i]!.unit === 'duration')),
       ]),
     ];
@@ -102,13 +103,19 @@ export function Groups({ by, choice, zone }: { by: GroupedBy; choice: Choice; zo
             {groups.map(({ key, name, values }) => (
               <tr key={key}>
                 <td>
-                  <bdi>{name || t('noGroup')}</bdi>
+                  <bdi>{name || nameless}</bdi>
                 </td>
                 {columns.map((c, i) => {
                   const text = valueText(values[i], c.unit, longest);
                   return (
                     <td key={i} className="r num" data-of={heading(c)}>
-                      {key ? <Link to={cellAddress(choice, c.metric, by, key)}>{text}</Link> : text}
+                      {key ? (
+                        <Link className="link" to={cellAddress(choice, c.metric, by, key)}>
+                          {text}
+                        </Link>
+                      ) : (
+                        text
+                      )}
                     </td>
                   );
                 })}
@@ -116,6 +123,7 @@ export function Groups({ by, choice, zone }: { by: GroupedBy; choice: Choice; zo
             ))}
           </tbody>
         </table>
+        {by === 'agent' && <p className="ov-note meta">{t('agentsTableMeans')}</p>}
       </div>
     );
   };

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { csv, saveCsv } from '../files/csv';
+import { Export } from '../files/lazyExport';
 import { useLive, useNow, useZone } from '../session/context';
 import { useInboxName } from '../session/useInboxes';
 import { Strips } from '../shell/Strips';
@@ -15,7 +16,7 @@ import { Filters } from './Filters';
 import { loadWithTotal } from './load';
 import { t } from './locales';
 import { Overview } from './Overview';
-import { choiceOf, CLOSED, fileName, metricOf, queryOf } from './report';
+import { choiceOf, CLOSED, fileName, metricOf, queryOf, scopeOf } from './report';
 import { ReportList } from './ReportList';
 import { SaveButton } from './SaveButton';
 import type { States } from './states';
@@ -60,7 +61,9 @@ export function Reports() {
         <Link className="btn sm ghost" to="/reports/staffing">
           {t('staffing')}
         </Link>
-        {!overview && (
+        {overview ? (
+          !noAccess && <Export of={{ list: scopeOf(choice, zone) }} label={t('exportConversations')} />
+        ) : (
           <SaveButton disabled={noAccess || !(ofAgents ? states?.agents : report?.rows)?.length} save={save} />
         )}
       </div>

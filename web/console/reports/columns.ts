@@ -144,7 +144,10 @@ const FORMATS: Record<string, Formats> = {
   hour: WITHIN_DAY,
   day: [{ weekday: 'short', ...DAY, year: 'numeric' }, DAY],
   week: [{ ...DAY, year: 'numeric' }, DAY],
-  month: [{ month: 'long', year: 'numeric' }, { month: 'short' }],
+  month: [
+    { month: 'long', year: 'numeric' },
+    { month: 'short', year: 'numeric' },
+  ],
 };
 
 /** Returns a function that names a row: by its interval on the clocks of the centre, or by its group. */
@@ -166,7 +169,7 @@ export function namer(
     priority: list('prioritiesOfReport'),
   };
   return ({ key, name }) => {
-    if (!key) return t('noGroup');
+    if (!key) return t(by === 'agent' ? 'withoutAgent' : 'noGroup');
     if (by === 'hours') return `${key}:00`;
     return name || words[by]?.[key] || (by === 'policy' ? t('deletedPolicy') : by === 'topic' ? key : t('noGroup'));
   };

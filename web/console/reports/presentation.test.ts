@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { ticksOf } from './axis';
-import { cellText, columnsOf, csvLines, longestIn } from './columns';
-import { choiceOf, METRICS, queryOf, type Report } from './report';
+import { cellText, columnsOf, csvLines, longestIn, namer } from './columns';
+import { measured } from './CountedFacts';
+import { choiceOf, type Counted, METRICS, queryOf, type Report } from './report';
 import { REPORT_GROUPS } from './ReportList';
 import { NAME, sorted, sortOf, toggled } from './sorting';
 
@@ -46,6 +47,17 @@ test('all durations of a table have the format of the longest', () => {
   expect(cells(3_599_999)).toEqual(['1:00', '0:48', '+25%', '32:26', '0:00', '59:59', '9']);
   expect(cells(26_820_000)).toEqual(['0:01:00', '0:00:48', '+25%', '0:32:26', '0:00:00', '7:27:00', '9']);
 });
+
+test.each([
+  [3_900_000, 3_900_000, '1:05:00, '],
+  [65_000, 3_900_000, '0:01:05, '],
+  [65_000, 65_000, '1:05, '],
+])('a conversation of %d ms in a list of up to %d ms is written as in the tables', (took_ms, longest, want) =>
+  expect(measured({ took_ms } as Counted, false, longest)).toBe(want),
+);
+
+test('the months of an axis have their year', () =>
+  expect(namer('month', 'UTC', undefined, 'label')({ from: Date.UTC(2017, 4), count: 0 })).toBe('May 2017'));
 
 test('a period of ten years is shown by month', () =>
   expect(choice('figure=volume&period=days&first=2017-01-01&last=2026-12-31').by).toBe('month'));

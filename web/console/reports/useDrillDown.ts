@@ -2,6 +2,7 @@ import type { BodyOf } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { useLive, useLiveState } from '../session/context';
 import type { Report } from './report';
+import { longestOf } from './valueText';
 import { whyNot } from './whyNot';
 
 /** An address loads at most so many pages by itself, because each of them is a report of its own. */
@@ -37,5 +38,6 @@ export function useDrillDown(body: string, pages: number, show: (pages: number) 
     show(loaded.length + 1);
   };
   const found = loaded.flatMap((page) => page.conversations ?? []);
-  return { loaded, found, loading, why, hasMore: after !== undefined, more };
+  const longest = longestOf(found.map((c) => c.took_ms));
+  return { loaded, found, longest, loading, why, hasMore: after !== undefined, more };
 }

@@ -49,6 +49,10 @@ export const words = {
   countsOfArticles: 'Ansehen, welche Artikel Fragen gelöst haben',
   wholeTime: 'Insgesamt',
   noGroup: 'ohne',
+  withoutAgent: 'Kein Agent',
+  agentsTableMeans:
+    'Ein Klick auf die Zufriedenheit zeigt die Bewertungen, die nicht gut waren. Die Zeit bis zur ersten Antwort eines Agenten beginnt mit der Zuweisung.',
+  exportConversations: 'Gespräche exportieren',
   deletedPolicy: 'Gelöschte Richtlinie',
   nothingCounted: 'Keine Daten für diesen Zeitraum.',
   nothingReadable: 'Für diesen Zeitraum gibt es keine Daten, auf die Sie Zugriff haben.',

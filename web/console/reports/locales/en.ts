@@ -47,6 +47,10 @@ export const words = {
   countsOfArticles: 'See which articles solved questions',
   wholeTime: 'Total',
   noGroup: 'None',
+  withoutAgent: 'No agent',
+  agentsTableMeans:
+    'Click a satisfaction to read the ratings that were not good. An agent’s first reply time starts at the assignment.',
+  exportConversations: 'Export conversations',
   deletedPolicy: 'Deleted policy',
   nothingCounted: 'No data for this period.',
   nothingReadable: 'No data that you have access to for this period.',

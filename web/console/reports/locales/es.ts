@@ -47,6 +47,10 @@ export const words = {
   countsOfArticles: 'Ver qué artículos resolvieron preguntas',
   wholeTime: 'En total',
   noGroup: 'ninguno',
+  withoutAgent: 'Sin agente',
+  agentsTableMeans:
+    'Al hacer clic en una satisfacción se muestran las valoraciones que no fueron buenas. El tiempo de primera respuesta de un agente empieza con la asignación.',
+  exportConversations: 'Exportar conversaciones',
   deletedPolicy: 'Política eliminada',
   nothingCounted: 'No hay datos de este periodo.',
   nothingReadable: 'No hay datos de este periodo a los que tengas acceso.',

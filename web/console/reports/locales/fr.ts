@@ -48,6 +48,10 @@ export const words = {
   countsOfArticles: 'Voir quels articles ont résolu des questions',
   wholeTime: 'Au total',
   noGroup: 'aucun',
+  withoutAgent: 'Aucun conseiller',
+  agentsTableMeans:
+    'Un clic sur une satisfaction affiche les évaluations qui n’étaient pas bonnes. Le délai de première réponse d’un conseiller commence à l’attribution.',
+  exportConversations: 'Exporter les conversations',
   deletedPolicy: 'Politique supprimée',
   nothingCounted: 'Aucune donnée pour cette période.',
   nothingReadable: 'Aucune donnée à laquelle vous avez accès pour cette période.',

@@ -47,6 +47,10 @@ export const words = {
   countsOfArticles: 'Zobacz, które artykuły rozwiązały pytania',
   wholeTime: 'Łącznie',
   noGroup: 'brak',
+  withoutAgent: 'Bez konsultanta',
+  agentsTableMeans:
+    'Kliknięcie zadowolenia pokazuje oceny, które nie były dobre. Czas pierwszej odpowiedzi konsultanta liczy się od przypisania.',
+  exportConversations: 'Eksportuj rozmowy',
   deletedPolicy: 'Usunięta zasada',
   nothingCounted: 'Brak danych z tego okresu.',
   nothingReadable: 'Brak danych z tego okresu, do których masz dostęp.',
