@@ -23,6 +23,12 @@ import (
 
 var tablesPoll = polling{5 * time.Second, 90 * time.Second}
 
+// tablesRetryAfter returns the pause after an attempt that has failed. A first run reads the whole history before it
+// finds a destination full, so the pause grows with the attempt: failures take at most a fifth of the time.
+func tablesRetryAfter(failures int, took time.Duration) time.Duration {
+	return max(backoff.Delay(tablesPoll.interval, tablesPoll.longestRetry, failures), 4*took)
+}
+
 // tableSchedule writes the tables that the settings tables.* ask for. Like the schedule of backups, it runs on every node and acts on
 // the one that leads shard 0. The manifest in the destination says whether another node has done a day's run.
 type tableSchedule struct {
@@ -44,7 +50,7 @@ func (n *Node) startTables() error {
 	}
 	s := &tableSchedule{node: n, opts: tables.Options{
 		Centre: localTables{n.gateway.Service().Env}, To: to, Path: tables.PathOf(to), Format: conf.Format, Personal: conf.Personal,
-		Rand: n.opts.Rand, Logger: n.log,
+		Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log, CPU: n.queries,
 	}}
 	if n.opts.FS == nil {
 		s.opts.TempDir = n.conf.Data // a container may have no other folder that it can write
@@ -65,6 +71,7 @@ func (n *Node) startTables() error {
 func (s *tableSchedule) repeat(ctx context.Context) {
 	wait, failures := tablesPoll.interval, 0
 	for backoff.Sleep(ctx, wait) {
+		began := s.node.opts.Now()
 		err := s.writeIfDue(ctx)
 		switch {
 		case err == nil || ctx.Err() != nil:
@@ -74,7 +81,7 @@ func (s *tableSchedule) repeat(ctx context.Context) {
 			s.node.log.Info("the daily tables wait", "err", err)
 		default:
 			failures++
-			wait = backoff.Delay(tablesPoll.interval, tablesPoll.longestRetry, failures)
+			wait = tablesRetryAfter(failures, s.node.opts.Now().Sub(began))
 			s.node.log.Error("the daily tables cannot be written", "err", err, "retry_in", wait)
 			s.failure.Store(&err)
 		}

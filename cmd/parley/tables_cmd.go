@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"os"
 	"time"
@@ -58,7 +59,8 @@ func (c *tablesCmd) Run(ctx context.Context, s streams) error {
 	defer to.Close()
 	result, err := tables.Write(ctx, tables.Options{
 		Centre: remoteTables(api), To: to, Path: tables.PathOf(to), Format: c.Format, Personal: c.Personal,
-		Rand: rand.Reader, Logger: slog.New(slog.NewTextHandler(s.Err, nil)),
+		Now: time.Now, Rand: rand.Reader, Logger: slog.New(slog.NewTextHandler(s.Err, nil)),
+		Progress: tablesProgress(s.Err, time.Now),
 	})
 	if err != nil && ctx.Err() != nil {
 		err = errors.New("interrupted")
@@ -72,6 +74,19 @@ func (c *tablesCmd) Run(ctx context.Context, s streams) error {
 	_, err = fmt.Fprintf(s.Out, "%s is up to date as of %s\nconversations: %d read\nfiles: %d written, %d unchanged, %d removed\n",
 		to, result.AsOf.Format(time.RFC3339), result.Conversations, result.Written, result.Unchanged, result.Removed)
 	return err
+}
+
+// tablesProgress returns a function that prints a line now and then.
+func tablesProgress(w io.Writer, now func() time.Time) func(tables.Result) {
+	printed := now()
+	return func(r tables.Result) {
+		if now().Sub(printed) < progressEvery {
+			return
+		}
+		printed = now()
+		fmt.Fprintf(w, "so far: conversations: %d read; states: %d read; files: %d written\n",
+			r.Conversations, r.States, r.Written)
+	}
 }
 
 func (c *tablesCmd) forget(ctx context.Context, centre tables.Centre, s streams) error {
@@ -89,9 +104,13 @@ func (c *tablesCmd) forget(ctx context.Context, centre tables.Centre, s streams)
 func remoteTables(api centrefile.API) tables.Remote {
 	return func(ctx context.Context, command string, body, ok any) error {
 		err := api(ctx, command, body, ok)
-		if refusal, refused := errors.AsType[*client.Error](err); refused {
-			return &protocol.Error{Code: refusal.Code, Message: refusal.Message}
+		refusal, refused := errors.AsType[*client.Error](err)
+		switch {
+		case !refused:
+			return err
+		case refusal.Code == protocol.UnknownCommand:
+			return &protocol.Error{Code: refusal.Code, Message: "This node runs a release without tables. Upgrade the centre."}
 		}
-		return err
+		return &protocol.Error{Code: refusal.Code, Message: refusal.Message}
 	}
 }

@@ -338,6 +338,7 @@ type Export struct {
 	StatesUntil       int64                  `protobuf:"varint,5,opt,name=states_until,json=statesUntil,proto3" json:"states_until,omitempty"`
 	NextAgent         []byte                 `protobuf:"bytes,6,opt,name=next_agent,json=nextAgent,proto3" json:"next_agent,omitempty"`                   // the lowest id whose states are not complete
 	NextAgentSince    int64                  `protobuf:"varint,7,opt,name=next_agent_since,json=nextAgentSince,proto3" json:"next_agent_since,omitempty"` // the states of that agent are complete up to this time; 0 = none were read
+	AgentsPerPage     uint32                 `protobuf:"varint,8,opt,name=agents_per_page,json=agentsPerPage,proto3" json:"agents_per_page,omitempty"`    // how many agents the next page of states asks for; 0 = the most
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -421,6 +422,13 @@ func (x *Export) GetNextAgentSince() int64 {
 	return 0
 }
 
+func (x *Export) GetAgentsPerPage() uint32 {
+	if x != nil {
+		return x.AgentsPerPage
+	}
+	return 0
+}
+
 var File_engine_facts_facts_proto protoreflect.FileDescriptor
 
 const file_engine_facts_facts_proto_rawDesc = "" +
@@ -445,7 +453,7 @@ const file_engine_facts_facts_proto_rawDesc = "" +
 	"\x04view\x18\x01 \x01(\v2\x11.parley.conv.ViewR\x04view\x12>\n" +
 	"\fmeasurements\x18\x02 \x03(\v2\x1a.parley.report.MeasurementR\fmeasurements\">\n" +
 	"\x06Cursor\x124\n" +
-	"\tpositions\x18\x01 \x03(\v2\x16.parley.facts.PositionR\tpositions\"\x90\x02\n" +
+	"\tpositions\x18\x01 \x03(\v2\x16.parley.facts.PositionR\tpositions\"\xb8\x02\n" +
 	"\x06Export\x12,\n" +
 	"\x06cursor\x18\x01 \x01(\v2\x14.parley.facts.CursorR\x06cursor\x12\x1a\n" +
 	"\bpersonal\x18\x02 \x01(\bR\bpersonal\x12-\n" +
@@ -454,7 +462,8 @@ const file_engine_facts_facts_proto_rawDesc = "" +
 	"\fstates_until\x18\x05 \x01(\x03R\vstatesUntil\x12\x1d\n" +
 	"\n" +
 	"next_agent\x18\x06 \x01(\fR\tnextAgent\x12(\n" +
-	"\x10next_agent_since\x18\a \x01(\x03R\x0enextAgentSinceB\x15Z\x13parley/engine/factsb\x06proto3"
+	"\x10next_agent_since\x18\a \x01(\x03R\x0enextAgentSince\x12&\n" +
+	"\x0fagents_per_page\x18\b \x01(\rR\ragentsPerPageB\x15Z\x13parley/engine/factsb\x06proto3"
 
 var (
 	file_engine_facts_facts_proto_rawDescOnce sync.Once

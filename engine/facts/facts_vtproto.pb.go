@@ -402,6 +402,11 @@ func (m *Export) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.AgentsPerPage != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AgentsPerPage))
+		i--
+		dAtA[i] = 0x40
+	}
 	if m.NextAgentSince != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.NextAgentSince))
 		i--
@@ -617,6 +622,9 @@ func (m *Export) SizeVT() (n int) {
 	}
 	if m.NextAgentSince != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.NextAgentSince))
+	}
+	if m.AgentsPerPage != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.AgentsPerPage))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -1594,6 +1602,25 @@ func (m *Export) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.NextAgentSince |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 8:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AgentsPerPage", wireType)
+			}
+			m.AgentsPerPage = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.AgentsPerPage |= uint32(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

@@ -5,7 +5,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"io"
-	"sync"
 	"time"
 
 	"parley/gateway/protocol"
@@ -39,13 +38,8 @@ func (send Remote) Record(ctx context.Context, b protocol.RecordTables) error {
 	return send(ctx, "record_tables", b, &protocol.Empty{})
 }
 
-// ErrLocked is returned while another run writes the tables of the same centre, to any destination.
-var ErrLocked = errors.New("another run is writing the tables of this centre")
-
-const (
-	lease    = 30 * time.Second // how long the centre keeps a lock that is not renewed
-	attempts = 10               // of a request; together they wait for about a minute, which is longer than an election
-)
+// attempts is how often a request is sent. Together they wait for about a minute, which is longer than an election.
+const attempts = 10
 
 // mayPass reports whether a request that has failed with an error may succeed later.
 func mayPass(err error) bool {
@@ -83,57 +77,4 @@ func randomID(rand io.Reader) (string, error) {
 	var b [16]byte
 	_, err := io.ReadFull(rand, b[:])
 	return hex.EncodeToString(b[:]), err
-}
-
-// whileLocked calls write when no other run has the lock, and ends its context if another one gets it.
-func whileLocked(ctx context.Context, o Options, write func(context.Context) error) error {
-	run, err := randomID(o.Rand)
-	if err != nil {
-		return err
-	}
-	lock := protocol.LockTables{Run: run}
-	if err := awaitLock(ctx, o, lock); err != nil {
-		return err
-	}
-	held, end := context.WithCancelCause(ctx)
-	var renewing sync.WaitGroup
-	renewing.Go(func() {
-		for backoff.Sleep(held, lease/3) {
-			if ok, err := o.Centre.Lock(held, lock); err == nil && !ok.Locked {
-				end(ErrLocked)
-			}
-		}
-	})
-	err = write(held)
-	if err != nil && errors.Is(context.Cause(held), ErrLocked) {
-		err = ErrLocked
-	}
-	end(nil)
-	renewing.Wait()
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 3*time.Second)
-	defer cancel()
-	_, _ = o.Centre.Lock(ctx, protocol.LockTables{Run: run, Release: true}) // otherwise it ends by itself
-	return err
-}
-
-// awaitLock waits for as long as the lock of a run lasts that was killed. A centre that cannot be reached is reported at once.
-func awaitLock(ctx context.Context, o Options, lock protocol.LockTables) error {
-	for waited := time.Duration(0); ; waited += time.Second {
-		ok, err := o.Centre.Lock(ctx, lock)
-		_, refused := errors.AsType[*protocol.Error](err)
-		switch {
-		case err != nil && (!refused || !mayPass(err) || waited > lease):
-			return err
-		case err != nil:
-		case ok.Locked:
-			return nil
-		case waited > lease:
-			return ErrLocked
-		case waited == 0:
-			o.Logger.Info("another run is writing the tables, or was just killed", "waiting_up_to", lease)
-		}
-		if !backoff.Sleep(ctx, time.Second) {
-			return ctx.Err()
-		}
-	}
 }

@@ -14,12 +14,12 @@ func dayOf(at int64, zone *time.Location) string {
 // startOfDay returns the first moment of the day that is some days after that of t.
 func startOfDay(t time.Time, later int) time.Time {
 	year, month, day := t.Date()
-	day = time.Date(year, month, day+later, 12, 0, 0, 0, time.UTC).Day()
-	start := time.Date(year, month, t.Day()+later, 0, 0, 0, 0, t.Location())
+	wanted := time.Date(year, month, day+later, 12, 0, 0, 0, time.UTC).Day()
+	start := time.Date(year, month, day+later, 0, 0, 0, 0, t.Location())
 	switch {
-	case start.Day() != day: // the clocks have skipped midnight
+	case start.Day() != wanted: // the clocks have skipped midnight
 		return start.Add(time.Hour)
-	case start.Add(-time.Hour).Day() == day: // they have gone back to midnight
+	case start.Add(-time.Hour).Day() == wanted: // they have gone back to midnight
 		return start.Add(-time.Hour)
 	}
 	return start

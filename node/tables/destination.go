@@ -46,20 +46,20 @@ func PathOf(d Destination) string {
 // ownFile matches the files that runs write, and those that a killed run has left unfinished. No others are ever removed.
 var ownFile = regexp.MustCompile(`^((conversations|parts|states)/\d+-\d\d-\d\d|agents/agents)\.(parquet|csv)(\.[\d-]+\.part)?$`)
 
-// listFiles returns the paths of the tables' files.
-func listFiles(ctx context.Context, d Destination) (map[string]bool, error) {
-	present := map[string]bool{}
+// listFiles returns the sizes of the tables' files, by path.
+func listFiles(ctx context.Context, d Destination) (map[string]int64, error) {
+	sizes := map[string]int64{}
 	for _, table := range []string{conversationsTable, partsTable, statesTable, agentsTable} {
 		err := d.Walk(ctx, table, func(o objectstore.Object) {
 			if ownFile.MatchString(o.Key) {
-				present[o.Key] = true
+				sizes[o.Key] = o.Size
 			}
 		})
 		if err != nil {
 			return nil, err
 		}
 	}
-	return present, nil
+	return sizes, nil
 }
 
 // ErrOtherCentre is returned for a destination that has the tables of another centre.

@@ -63,6 +63,12 @@ func (r *run) writeFiles(ctx context.Context) error {
 	if err := r.writeAgents(ctx); err != nil {
 		return err
 	}
+	// A run that was interrupted has changed only files that this one has written too.
+	for name, f := range r.next.Files {
+		if r.sizes[name] != int64(f.Bytes) {
+			return fmt.Errorf("%w: %s was changed by another program", errStale, name)
+		}
+	}
 	r.result.Unchanged = len(r.next.Files) - r.result.Written
 	return r.removeOthers(ctx)
 }
@@ -74,16 +80,15 @@ func sortedSet(all []string) []string {
 
 // writeConversations replaces the rows of the conversations of a day that have changed.
 func (r *run) writeConversations(ctx context.Context, day string) error {
-	changed, err := r.conversations.rows(day)
-	if err != nil {
-		return err
-	}
+	changed := r.conversations.rows(day)
 	for _, t := range []conversationTable{conversationsOf(r.centre, r.Personal, r.zone), partsOf(r.zone)} {
-		err := r.writeFile(ctx, r.pathOf(t.name, day), t.columns, func(old []byte) rows {
+		name := r.pathOf(t.name, day)
+		err := r.writeFile(ctx, name, t.columns, func(old []byte) rows {
 			if r.last == nil || old == nil {
 				return withNames(t.columns, r.centre.Names, decoded(changed, t.rows))
 			}
-			return withNames(t.columns, r.centre.Names, merged(formats[r.Format].decode(t.columns, old), changed, t.rows))
+			oldRows := atLeast(r.last.Files[name].Rows, formats[r.Format].decode(t.columns, old))
+			return withNames(t.columns, r.centre.Names, merged(oldRows, changed, t.rows))
 		})
 		if err != nil {
 			return err
@@ -94,10 +99,7 @@ func (r *run) writeConversations(ctx context.Context, day string) error {
 
 // writeStates replaces a whole day, because the centre sends whole days.
 func (r *run) writeStates(ctx context.Context, day string) error {
-	states, err := r.states.rows(day)
-	if err != nil {
-		return err
-	}
+	states := r.states.rows(day)
 	fields := stateFields(r.zone)
 	return r.writeFile(ctx, r.pathOf(statesTable, day), columnsOf(fields), func([]byte) rows {
 		return decoded(states, func(s *protocol.TableState) []row { return []row{rowOf(fields, s)} })
@@ -117,10 +119,13 @@ func (r *run) writeAgents(ctx context.Context) error {
 	})
 }
 
+// rowsPerYield is the number of rows after which a run may rest or end.
+const rowsPerYield = 100
+
 // writeFile writes a file unless it has this content already, or no rows. content gets the present file, or nil.
 func (r *run) writeFile(ctx context.Context, name string, columns []column, content func(old []byte) rows) (err error) {
 	var old []byte
-	if r.present[name] {
+	if _, present := r.sizes[name]; present {
 		if old, err = r.To.Get(ctx, name); err != nil {
 			return err
 		}
@@ -129,6 +134,9 @@ func (r *run) writeFile(ctx context.Context, name string, columns []column, cont
 	data, err := formats[r.Format].encode(columns, func(yield func(row, error) bool) {
 		for one, err := range content(old) {
 			count++
+			if err == nil && count%rowsPerYield == 0 {
+				err = r.pacer.Yield(ctx)
+			}
 			if !yield(one, err) {
 				return
 			}
@@ -143,15 +151,19 @@ func (r *run) writeFile(ctx context.Context, name string, columns []column, cont
 	}
 	sum := sha256.Sum256(data)
 	r.next.Files[name] = file{Rows: count, Bytes: len(data), SHA256: hex.EncodeToString(sum[:])}
-	if bytes.Equal(data, old) {
-		return nil
+	r.sizes[name] = int64(len(data))
+	if !bytes.Equal(data, old) {
+		if err := r.To.Put(ctx, name, data); err != nil {
+			return err
+		}
+		r.result.Written++
 	}
-	r.result.Written++
-	return r.To.Put(ctx, name, data)
+	r.Progress(r.result)
+	return nil
 }
 
 func (r *run) removeOthers(ctx context.Context) error {
-	for _, name := range slices.Sorted(maps.Keys(r.present)) {
+	for _, name := range slices.Sorted(maps.Keys(r.sizes)) {
 		if _, listed := r.next.Files[name]; listed {
 			continue
 		}
@@ -163,23 +175,46 @@ func (r *run) removeOthers(ctx context.Context) error {
 	return nil
 }
 
-// decoded yields the rows of what a spool has returned, in the order of the keys.
-func decoded[T any](spooled map[string][]byte, rowsOf func(*T) []row) rows {
+// atLeast ends with an error if there are fewer than n rows. Runs never remove a row, so another program has done that.
+func atLeast(n int, all rows) rows {
+	return func(yield func(row, error) bool) {
+		count := 0
+		for one, err := range all {
+			count++
+			if !yield(one, err) {
+				return
+			}
+		}
+		if count < n {
+			yield(nil, fmt.Errorf("it has %d rows of %d", count, n))
+		}
+	}
+}
+
+// decoded yields the rows of what a spool has returned.
+func decoded[T any](spooled entries, rowsOf func(*T) []row) rows {
 	return merged(func(func(row, error) bool) {}, spooled, rowsOf)
 }
 
-// merged is decoded with the old rows whose keys are not among the spooled ones. The key of an old row is its first column, by which
-// they are sorted. Errors: errStale if they cannot be read.
-func merged[T any](old rows, spooled map[string][]byte, rowsOf func(*T) []row) rows {
+// merged is decoded with the old rows whose keys are not among the spooled ones. The key of an old row is its first
+// column, by which they are sorted. Errors: errStale if they cannot be read.
+func merged[T any](old rows, spooled entries, rowsOf func(*T) []row) rows {
 	return func(yield func(row, error) bool) {
-		keys := slices.Sorted(maps.Keys(spooled))
-		yieldFirst := func() bool {
+		pull, stop := iter.Pull2(spooled)
+		defer stop()
+		next, failure, more := pull()
+		replaced := "" // the key of the last spooled entry
+		yieldNext := func() bool {
 			var object T
-			if err := json.Unmarshal(spooled[keys[0]], &object); err != nil {
-				yield(nil, err)
+			if failure == nil {
+				failure = json.Unmarshal(next.data, &object)
+			}
+			if failure != nil {
+				yield(nil, failure)
 				return false
 			}
-			keys = keys[1:]
+			replaced = next.key
+			next, failure, more = pull()
 			return !slices.ContainsFunc(rowsOf(&object), func(one row) bool { return !yield(one, nil) })
 		}
 		for one, err := range old {
@@ -191,16 +226,16 @@ func merged[T any](old rows, spooled map[string][]byte, rowsOf func(*T) []row) r
 				return
 			}
 			key := one[0].(string)
-			for len(keys) > 0 && keys[0] <= key {
-				if !yieldFirst() {
+			for more && next.key <= key {
+				if !yieldNext() {
 					return
 				}
 			}
-			if spooled[key] == nil && !yield(one, nil) {
+			if key != replaced && !yield(one, nil) {
 				return
 			}
 		}
-		for len(keys) > 0 && yieldFirst() {
+		for more && yieldNext() {
 		}
 	}
 }

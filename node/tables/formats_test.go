@@ -2,10 +2,13 @@ package tables
 
 import (
 	"fmt"
+	"maps"
+	"math/rand/v2"
 	"os"
 	"reflect"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -45,18 +48,34 @@ func TestFormatsReadWhatTheyHaveWritten(t *testing.T) {
 	}
 }
 
-func TestSpoolKeepsTheLastRowAndLeavesNoFile(t *testing.T) {
+func TestSpoolSortsKeepsTheLastRowAndLeavesNoFile(t *testing.T) {
 	dir := t.TempDir()
 	s := newSpool(dir)
-	s.limit = 30
-	for n := range 101 {
-		if err := s.add(fmt.Sprint("day ", n%2), fmt.Sprint(n%4), n); err != nil {
+	s.limit = 8 * blockBytes
+	want := map[string]map[string]string{"day 0": {}, "day 1": {}}
+	random := rand.New(rand.NewPCG(1, 2))
+	for n := range 2000 {
+		day, key := fmt.Sprint("day ", random.IntN(2)), fmt.Sprint(random.IntN(400))
+		text := fmt.Sprint(n, strings.Repeat("x", 1000))
+		want[day][key] = strconv.Quote(text)
+		if err := s.add(day, key, text); err != nil {
 			t.Fatal(err)
 		}
 	}
-	rows, err := s.rows("day 0")
-	if got := fmt.Sprintf("%q", rows); err != nil || got != `map["0":"100\n" "2":"98\n"]` || len(s.blocks) != 2 {
-		t.Errorf("%s, %v, with blocks of %d days", got, err, len(s.blocks))
+	for day, rows := range want {
+		if flushes := s.sorted[day]; len(flushes) < 2 || len(flushes[0]) < 2 || len(s.buffers[day]) == 0 {
+			t.Errorf("%s is not in memory and in several flushes of several blocks: %v", day, flushes)
+		}
+		var keys []string
+		for e, err := range s.rows(day) {
+			keys = append(keys, e.key)
+			if err != nil || string(e.data) != rows[e.key] {
+				t.Fatalf("%s has %.10s at %s, want %.10s: %v", day, e.data, e.key, rows[e.key], err)
+			}
+		}
+		if !slices.Equal(keys, slices.Sorted(maps.Keys(rows))) {
+			t.Errorf("%s has the keys %v", day, keys)
+		}
 	}
 	if err := s.close(); err != nil {
 		t.Error(err)

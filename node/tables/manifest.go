@@ -66,12 +66,12 @@ func (m *manifest) fits(o Options) bool {
 }
 
 // check returns errStale if the files cannot be continued.
-func (m *manifest) check(o Options, present map[string]bool) error {
+func (m *manifest) check(o Options, sizes map[string]int64) error {
 	if !m.fits(o) {
 		return fmt.Errorf("%w: they have another format or other columns", errStale)
 	}
 	for path := range m.Files {
-		if !present[path] {
+		if _, present := sizes[path]; !present {
 			return fmt.Errorf("%w: %s is missing", errStale, path)
 		}
 	}

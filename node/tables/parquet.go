@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/parquet-go/parquet-go"
 )
@@ -25,6 +26,15 @@ var parquetNodes = map[dataType]parquet.Node{
 	list:      parquet.List(parquet.String()),
 }
 
+// parquetNode gives a dictionary to texts that repeat, which makes files smaller and queries faster.
+func parquetNode(c column) parquet.Node {
+	distinct := c.name == "conversation_id" || strings.HasPrefix(c.name, "customer_")
+	if c.dataType == text && !distinct {
+		return parquet.Optional(parquet.Encoded(parquet.String(), &parquet.RLEDictionary))
+	}
+	return parquetNodes[c.dataType]
+}
+
 // orderedGroup keeps the order of the columns, which a parquet.Group sorts by name.
 type orderedGroup struct {
 	parquet.Group
@@ -36,7 +46,7 @@ func (g orderedGroup) Fields() []parquet.Field { return g.fields }
 func parquetSchema(columns []column) *parquet.Schema {
 	g := orderedGroup{Group: parquet.Group{}}
 	for _, c := range columns {
-		node := parquetNodes[c.dataType]
+		node := parquetNode(c)
 		g.Group[c.name] = node
 		g.fields = append(g.fields, parquet.Group{c.name: node}.Fields()...)
 	}

@@ -62,7 +62,7 @@ func (m *memory) Remove(_ context.Context, key string) error {
 func (m *memory) Walk(_ context.Context, folder string, visit func(objectstore.Object)) error {
 	for key := range m.files {
 		if strings.HasPrefix(key, folder+"/") {
-			visit(objectstore.Object{Key: key})
+			visit(objectstore.Object{Key: key, Size: int64(len(m.files[key]))})
 		}
 	}
 	return nil
@@ -99,17 +99,27 @@ func inBothFormats(t *testing.T, test func(*rig)) {
 func newRig(t *testing.T, format string, o gatewaytest.Options) *rig {
 	o.Lists = true
 	r := &rig{t: t, node: gatewaytest.Start(t, o), to: newMemory()}
-	r.gateway = gateway.New(gateway.Options{
-		Backend: r.node, Now: time.Now, Rand: randtest.New(3), Registerer: prometheus.NewRegistry(), UI: http.NotFoundHandler(),
+	r.serve(r.node)
+	r.token = r.node.Token(gatewaytest.Adam, 0, 24*time.Hour)
+	r.options = Options{
+		Centre: Remote(r.send), To: r.to, Path: PathOf(r.to), Format: format,
+		Now: time.Now, Rand: randtest.New(5), TempDir: t.TempDir(),
+	}
+	return r
+}
+
+// serve starts the gateway that gets all further requests.
+func (r *rig) serve(backend gateway.Backend) {
+	g := gateway.New(gateway.Options{
+		Backend: backend, Now: time.Now, Rand: randtest.New(3), Registerer: prometheus.NewRegistry(),
+		UI: http.NotFoundHandler(),
 	})
-	t.Cleanup(func() {
+	r.gateway = g
+	r.t.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
-		r.gateway.Close(ctx)
+		g.Close(ctx)
 	})
-	r.token = r.node.Token(gatewaytest.Adam, 0, 24*time.Hour)
-	r.options = Options{Centre: Remote(r.send), To: r.to, Path: PathOf(r.to), Format: format, Rand: randtest.New(5), TempDir: t.TempDir()}
-	return r
 }
 
 func (r *rig) send(ctx context.Context, command string, body, ok any) error {

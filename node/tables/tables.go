@@ -11,10 +11,11 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
+	"parley/internal/cpushare"
 	"parley/internal/zone"
 )
 
-// Options configures a run. Centre, To, Path, Format and Rand are required.
+// Options configures a run. Centre, To, Path, Format, Now and Rand are required.
 type Options struct {
 	Centre   Centre
 	To       Destination
@@ -24,8 +25,12 @@ type Options struct {
 
 	Due     time.Time // the run does nothing if the tables are as of this time or later; zero: it always writes
 	TempDir string    // for the rows that wait to be written; empty: that of the system
+	Now     func() time.Time
 	Rand    io.Reader
 	Logger  *slog.Logger // nil: messages are discarded
+
+	CPU      *cpushare.Scheduler // slows the run while its node is overloaded; may be nil
+	Progress func(soFar Result)  // is called after each page and each file; may be nil
 }
 
 // Result says what a run has done.
@@ -33,6 +38,7 @@ type Result struct {
 	AsOf          time.Time
 	Skipped       bool // it was not due
 	Conversations int  // that were read from the centre
+	States        int  // of agents, likewise
 	Written       int  // files, without the manifest
 	Unchanged     int
 	Removed       int
@@ -51,7 +57,12 @@ func Write(ctx context.Context, o Options) (result Result, err error) {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
-	err = whileLocked(ctx, o, func(ctx context.Context) error {
+	if o.Progress == nil {
+		o.Progress = func(Result) {}
+	}
+	err = whileLocked(ctx, o, func(ctx context.Context, to Destination) error {
+		o := o
+		o.To = to
 		last, err := readManifest(ctx, o.To)
 		if err != nil {
 			return err
@@ -73,10 +84,11 @@ func Write(ctx context.Context, o Options) (result Result, err error) {
 // run is one attempt to write the tables.
 type run struct {
 	Options
-	last    *manifest       // nil: the whole history is read
-	present map[string]bool // the paths of the files in the destination
-	zone    *time.Location
-	centre  *protocol.TableCentre
+	last   *manifest        // nil: the whole history is read
+	sizes  map[string]int64 // of the files in the destination, by path
+	pacer  cpushare.Pacer
+	zone   *time.Location
+	centre *protocol.TableCentre
 
 	conversations, states *spool
 	next                  manifest
@@ -85,9 +97,9 @@ type run struct {
 
 // writeAfter writes what has changed since the run of a manifest, or everything without one. Errors: also errStale.
 func writeAfter(ctx context.Context, o Options, last *manifest) (_ Result, err error) {
-	r := &run{Options: o, last: last, conversations: newSpool(o.TempDir), states: newSpool(o.TempDir)}
+	r := &run{Options: o, last: last, pacer: o.CPU.NewPacer(), conversations: newSpool(o.TempDir), states: newSpool(o.TempDir)}
 	defer func() { err = errors.Join(err, r.conversations.close(), r.states.close()) }()
-	if r.present, err = listFiles(ctx, o.To); err != nil {
+	if r.sizes, err = listFiles(ctx, o.To); err != nil {
 		return r.result, err
 	}
 	page, err := r.firstPage(ctx)
@@ -119,7 +131,7 @@ func writeAfter(ctx context.Context, o Options, last *manifest) (_ Result, err e
 func (r *run) firstPage(ctx context.Context) (*protocol.ExportTablesOK, error) {
 	request := protocol.ExportTables{Personal: r.Personal}
 	if r.last != nil {
-		if err := r.last.check(r.Options, r.present); err != nil {
+		if err := r.last.check(r.Options, r.sizes); err != nil {
 			return nil, err
 		}
 		request.Cursor, request.StatesSince = r.last.Cursor, r.last.statesSince().UnixMilli()
@@ -148,8 +160,12 @@ func (r *run) download(ctx context.Context, page *protocol.ExportTablesOK) (err 
 		if err := r.addRows(page); err != nil {
 			return fmt.Errorf("keep rows in a temporary file: %w", err)
 		}
+		r.Progress(r.result)
 		if page.Next == "" {
 			break
+		}
+		if err := r.pacer.Yield(ctx); err != nil {
+			return err
 		}
 		if page, err = exportTables(ctx, r.Options, protocol.ExportTables{After: page.Next}); err != nil {
 			return err
@@ -162,6 +178,7 @@ func (r *run) download(ctx context.Context, page *protocol.ExportTablesOK) (err 
 
 func (r *run) addRows(page *protocol.ExportTablesOK) error {
 	r.result.Conversations += len(page.Conversations)
+	r.result.States += len(page.States)
 	for _, c := range page.Conversations {
 		if err := r.conversations.add(dayOf(c.StartedAt, r.zone), c.ID, c); err != nil {
 			return err

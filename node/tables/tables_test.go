@@ -1,6 +1,7 @@
 package tables
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -189,11 +190,12 @@ func TestTheRunAfterAFullDestinationContinues(t *testing.T) {
 func TestFilesThatCannotBeContinuedAreWrittenAgain(t *testing.T) {
 	t.Parallel()
 	for name, damage := range map[string]func(*rig){
-		"a missing file":     func(r *rig) { delete(r.to.files, "parts/1999-12-02.parquet") },
-		"a damaged file":     func(r *rig) { r.to.files["conversations/1999-12-01.parquet"] = []byte("PAR1") },
-		"a damaged manifest": func(r *rig) { r.to.files[manifestPath] = []byte("{") },
-		"another format":     func(r *rig) { r.options.Format = "csv" },
-		"another time zone":  func(r *rig) { r.setZone("Asia/Tokyo") },
+		"a missing file": func(r *rig) { delete(r.to.files, "parts/1999-12-02.parquet") },
+		"a damaged file": func(r *rig) { r.to.files["conversations/1999-12-01.parquet"] = []byte("PAR1") },
+		"a damaged file of a day without changes": func(r *rig) { r.to.files["parts/1999-12-02.parquet"] = []byte("PAR1") },
+		"a damaged manifest":                      func(r *rig) { r.to.files[manifestPath] = []byte("{") },
+		"another format":                          func(r *rig) { r.options.Format = "csv" },
+		"another time zone":                       func(r *rig) { r.setZone("Asia/Tokyo") },
 		"another log": func(r *rig) {
 			m, err := readManifest(r.t.Context(), r.to)
 			r.must(err)
@@ -214,6 +216,43 @@ func TestFilesThatCannotBeContinuedAreWrittenAgain(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAFileThatHasLostRowsIsNotContinued(t *testing.T) {
+	withRig(t, "csv", func(r *rig) {
+		r.bring(chat("a", "1999-12-01 10:00"), chat("b", "1999-12-01 11:00"))
+		r.write()
+		const name = "conversations/1999-12-01.csv"
+		lines := bytes.SplitAfter(r.to.files[name], []byte("\n"))
+		r.to.files[name] = bytes.Join(lines[:2], nil) // as a spreadsheet saves it with a filter
+		r.bring(chat("c", "1999-12-01 12:00"))
+		r.write()
+		r.wantValues("conversations", "[10] [11] [12]", columnOf("hour", integer))
+	})
+}
+
+func TestProgressIsReportedAndARunCanEndWithinAFile(t *testing.T) {
+	withRig(t, "csv", func(r *rig) {
+		var all []protocol.ArchivedConversation
+		for n := range rowsPerYield {
+			all = append(all, chat(fmt.Sprint(n), "1999-12-01 10:00"))
+		}
+		r.bring(all...)
+		ctx, cancel := context.WithCancel(r.t.Context())
+		defer cancel()
+		var last Result
+		r.options.Progress = func(soFar Result) {
+			last = soFar
+			if soFar.Written == 1 {
+				cancel()
+			}
+		}
+		_, err := Write(ctx, r.options)
+		if !errors.Is(err, context.Canceled) || last.Conversations != len(all) {
+			r.t.Errorf("the run has ended with %v after %+v", err, last)
+		}
+		r.wantWritten("owner", "conversations/1999-12-01")
+	})
 }
 
 func TestFilesOfOthersAreLeftAlone(t *testing.T) {
@@ -237,7 +276,7 @@ func TestFilesOfOthersAreLeftAlone(t *testing.T) {
 
 func TestRunsTakeTurnsAndADayHasOne(t *testing.T) {
 	withRig(t, "csv", func(r *rig) {
-		r.must(whileLocked(r.t.Context(), r.options, func(ctx context.Context) error {
+		r.must(whileLocked(r.t.Context(), r.options, func(ctx context.Context, _ Destination) error {
 			if _, err := Write(ctx, r.options); !errors.Is(err, ErrLocked) {
 				r.t.Errorf("beside another run: %v", err)
 			}

@@ -123,8 +123,17 @@ func addChanged(ctx context.Context, x *service.Exec, export *facts.Export, page
 	return nil
 }
 
-// agentsPerPage is the number of agents whose states are asked for at first. A day of theirs usually fits into an answer.
-const agentsPerPage = 256
+// maxAgentsPerPage is the number of agents whose states are asked for at first. A day of theirs usually fits.
+const maxAgentsPerPage = 256
+
+// nextAgentsPerPage returns how many agents to ask for after an answer with some agents and their states.
+// A query with too many states is read in vain, so the number grows only while twice the states would fit well.
+func nextAgentsPerPage(agents, states int) uint32 {
+	if states < audit.MaxStates/3 {
+		agents *= 2
+	}
+	return uint32(min(agents, maxAgentsPerPage))
+}
 
 // addStates adds the states of the next agents to a page, and advances the export. done reports that no agent is left.
 func addStates(ctx context.Context, x *service.Exec, export *facts.Export, page *protocol.ExportTablesOK) (done bool, _ *protocol.Error) {
@@ -135,7 +144,7 @@ func addStates(ctx context.Context, x *service.Exec, export *facts.Export, page 
 		return true, nil
 	}
 	q := &audit.StatesQuery{
-		Agents: agents[:min(len(agents), agentsPerPage)],
+		Agents: agents[:min(len(agents), int(cmp.Or(export.AgentsPerPage, maxAgentsPerPage)))],
 		Since:  cmp.Or(export.NextAgentSince, export.StatesSince), Until: export.StatesUntil,
 	}
 	if export.NextAgentSince != 0 {
@@ -145,8 +154,13 @@ func addStates(ctx context.Context, x *service.Exec, export *facts.Export, page 
 	if err != nil {
 		return false, err
 	}
+	states := 0
 	for _, a := range found {
+		states += len(a.Within(q.Since))
 		page.States = append(page.States, tableStates(a, q)...)
+	}
+	if export.NextAgentSince == 0 { // the rest of an agent's states says nothing about the next agent
+		export.AgentsPerPage = nextAgentsPerPage(len(q.Agents), states)
 	}
 	switch {
 	case q.Until < export.StatesUntil:
