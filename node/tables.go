@@ -29,8 +29,9 @@ func tablesRetryAfter(failures int, took time.Duration) time.Duration {
 	return max(backoff.Delay(tablesPoll.interval, tablesPoll.longestRetry, failures), 4*took)
 }
 
-// tableSchedule writes the tables that the settings tables.* ask for. Like the schedule of backups, it runs on every node and acts on
-// the one that leads shard 0. The manifest in the destination says whether another node has done a day's run.
+// tableSchedule writes the tables that the settings tables.* ask for. Like the schedule of backups, it runs on every
+// node and acts on the one that leads shard 0. The manifest in the destination says whether another node has done a
+// day's run.
 type tableSchedule struct {
 	node    *Node
 	opts    tables.Options
@@ -44,12 +45,14 @@ func (n *Node) startTables() error {
 	if conf.To == "" {
 		return nil
 	}
-	to, err := admin.OpenDestination(conf.To, n.conf.S3, n.opts.Network, tables.GroupFS{FS: cmp.Or(n.opts.FS, vfs.Default)})
+	fs := tables.GroupFS{FS: cmp.Or(n.opts.FS, vfs.Default)}
+	to, err := admin.OpenDestination(conf.To, n.conf.S3, n.opts.Network, fs)
 	if err != nil {
 		return fmt.Errorf("tables.to: %w", err)
 	}
 	s := &tableSchedule{node: n, opts: tables.Options{
-		Centre: localTables{n.gateway.Service().Env}, To: to, Path: tables.PathOf(to), Format: conf.Format, Personal: conf.Personal,
+		Centre: localTables{n.gateway.Service().Env}, To: to, Path: tables.PathOf(to),
+		Format: conf.Format, Personal: conf.Personal,
 		Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log, CPU: n.queries,
 	}}
 	if n.opts.FS == nil {
@@ -95,7 +98,8 @@ func (s *tableSchedule) writeIfDue(ctx context.Context) error {
 		return nil
 	}
 	if n.clusterVersion() < erasures.TablesSince {
-		return fmt.Errorf("they need cluster version %d: upgrade all nodes, and run parley cluster raise-version", erasures.TablesSince)
+		return fmt.Errorf("they need cluster version %d: upgrade all nodes, and run parley cluster raise-version",
+			erasures.TablesSince)
 	}
 	result, err := tables.Write(ctx, o)
 	if err != nil {
@@ -105,7 +109,8 @@ func (s *tableSchedule) writeIfDue(ctx context.Context) error {
 	if result.Skipped {
 		return nil
 	}
-	n.log.Info("the daily tables are written", "to", o.Path, "conversations", result.Conversations, "files", result.Written)
+	n.log.Info("the daily tables are written",
+		"to", o.Path, "conversations", result.Conversations, "files", result.Written)
 	if warning := tables.Warning(ctx, o.To); warning != "" {
 		n.log.Warn("the daily tables need attention", "err", warning)
 	}
@@ -138,7 +143,8 @@ func (l localTables) Record(ctx context.Context, b protocol.RecordTables) error 
 }
 
 func callLocally[B, O any](
-	ctx context.Context, env *service.Env, command func(context.Context, *service.Exec, *B) (*O, *protocol.Error), body B,
+	ctx context.Context, env *service.Env,
+	command func(context.Context, *service.Exec, *B) (*O, *protocol.Error), body B,
 ) (*O, error) {
 	ctx, cancel := context.WithTimeout(ctx, service.QueryWithin)
 	defer cancel()

@@ -71,7 +71,8 @@ func (c *tablesCmd) Run(ctx context.Context, s streams) error {
 	if warning := tables.Warning(ctx, to); warning != "" {
 		fmt.Fprintln(s.Err, "warning:", warning)
 	}
-	_, err = fmt.Fprintf(s.Out, "%s is up to date as of %s\nconversations: %d read\nfiles: %d written, %d unchanged, %d removed\n",
+	_, err = fmt.Fprintf(s.Out,
+		"%s is up to date as of %s\nconversations: %d read\nfiles: %d written, %d unchanged, %d removed\n",
 		to, result.AsOf.Format(time.RFC3339), result.Conversations, result.Written, result.Unchanged, result.Removed)
 	return err
 }
@@ -92,7 +93,8 @@ func tablesProgress(w io.Writer, now func() time.Time) func(tables.Result) {
 func (c *tablesCmd) forget(ctx context.Context, centre tables.Centre, s streams) error {
 	err := centre.Record(ctx, protocol.RecordTables{Path: c.Forget, Removed: true})
 	if refusal, refused := errors.AsType[*protocol.Error](err); refused && refusal.Code == protocol.NotFound {
-		return fmt.Errorf("the centre knows no tables at %s: write the path as a receipt shows it, with the host of a folder", c.Forget)
+		return fmt.Errorf("the centre knows no tables at %s: "+
+			"write the path as a receipt shows it, with the host of a folder", c.Forget)
 	}
 	if err == nil {
 		_, err = fmt.Fprintf(s.Out, "receipts no longer name %s\n", c.Forget)
@@ -109,7 +111,8 @@ func remoteTables(api centrefile.API) tables.Remote {
 		case !refused:
 			return err
 		case refusal.Code == protocol.UnknownCommand:
-			return &protocol.Error{Code: refusal.Code, Message: "This node runs a release without tables. Upgrade the centre."}
+			const message = "This node runs a release without tables. Upgrade the centre."
+			return &protocol.Error{Code: refusal.Code, Message: message}
 		}
 		return &protocol.Error{Code: refusal.Code, Message: refusal.Message}
 	}

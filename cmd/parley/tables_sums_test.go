@@ -17,8 +17,8 @@ import (
 	"parley/internal/zone"
 )
 
-// tableSums says how each report follows from the tables. key is the group, total the sum of a duration, and of what a share is
-// compared with.
+// tableSums says how each report follows from the tables. key is the group, total the sum of a duration, and of what a
+// share is compared with.
 var tableSums = []struct{ metric, by, from, key, count, total, of string }{
 	{metric: "volume", by: "day", from: "conversations", key: "day", count: "count(*)"},
 	{metric: "volume", by: "topic", from: "conversations", key: "topic", count: "count(*)"},
@@ -42,7 +42,8 @@ var tableSums = []struct{ metric, by, from, key, count, total, of string }{
 	{metric: "satisfaction", by: "agent", from: "parts", key: "agent_id", count: "count(*) FILTER (rating = 'good')", of: "count(rating)"},
 }
 
-// loadTables reads the files. labelled has a row for each label of a conversation, and one for a conversation without any.
+// loadTables reads the files. labelled has a row for each label of a conversation, and one for a conversation without
+// any.
 const loadTables = `
 CREATE TABLE conversations AS FROM 'conversations/*.parquet';
 CREATE TABLE parts AS FROM 'parts/*.parquet';

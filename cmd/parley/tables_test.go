@@ -34,7 +34,8 @@ import (
 	"parley/node/status"
 )
 
-// The cluster writes its daily tables to a store that is full at first, and the node that writes them is killed between two files.
+// The cluster writes its daily tables to a store that is full at first, and the node that writes them is killed between
+// two files.
 // Then the command writes tables, and another node is killed between two of its pages. DuckDB reads the results.
 func TestTablesEqualTheReportsAfterNodesWereKilled(t *testing.T) {
 	testlevel.Proof(t)

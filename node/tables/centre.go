@@ -61,7 +61,9 @@ func retry(ctx context.Context, o Options, send func() error) error {
 	}
 }
 
-func exportTables(ctx context.Context, o Options, request protocol.ExportTables) (page *protocol.ExportTablesOK, _ error) {
+func exportTables(
+	ctx context.Context, o Options, request protocol.ExportTables,
+) (page *protocol.ExportTablesOK, _ error) {
 	err := retry(ctx, o, func() (err error) {
 		page, err = o.Centre.Export(ctx, request)
 		return err

@@ -19,8 +19,9 @@ type csvFormat struct{}
 
 const csvTime = "2006-01-02T15:04:05.000Z07:00"
 
-// A spreadsheet can begin a cell at the start of a text. One that expects semicolons ignores our quotes, and also begins
-// one after these separators. A formula there gets an apostrophe, and so does an apostrophe, so that the text can be read back.
+// A spreadsheet can begin a cell at the start of a text. One that expects semicolons ignores our quotes, and also
+// begins one after these separators. A formula there gets an apostrophe, and so does an apostrophe, so that the text
+// can be read back.
 var (
 	formulaStart = regexp.MustCompile(`(^|[;\t\r\n])([" ]*[=+\-@]|')`)
 	escapedStart = regexp.MustCompile(`(^|[;\t\r\n])'`)

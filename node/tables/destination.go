@@ -43,8 +43,11 @@ func PathOf(d Destination) string {
 	return host + ":" + folder
 }
 
-// ownFile matches the files that runs write, and those that a killed run has left unfinished. No others are ever removed.
-var ownFile = regexp.MustCompile(`^((conversations|parts|states)/\d+-\d\d-\d\d|agents/agents)\.(parquet|csv)(\.[\d-]+\.part)?$`)
+// ownFile matches the files that runs write, and those that a killed run has left unfinished. No others are ever
+// removed.
+var ownFile = regexp.MustCompile(
+	`^((conversations|parts|states)/\d+-\d\d-\d\d|agents/agents)\.(parquet|csv)(\.[\d-]+\.part)?$`,
+)
 
 // listFiles returns the sizes of the tables' files, by path.
 func listFiles(ctx context.Context, d Destination) (map[string]int64, error) {

@@ -32,7 +32,8 @@ var formats = map[string]format{"parquet": parquetFormat{}, "csv": csvFormat{}}
 
 func (r *run) pathOf(table, day string) string { return table + "/" + day + "." + r.Format }
 
-// writeFiles writes the files that have changed, removes those that are left over, and enters the result in the next manifest.
+// writeFiles writes the files that have changed, removes those that are left over, and enters the result in the next
+// manifest.
 func (r *run) writeFiles(ctx context.Context) error {
 	r.next.Files = map[string]file{}
 	days := r.conversations.days()

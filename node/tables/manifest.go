@@ -39,8 +39,8 @@ type file struct {
 	SHA256 string `json:"sha256"`
 }
 
-// readManifest returns nil if the destination has no manifest. A file of that name that parley has not written is an error, unless
-// the destination was claimed before.
+// readManifest returns nil if the destination has no manifest. A file of that name that parley has not written is an
+// error, unless the destination was claimed before.
 func readManifest(ctx context.Context, d Destination) (*manifest, error) {
 	data, err := d.Get(ctx, manifestPath)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -78,8 +78,8 @@ func (m *manifest) check(o Options, sizes map[string]int64) error {
 	return nil
 }
 
-// statesSince returns the start of the first day whose states may have changed. The hour is for states that were on their way, and
-// for clocks that differ.
+// statesSince returns the start of the first day whose states may have changed. The hour is for states that were on
+// their way, and for clocks that differ.
 func (m *manifest) statesSince() time.Time {
 	return startOfDay(m.AsOf.Add(-time.Hour).In(zone.OrUTC(m.Zone)), 0)
 }

@@ -79,7 +79,8 @@ func (parquetFormat) encode(columns []column, all rows) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// appendValues appends the value of a column. Definition level 0 is null or the empty list, and repetition level 1 continues a list.
+// appendValues appends the value of a column. Definition level 0 is null or the empty list, and repetition level 1
+// continues a list.
 func appendValues(to parquet.Row, column int, t dataType, value any) parquet.Row {
 	texts, _ := value.([]string)
 	switch {

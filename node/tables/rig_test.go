@@ -219,7 +219,8 @@ func (r *rig) wantValues(table, want string, columns ...column) {
 
 func columnOf(name string, t dataType) column { return column{name: name, dataType: t} }
 
-// chat returns a chat that began at a time in UTC. It waits for 10 s, Ana replies after 20 s more, and it lasts 5 minutes.
+// chat returns a chat that began at a time in UTC. It waits for 10 s, Ana replies after 20 s more, and it lasts 5
+// minutes.
 func chat(name, began string) protocol.ArchivedConversation {
 	start, _ := time.Parse("2006-01-02 15:04", began)
 	at := start.UnixMilli()

@@ -48,7 +48,9 @@ func conversationsOf(centre *protocol.TableCentre, personal bool, zone *time.Loc
 	for _, a := range centre.Attributes {
 		fields = append(fields, attributeField(a))
 	}
-	return conversationTable{conversationsTable, columnsOf(fields), func(c *conversation) []row { return []row{rowOf(fields, c)} }}
+	return conversationTable{conversationsTable, columnsOf(fields), func(c *conversation) []row {
+		return []row{rowOf(fields, c)}
+	}}
 }
 
 func describingFields(zone *time.Location) []field[conversation] {
@@ -56,7 +58,9 @@ func describingFields(zone *time.Location) []field[conversation] {
 		newField("conversation_id", text, func(c *conversation) any { return c.ID }),
 		newField("number", integer, func(c *conversation) any { return int64(c.Number) }),
 		newField("day", date, func(c *conversation) any { return parseDate(dayOf(c.StartedAt, zone)) }),
-		newField("hour", integer, func(c *conversation) any { return int64(time.UnixMilli(c.StartedAt).In(zone).Hour()) }),
+		newField("hour", integer, func(c *conversation) any {
+			return int64(time.UnixMilli(c.StartedAt).In(zone).Hour())
+		}),
 		newField("started_at", timestamp, func(c *conversation) any { return c.StartedAt }),
 		newField("ended_at", timestamp, func(c *conversation) any { return unlessZero(c.EndedAt) }),
 		newField("kind", text, func(c *conversation) any { return unlessZero(c.Kind) }),
@@ -85,7 +89,9 @@ var waitFields = []field[conversation]{
 	nameField[conversation]("wait_queue", text),
 	newField("answered_at", timestamp, func(c *conversation) any { return unlessZero(c.AnsweredAt) }),
 	newField("wait_ms", integer, func(c *conversation) any { return when(c.AnsweredAt != 0, c.WaitMS) }),
-	newField("answered_in_time", boolean, func(c *conversation) any { return when(c.AnsweredAt != 0, c.AnsweredInTime) }),
+	newField("answered_in_time", boolean, func(c *conversation) any {
+		return when(c.AnsweredAt != 0, c.AnsweredInTime)
+	}),
 	newField("abandons", integer, func(c *conversation) any { return c.Abandons }),
 	newField("abandoned_ms", integer, func(c *conversation) any { return when(c.Abandons > 0, c.AbandonedMS) }),
 	newField("first_reply_at", timestamp, func(c *conversation) any { return unlessZero(c.FirstReplyAt) }),
@@ -107,7 +113,9 @@ func workFields[T any](of func(*T) *work) []field[T] {
 
 var outcomeFields = []field[conversation]{
 	newField("rated_at", timestamp, func(c *conversation) any { return unlessZero(c.RatedAt) }),
-	newField("resolution_ms", integer, func(c *conversation) any { return when(c.Work.Resolutions > 0, c.ResolutionMS) }),
+	newField("resolution_ms", integer, func(c *conversation) any {
+		return when(c.Work.Resolutions > 0, c.ResolutionMS)
+	}),
 	newField("messages", integer, func(c *conversation) any { return when(c.Work.Resolutions > 0, c.Messages) }),
 	newField("reopens", integer, func(c *conversation) any { return c.Reopens }),
 	newField("targets_met", integer, func(c *conversation) any { return c.TargetsMet }),

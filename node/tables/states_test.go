@@ -28,7 +28,8 @@ func (h *longHistory) Query(ctx context.Context, q actors.Query) []event.Message
 	for n, agent := range asked.Agents {
 		one := &audit.AgentStates{Agent: agent}
 		for at := range int64(audit.MaxStates * 3 / 10) {
-			one.States = append(one.States, &audit.State{At: at, Reason: fmt.Sprint(at % 2)}) // offline, so without rows
+			// They are offline, and so have no rows.
+			one.States = append(one.States, &audit.State{At: at, Reason: fmt.Sprint(at % 2)})
 		}
 		answer.Agents = append(answer.Agents, one)
 		if n == 3 {

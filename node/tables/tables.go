@@ -1,5 +1,5 @@
-// Package tables writes the conversations of a centre, its agents' parts in them and their states as Parquet or CSV files, one for
-// each table and day. docs/reference/tables.md describes the files, and DESIGN.md has the decisions.
+// Package tables writes the conversations of a centre, its agents' parts in them and their states as Parquet or CSV
+// files, one for each table and day. docs/reference/tables.md describes the files, and DESIGN.md has the decisions.
 package tables
 
 import (
@@ -47,7 +47,8 @@ type Result struct {
 // errStale is returned if the files cannot be continued, so that the whole history has to be read again.
 var errStale = errors.New("the files cannot be continued")
 
-// Write brings the tables in a destination up to date. After an error each file is complete, and the next run continues.
+// Write brings the tables in a destination up to date. After an error each file is complete, and the next run
+// continues.
 //
 // Errors: ErrLocked, ErrOtherCentre, and those of the centre and the destination.
 func Write(ctx context.Context, o Options) (result Result, err error) {
@@ -97,7 +98,10 @@ type run struct {
 
 // writeAfter writes what has changed since the run of a manifest, or everything without one. Errors: also errStale.
 func writeAfter(ctx context.Context, o Options, last *manifest) (_ Result, err error) {
-	r := &run{Options: o, last: last, pacer: o.CPU.NewPacer(), conversations: newSpool(o.TempDir), states: newSpool(o.TempDir)}
+	r := &run{
+		Options: o, last: last, pacer: o.CPU.NewPacer(),
+		conversations: newSpool(o.TempDir), states: newSpool(o.TempDir),
+	}
 	defer func() { err = errors.Join(err, r.conversations.close(), r.states.close()) }()
 	if r.sizes, err = listFiles(ctx, o.To); err != nil {
 		return r.result, err
@@ -147,7 +151,9 @@ func (r *run) firstPage(ctx context.Context) (*protocol.ExportTablesOK, error) {
 		return nil, fmt.Errorf("%w: the time zone has changed", errStale)
 	}
 	r.result.AsOf = time.UnixMilli(page.Centre.Now).UTC()
-	r.next = manifest{Layout: layout, Format: r.Format, Personal: r.Personal, Zone: page.Centre.Zone, AsOf: r.result.AsOf}
+	r.next = manifest{
+		Layout: layout, Format: r.Format, Personal: r.Personal, Zone: page.Centre.Zone, AsOf: r.result.AsOf,
+	}
 	return page, nil
 }
 

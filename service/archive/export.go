@@ -49,7 +49,8 @@ func (c *exportCursor) parse(x *service.Exec, text string) bool {
 	return valid && err == nil
 }
 
-// signCursor returns a cursor that only this caller can use, so that nobody gets a page without the audit entry of the first one.
+// signCursor returns a cursor that only this caller can use, so that nobody gets a page without the audit entry of the
+// first one.
 func signCursor(x *service.Exec, purpose string, data []byte) string {
 	return cursorWith(x, backend.SecretKey(x.Backend), purpose, data)
 }

@@ -47,7 +47,9 @@ func exportTables(ctx context.Context, x *service.Exec, b *protocol.ExportTables
 }
 
 // TablesPage is the command export_tables without an entry in the audit log, for the schedule of a node.
-func TablesPage(ctx context.Context, x *service.Exec, b *protocol.ExportTables) (*protocol.ExportTablesOK, *protocol.Error) {
+func TablesPage(
+	ctx context.Context, x *service.Exec, b *protocol.ExportTables,
+) (*protocol.ExportTablesOK, *protocol.Error) {
 	now := x.Now().UnixMilli()
 	export, err := readTablesRequest(x, b, now)
 	if err != nil {
@@ -101,7 +103,9 @@ func readTablesRequest(x *service.Exec, b *protocol.ExportTables, now int64) (*f
 }
 
 // addChanged adds the next conversations to a page, and advances the export.
-func addChanged(ctx context.Context, x *service.Exec, export *facts.Export, page *protocol.ExportTablesOK) *protocol.Error {
+func addChanged(
+	ctx context.Context, x *service.Exec, export *facts.Export, page *protocol.ExportTablesOK,
+) *protocol.Error {
 	found, partial := index.Facts.Ask(ctx, x.Backend, &facts.Query{After: export.Cursor.Positions})
 	if partial {
 		return service.Fault(actors.ErrBusy)
@@ -136,7 +140,9 @@ func nextAgentsPerPage(agents, states int) uint32 {
 }
 
 // addStates adds the states of the next agents to a page, and advances the export. done reports that no agent is left.
-func addStates(ctx context.Context, x *service.Exec, export *facts.Export, page *protocol.ExportTablesOK) (done bool, _ *protocol.Error) {
+func addStates(
+	ctx context.Context, x *service.Exec, export *facts.Export, page *protocol.ExportTablesOK,
+) (done bool, _ *protocol.Error) {
 	agents := id.ListBytes(slices.Collect(maps.Keys(x.Backend.Config().Agents)))
 	agents = slices.DeleteFunc(agents, func(a []byte) bool { return bytes.Compare(a, export.NextAgent) < 0 })
 	slices.SortFunc(agents, bytes.Compare)
@@ -173,8 +179,11 @@ func addStates(ctx context.Context, x *service.Exec, export *facts.Export, page 
 	return false, nil
 }
 
-// narrowedStates answers a query. While there are too many states, it takes agents out of q, and then ends q at an earlier state.
-func narrowedStates(ctx context.Context, x *service.Exec, q *audit.StatesQuery) ([]*audit.AgentStates, *protocol.Error) {
+// narrowedStates answers a query. While there are too many states, it takes agents out of q, and then ends q at an
+// earlier state.
+func narrowedStates(
+	ctx context.Context, x *service.Exec, q *audit.StatesQuery,
+) ([]*audit.AgentStates, *protocol.Error) {
 	for {
 		found, partial := index.States.Ask(ctx, x.Backend, q)
 		var states []*audit.State
@@ -204,7 +213,8 @@ func tableStates(a *audit.AgentStates, q *audit.StatesQuery) (rows []protocol.Ta
 		if s.Presence != agt.Presence_OFFLINE {
 			state := wire.AgentState(s)
 			rows = append(rows, protocol.TableState{
-				Agent: id.Format(id.Agent, id.FromBytes(a.Agent)), State: state.State, Reason: state.Reason, From: s.At, Until: until,
+				Agent: id.Format(id.Agent, id.FromBytes(a.Agent)), State: state.State, Reason: state.Reason,
+				From: s.At, Until: until,
 			})
 		}
 	}
@@ -212,7 +222,9 @@ func tableStates(a *audit.AgentStates, q *audit.StatesQuery) (rows []protocol.Ta
 }
 
 // LockTables is the command lock_tables. Two runs that write the same file could lose each other's rows.
-func LockTables(ctx context.Context, x *service.Exec, b *protocol.LockTables) (*protocol.LockTablesOK, *protocol.Error) {
+func LockTables(
+	ctx context.Context, x *service.Exec, b *protocol.LockTables,
+) (*protocol.LockTablesOK, *protocol.Error) {
 	locked, err := takeLock(ctx, x, "tables", b.Run, b.Release)
 	return &protocol.LockTablesOK{Locked: locked}, err
 }

@@ -26,7 +26,8 @@ func TableCentre(c *centre.Config, personal bool) *protocol.TableCentre {
 	}
 	for _, a := range c.Attributes {
 		if inTables(a, personal) {
-			out.Attributes = append(out.Attributes, protocol.TableAttribute{Key: a.Key, Type: protocol.Word(a.Type.String())})
+			column := protocol.TableAttribute{Key: a.Key, Type: protocol.Word(a.Type.String())}
+			out.Attributes = append(out.Attributes, column)
 		}
 	}
 	for i, a := range c.Agents {
@@ -45,17 +46,21 @@ func TableCentre(c *centre.Config, personal bool) *protocol.TableCentre {
 	return out
 }
 
-// inTables reports whether an attribute, which may be nil, has a column. Texts and links can contain names and addresses.
+// inTables reports whether an attribute, which may be nil, has a column. Texts and links can contain names and
+// addresses.
 func inTables(a *centre.Attribute, personal bool) bool {
 	freeText := a.GetType() == centre.AttributeType_TEXT || a.GetType() == centre.AttributeType_LINK
 	return a.GetSubject() == centre.Subject_CONVERSATION && (personal || !freeText)
 }
 
 // TableConversation returns the row of a conversation. Only with personal does it have name, address and free text.
-func TableConversation(f *facts.Conversation, c *centre.Config, t report.Thresholds, personal bool) protocol.TableConversation {
+func TableConversation(
+	f *facts.Conversation, c *centre.Config, t report.Thresholds, personal bool,
+) protocol.TableConversation {
 	v := f.View
 	row := protocol.TableConversation{
-		ID: id.Format(id.Conversation, id.FromBytes(v.Id)), Number: v.Number, StartedAt: v.StartedAt, EndedAt: v.EndedAt,
+		ID: id.Format(id.Conversation, id.FromBytes(v.Id)), Number: v.Number,
+		StartedAt: v.StartedAt, EndedAt: v.EndedAt,
 		Kind: kinds.at(v.Kind), Channel: channel.Name(v.Channel), Status: statuses.of(v.Status),
 		Priority: cmp.Or(priorities.at(v.Rank.GetPriority()), "normal"), Topic: v.Topic, Language: v.Language,
 		Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), Queue: id.Format(id.Queue, id.FromBytes(v.Queue)),
@@ -144,7 +149,9 @@ func tableParts(measured []*report.Measurement) (parts []protocol.TablePart) {
 		if len(agent) == 0 {
 			return
 		}
-		key := protocol.TablePart{Agent: id.Format(id.Agent, id.FromBytes(agent)), Queue: id.Format(id.Queue, id.FromBytes(m.Queue))}
+		key := protocol.TablePart{
+			Agent: id.Format(id.Agent, id.FromBytes(agent)), Queue: id.Format(id.Queue, id.FromBytes(m.Queue)),
+		}
 		n := len(parts) - 1
 		for n >= 0 && !(parts[n].Agent == key.Agent && (anyQueue || parts[n].Queue == key.Queue)) {
 			n--
