@@ -24,9 +24,10 @@ import (
 var tablesPoll = polling{5 * time.Second, 90 * time.Second}
 
 // tablesRetryAfter returns the pause after an attempt that has failed. A first run reads the whole history before it
-// finds a destination full, so the pause grows with the attempt: failures take at most a fifth of the time.
+// finds a destination full, so the pause grows with the attempt, up to an hour.
 func tablesRetryAfter(failures int, took time.Duration) time.Duration {
-	return max(backoff.Delay(tablesPoll.interval, tablesPoll.longestRetry, failures), 4*took)
+	usual := backoff.Delay(tablesPoll.interval, tablesPoll.longestRetry, failures)
+	return max(usual, min(4*took, time.Hour))
 }
 
 // tableSchedule writes the tables that the settings tables.* ask for. Like the schedule of backups, it runs on every
@@ -81,6 +82,7 @@ func (s *tableSchedule) repeat(ctx context.Context) {
 			wait, failures = tablesPoll.interval, 0
 			s.failure.Store(nil)
 		case errors.Is(err, tables.ErrLocked):
+			wait = min(wait, tablesPoll.longestRetry)
 			s.node.log.Info("the daily tables wait", "err", err)
 		default:
 			failures++

@@ -192,13 +192,34 @@ func atLeast(n int, all rows) rows {
 	}
 }
 
+// sorted has an error for a row that is not in the order of the first column, as after a spreadsheet has sorted a file.
+func sorted(all rows) rows {
+	return func(yield func(row, error) bool) {
+		previous := ""
+		for one, err := range all {
+			switch {
+			case err != nil:
+			case one[0] == nil:
+				err = errors.New("a row has no id")
+			case one[0].(string) < previous:
+				err = errors.New("the rows are not sorted by id")
+			default:
+				previous = one[0].(string)
+			}
+			if !yield(one, err) {
+				return
+			}
+		}
+	}
+}
+
 // decoded yields the rows of what a spool has returned.
 func decoded[T any](spooled entries, rowsOf func(*T) []row) rows {
 	return merged(func(func(row, error) bool) {}, spooled, rowsOf)
 }
 
 // merged is decoded with the old rows whose keys are not among the spooled ones. The key of an old row is its first
-// column, by which they are sorted. Errors: errStale if they cannot be read.
+// column, by which they are sorted. Errors: errStale if they cannot be read, or are in another order.
 func merged[T any](old rows, spooled entries, rowsOf func(*T) []row) rows {
 	return func(yield func(row, error) bool) {
 		pull, stop := iter.Pull2(spooled)
@@ -218,10 +239,7 @@ func merged[T any](old rows, spooled entries, rowsOf func(*T) []row) rows {
 			next, failure, more = pull()
 			return !slices.ContainsFunc(rowsOf(&object), func(one row) bool { return !yield(one, nil) })
 		}
-		for one, err := range old {
-			if err == nil && one[0] == nil {
-				err = errors.New("a row has no id")
-			}
+		for one, err := range sorted(old) {
 			if err != nil {
 				yield(nil, fmt.Errorf("%w: %w", errStale, err))
 				return

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -228,6 +229,24 @@ func TestAFileThatHasLostRowsIsNotContinued(t *testing.T) {
 		r.bring(chat("c", "1999-12-01 12:00"))
 		r.write()
 		r.wantValues("conversations", "[10] [11] [12]", columnOf("hour", integer))
+	})
+}
+
+func TestAFileInAnotherOrderIsNotContinued(t *testing.T) {
+	withRig(t, "csv", func(r *rig) {
+		r.bring(chat("a", "1999-12-01 10:00"), chat("b", "1999-12-01 11:00"))
+		r.write()
+		const name = "conversations/1999-12-01.csv"
+		lines := bytes.SplitAfter(r.to.files[name], []byte("\n"))
+		lines[1], lines[2] = lines[2], lines[1]
+		r.to.files[name] = bytes.Join(lines, nil)
+		r.bring(chat("c", "1999-12-01 12:00"))
+		r.write()
+		r.wantValues("conversations", "[10] [11] [12]", columnOf("hour", integer))
+		lines = slices.Collect(bytes.Lines(r.to.files[name]))
+		if !slices.IsSortedFunc(lines[1:], bytes.Compare) {
+			r.t.Errorf("the file is not sorted again:\n%s", r.to.files[name])
+		}
 	})
 }
 
