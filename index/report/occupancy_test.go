@@ -2,6 +2,7 @@ package report_test
 
 import (
 	"iter"
+	"slices"
 	"testing"
 	"time"
 
@@ -163,6 +164,33 @@ func TestOccupancy(t *testing.T) {
 			if row.Count != count || row.Of != of {
 				t.Fatalf("interval %d: %d of %d ms, want %d of %d", n, row.Count, row.Of, count, of)
 			}
+		}
+	})
+}
+
+// The timelines of a shard are neighbours in the store, and end on different days.
+func TestOccupancyOfSeveralAgentsIsThatOfTheRecount(t *testing.T) {
+	const days = 4
+	m, now := newMadeCentre(1, 2, 6), firstDay.AddDate(0, 0, days)
+	x, _ := openOccupancy(t, vfs.NewMem(), m.config, func() time.Time { return now })
+	recounted := map[id.ID]*figures.Timeline{}
+	for n, worked := range []int{days, 1, 3, 1, days, 2} {
+		l := m.shifts(worked)
+		l.ref = id.Ref{Kind: id.Agent, ID: madeID(madeAgent, n)}
+		recounted[l.ref.ID] = figures.RecountTimeline(l.events)
+		must(t, x.Apply(1, 1, []feed.Change{l.change(0, len(l.events))}))
+	}
+	rapid.Check(t, func(t *rapid.T) {
+		minutes := rapid.SliceOfNDistinct(rapid.Int64Range(0, days*24*60), 2, 6, rapid.ID).Draw(t, "bounds")
+		q := &figures.Query{Metric: "occupancy", By: figures.By_AGENT, Viewer: supervisor.Bytes(), Shards: []uint32{1}}
+		for _, minute := range slices.Sorted(slices.Values(minutes)) {
+			q.Bounds = append(q.Bounds, firstDay.UnixMilli()+minute*60_000)
+		}
+		got, err := x.Report(t.Context(), q)
+		want := figures.CountTimelines(q, figures.Scope{Config: m.config}, recounted, now.UnixMilli())
+		want.Shards = q.Shards
+		if err != nil || !proto.Equal(got, want) {
+			t.Fatalf("got %v, %v, and the recount says %v", got, err, want)
 		}
 	})
 }

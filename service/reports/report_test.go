@@ -55,6 +55,22 @@ func TestReportRefusesWhatMakesNoSense(t *testing.T) {
 	})
 }
 
+func TestReportOnTenYears(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello"})
+		now := time.Now()
+		q := protocol.Report{
+			Metric: "volume", Interval: "month",
+			Since: now.AddDate(-9, -11, 0).UnixMilli(), Until: now.AddDate(0, 1, 0).UnixMilli(),
+		}
+		rows := Do[protocol.ReportOK](r.As(service.Supervisor), "report", q).Rows
+		rows = slices.DeleteFunc(rows, func(row protocol.ReportRow) bool { return row.Count == 0 })
+		if len(rows) != 1 || rows[0].Count != 1 || now.Sub(time.UnixMilli(rows[0].From)) > 31*24*time.Hour {
+			t.Errorf("%+v", rows)
+		}
+	})
+}
+
 // Supervisors with access to their own queues get the figures of these only.
 func TestReportCountsWhatOneSees(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
