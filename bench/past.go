@@ -92,10 +92,14 @@ func sortedIDs[V any](m map[id.ID]V) []id.ID {
 
 // stage is how far a conversation has come.
 func (p *Past) stage() stage {
-	if p.made <= p.Count-unfinished(p.Count) {
+	switch {
+	case p.made <= p.Count-unfinished(p.Count):
 		return finished
+	case p.made%2 == 0:
+		return waits
+	default:
+		return withAgent
 	}
-	return stage(p.made % 2)
 }
 
 type stage int
