@@ -162,6 +162,8 @@ test('why the worst half hour was bad', async () => {
   await page.getByRole('combobox', { name: 'Half hour' }).selectOption({ index: 0 });
   await page.getByRole('combobox', { name: 'Half hour' }).selectOption(`${time} · Worst half hour`);
   await heading.waitFor();
+  await page.getByRole('combobox', { name: 'Half hour' }).selectOption({ index: 0 });
+  await chooseWorstDay(page);
 
   await admin.changeQueue('Support', { limit: 1 });
   const change = page.getByRole('listitem').filter({ hasText: /Support · Agent capacity in this queue: from .* to 1/ });

@@ -38,6 +38,12 @@ export function Intraday() {
   // The server knows best which day it is.
   const body = date === today ? { queue } : { queue, date };
   const { answer: day, error, again } = useAnswer('intraday', body, date === today ? version : 0);
+  // The start of a half hour. One of another day selects nothing.
+  const [chosen, choose] = useState<number>();
+  const chooseQueue = (id: string) => {
+    choose(undefined);
+    set({ queue: id });
+  };
   return (
     <>
       <div className="top">
@@ -52,7 +58,7 @@ export function Intraday() {
           <div className="staffing-fields">
             <label>
               <span>{t('queue')}</span>
-              <select className="in" value={queue ?? ''} onChange={(e) => set({ queue: e.target.value })}>
+              <select className="in" value={queue ?? ''} onChange={(e) => chooseQueue(e.target.value)}>
                 <option value="">{t('allQueues')}</option>
                 {queues?.map((q) => (
                   <option key={q.id} value={q.id} dir="auto">
@@ -63,13 +69,15 @@ export function Intraday() {
             </label>
             <label>
               <span>{t('intradayDay')}</span>
-              <DayField required max={today} value={date} onDay={(chosen) => set({ day: chosen })} />
+              <DayField required max={today} value={date} onDay={(other) => set({ day: other })} />
             </label>
           </div>
-          <IntradayWeeks today={today} chosen={date} queue={queue} version={version} />
+          <IntradayWeeks today={today} chosen={date} queue={queue} version={version} chooseHalfHour={choose} />
         </div>
+        {day && error !== undefined && <Warning text={errorText(error)} />}
+        {day?.partial && <Warning text={t('intradayPartial')} />}
         {day ? (
-          <DayView key={`${date} ${queue}`} day={day} now={now} />
+          <DayView key={`${date} ${queue}`} day={day} now={now} chosen={chosen} choose={choose} />
         ) : error ? (
           <Empty icon="warn" title={errorText(error)}>
             <button type="button" className="btn" onClick={again}>
@@ -84,33 +92,37 @@ export function Intraday() {
   );
 }
 
-function DayView({ day, now }: { day: Day; now: number }) {
-  const [chosen, choose] = useState<number>();
+function Warning({ text }: { text: string }) {
+  return (
+    <div className="bar warn" role="status">
+      <Icon name="warn" className="sm" />
+      <span>{text}</span>
+    </div>
+  );
+}
+
+interface DayProps {
+  day: Day;
+  now: number;
+  chosen: number | undefined;
+  choose: (from: number) => void;
+}
+
+function DayView({ day, now, chosen, choose }: DayProps) {
   const shown = activePart(day);
   const past = shown.filter((i) => i.from <= now);
   const worst = worstOf(day);
   const busiest = past.toSorted((a, b) => b.arrivals - a.arrivals)[0];
   const selected = past.find((i) => i.from === chosen) ?? worst ?? busiest;
+  if (!selected) return <Empty icon="chart" title={t('intradayEmpty')} />;
   return (
     <>
-      {day.partial && (
-        <div className="bar warn" role="status">
-          <Icon name="warn" className="sm" />
-          <span>{t('intradayPartial')}</span>
-        </div>
-      )}
-      {selected ? (
-        <>
-          <section className="card intraday">
-            <IntradayFigures day={day} past={past} selected={selected} worst={worst} choose={choose} />
-            <IntradayChart day={day} shown={shown} selected={selected} worst={worst} choose={choose} />
-            <IntradayTable zone={day.zone} past={past} />
-          </section>
-          <IntradayChanges day={day} />
-        </>
-      ) : (
-        <Empty icon="chart" title={t('intradayEmpty')} />
-      )}
+      <section className="card intraday">
+        <IntradayFigures day={day} past={past} selected={selected} worst={worst} choose={choose} />
+        <IntradayChart day={day} shown={shown} selected={selected} worst={worst} choose={choose} />
+        <IntradayTable zone={day.zone} past={past} />
+      </section>
+      <IntradayChanges day={day} />
     </>
   );
 }

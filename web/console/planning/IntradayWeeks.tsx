@@ -15,22 +15,25 @@ interface Props {
   queue: string | undefined;
   /** The figures are loaded again when it changes. */
   version: number;
+  chooseHalfHour: (from: number) => void;
 }
 
 /** The days of last week and this week with their service levels, so that a bad day is found at once. */
-export function IntradayWeeks({ today, chosen, queue, version }: Props) {
+export function IntradayWeeks({ today, chosen, queue, version, chooseHalfHour }: Props) {
   const zone = useZone();
   const monday = mondayOf(today);
   const lastMonday = plus(monday, -7);
   const period = { since: begins(lastMonday, zone), until: begins(plus(today, 1), zone) };
   const { answer } = useAnswer('report', { metric: 'service_level', interval: '30m', queue, ...period }, version);
-  const all = (answer?.rows ?? []).map(({ from, count, of = 0 }) => ({
+  // A part of the figures could name a wrong half hour as the worst.
+  const rows = answer && !answer.partial ? answer.rows : [];
+  const all = rows.map(({ from, count, of = 0 }) => ({
     from,
     date: dateOf(from, zone),
     waits: of,
     in_time: count,
   }));
-  const common = { today, chosen, all, goal: answer?.definition.goal };
+  const common = { today, chosen, all, goal: answer?.definition.goal, chooseHalfHour };
   return (
     <div className="intraday-weeks">
       <Week title={t('intradayLastWeek')} monday={lastMonday} {...common} />
@@ -47,21 +50,26 @@ interface WeekProps {
   /** The half hours of both weeks. */
   all: readonly (Waits & { from: number; date: string })[];
   goal: number | undefined;
+  chooseHalfHour: (from: number) => void;
 }
 
-function Week({ title, monday, today, chosen, all, goal }: WeekProps) {
+function Week({ title, monday, today, chosen, all, goal, chooseHalfHour }: WeekProps) {
   const id = useId();
   const zone = useZone();
   const set = useChange();
   const days = Array.from({ length: 7 }, (_, n) => plus(monday, n)).filter((day) => day <= today);
   const intervals = all.filter(({ date }) => days.includes(date));
   const worst = worstOf({ intervals, goal });
+  const open = ({ date, from }: { date: string; from: number }) => {
+    chooseHalfHour(from);
+    set({ day: date });
+  };
   return (
     <div className="intraday-days" role="group" aria-labelledby={id}>
       <p>
         <span id={id}>{title}</span>
         {worst && (
-          <button type="button" className="link" onClick={() => set({ day: worst.date })}>
+          <button type="button" className="link" onClick={() => open(worst)}>
             {t('intradayWorstAt', { time: `${shortDayText(worst.date)}, ${timeText(worst.from, zone)}` })}
           </button>
         )}
