@@ -3,31 +3,49 @@ package report
 import "slices"
 
 const (
-	// denseBelow bounds the values of denseHistograms: 24 days in milliseconds.
-	denseBelow = 1 << 31
-	// maxDenseCounts bounds their memory. It is enough for 9,000 agents at the lowest precision.
+	// maxDenseCounts bounds the memory of denseHistograms.
 	maxDenseCounts = 1 << 22
 	// denseCountsPerValue is how many counts can be read and cleared in the time that one buffered value takes.
 	denseCountsPerValue = 8
+	// sampleValues is the number of values that show which are usual.
+	sampleValues = 1000
 )
 
-// denseHistograms has a count for each bucket of each cell. Adding a value costs a third of buffering and merging it,
-// but all counts have to be read in the end. So a Scanner changes to them once it has seen many values of an interval.
+// denseHistograms has a count for each cell and each bucket of the usual values. Adding a value costs a third of
+// buffering and merging it, but all counts have to be read in the end. So a Scanner changes to them once it has
+// buffered many values.
 type denseHistograms struct {
+	sample []int64 // the first values since the last end; sorted once it is full
+
 	extra  uint32
+	first  uint32   // the lowest bucket
 	stride int      // counts of one cell
 	counts []uint32 // empty while they are not used
 	taken  []bucket
 }
 
-func strideAt(extra uint32) int { return int(bucketOf(denseBelow, extra)) }
-
 func (d *denseHistograms) isUsed() bool { return len(d.counts) > 0 }
 
+// observe adds values to the sample.
+func (d *denseHistograms) observe(values []int64) {
+	missing := sampleValues - len(d.sample)
+	d.sample = append(d.sample, values[:min(missing, len(values))]...)
+	if missing > 0 && len(d.sample) == sampleValues {
+		slices.Sort(d.sample)
+	}
+}
+
 // beginIfCheaper begins to use them if that pays after so many values.
+// They leave out the lowest and the highest hundredth of the sample, because an outlier would make them large.
 func (d *denseHistograms) beginIfCheaper(values, cells int, extra uint32) {
-	if values*denseCountsPerValue >= cells*strideAt(extra) {
-		d.extra, d.stride = extra, strideAt(extra)
+	if len(d.sample) < sampleValues {
+		return
+	}
+	const outliers = sampleValues / 100
+	first := bucketOf(d.sample[outliers], extra)
+	stride := int(bucketOf(d.sample[sampleValues-1-outliers], extra)-first) + 1
+	if values*denseCountsPerValue >= cells*stride {
+		d.extra, d.first, d.stride = extra, first, stride
 		d.grow(cells)
 	}
 }
@@ -43,20 +61,24 @@ func (d *denseHistograms) grow(cells int) bool {
 }
 
 // add counts the values of a batch. Those without a hit go to the cell of dropped facts.
-func (d *denseHistograms) add(b *batch, cells []cell) {
-	counts, stride, extra := d.counts, d.stride, d.extra
+// It returns how many it has buffered in their cells, because it has no bucket for them.
+func (d *denseHistograms) add(b *batch, cells []cell) (buffered int) {
+	counts, first, stride, extra := d.counts, d.first, d.stride, d.extra
 	hits, values := b.hits[:len(b.cells)], b.values[:len(b.cells)]
 	for n, verdict := range b.cells {
 		at, value := int(verdict+1)*int(hits[n]), values[n]
 		c := &cells[at]
-		if uint64(value) >= denseBelow {
+		bucket := bucketOf(value, extra) - first // wraps around below the first one
+		if bucket >= uint32(stride) {
 			c.values = append(c.values, value)
+			buffered++
 			continue
 		}
 		c.sum += value
 		c.longest = max(c.longest, value)
-		counts[at*stride+int(bucketOf(value, extra))]++
+		counts[at*stride+int(bucket)]++
 	}
+	return buffered
 }
 
 // take returns the histogram of a cell, which is valid until the next call.
@@ -67,14 +89,14 @@ func (d *denseHistograms) take(cell int) []bucket {
 	}
 	for n, count := range d.counts[cell*d.stride:][:d.stride] {
 		if count > 0 {
-			d.taken = append(d.taken, bucket{uint32(n), uint64(count)})
+			d.taken = append(d.taken, bucket{d.first + uint32(n), uint64(count)})
 		}
 	}
 	return d.taken
 }
 
-// end forgets the counts, and keeps their memory.
+// end forgets the counts and the sample, and keeps their memory.
 func (d *denseHistograms) end() {
 	clear(d.counts)
-	d.counts = d.counts[:0]
+	d.counts, d.sample = d.counts[:0], d.sample[:0]
 }

@@ -33,19 +33,22 @@ type Scanner struct {
 	candidates candidates
 	batch      batch
 
-	// The cells have facts of one kind and one interval.
+	// The cells have facts of one interval.
 	// A cell is at its verdict plus one, so dropped facts need no branch.
-	cells    []cell
-	kind     Kind
-	interval int
-	buffered int // values in the cells
-	seen     int // values since the kind or the interval has changed
-	dense    denseHistograms
+	cells      []cell
+	facts      []factCounts // of each cell; apart from it, so that those of 5,000 agents stay in the processor's cache
+	interval   int
+	isCompared bool // the facts add to what the figure is compared with
+	buffered   int  // values in the cells
+	seen       int  // values since the interval has changed, or the dense histograms have ended
+	dense      denseHistograms
 }
+
+// factCounts has the numbers of facts by their hit.
+type factCounts [2]uint64
 
 // cell adds up the facts that count for the same rows.
 type cell struct {
-	facts     [2]uint64 // by their hit
 	threshold int64
 	values    []int64
 
@@ -97,14 +100,15 @@ func (s *Scanner) Scan(shard Shard) error {
 // scanBlock counts the part of a block in each interval.
 func (s *Scanner) scanBlock(b *Block, kind Kind) {
 	q := s.table.query
+	isCompared := kind.isWeighted() || slices.Contains(s.table.metric.of, kind)
 	for from := b.search(q.Bounds[0]); from < b.rows && b.err == nil; {
 		n, in := interval(q.Bounds, b.time(from))
 		if !in {
 			return
 		}
-		if n != s.interval || kind != s.kind {
+		if n != s.interval || isCompared != s.isCompared {
 			s.Flush()
-			s.interval, s.kind, s.seen = n, kind, 0
+			s.interval, s.isCompared, s.seen = n, isCompared, 0
 		}
 		before := b.search(q.Bounds[n+1])
 		if q.By != By_HOUR || q.wants(hourKey(q.Hours[n])) {
@@ -121,6 +125,7 @@ func (s *Scanner) count(b *batch) {
 	metric := s.table.metric
 	missing := len(s.selector.keys) + 1 - len(s.cells)
 	s.cells = append(s.cells, make([]cell, missing)...)
+	s.facts = append(s.facts, make([]factCounts, missing)...)
 	isFull := s.buffered >= minBuffered+2*s.table.buckets
 	if isFull || s.dense.isUsed() && !s.dense.grow(len(s.cells)) {
 		s.Flush()
@@ -128,7 +133,7 @@ func (s *Scanner) count(b *batch) {
 	if b.kind.isWeighted() {
 		b.read(colValue, b.values)
 		for n, cell := range b.cells {
-			s.cells[cell+1].facts[1] += uint64(b.values[n])
+			s.facts[cell+1][1] += uint64(b.values[n])
 		}
 		return
 	}
@@ -155,14 +160,14 @@ func (s *Scanner) count(b *batch) {
 
 func (s *Scanner) countFacts(b *batch) {
 	if b.isPlain {
-		facts, hits := &s.cells[plainCell+1].facts, b.countHits()
+		facts, hits := &s.facts[plainCell+1], b.countHits()
 		facts[0] += uint64(len(b.hits)) - hits
 		facts[1] += hits
 		return
 	}
-	cells, hits := s.cells, b.hits[:len(b.cells)]
+	facts, hits := s.facts, b.hits[:len(b.cells)]
 	for n, cell := range b.cells {
-		cells[cell+1].facts[hits[n]&1]++
+		facts[cell+1][hits[n]&1]++
 	}
 }
 
@@ -212,10 +217,11 @@ func (s *Scanner) checkThresholds(b *batch) {
 func (s *Scanner) collectValues(b *batch) {
 	s.seen += len(b.cells)
 	if !s.dense.isUsed() {
+		s.dense.observe(b.values)
 		s.dense.beginIfCheaper(s.seen, len(s.cells), s.table.extraBits)
 	}
 	if s.dense.isUsed() {
-		s.dense.add(b, s.cells)
+		s.buffered += s.dense.add(b, s.cells)
 		return
 	}
 	cells, hits, values := s.cells, b.hits[:len(b.cells)], b.values[:len(b.cells)]
@@ -250,22 +256,25 @@ func (s *Scanner) collectConversations(b *batch, hasValues bool) {
 func (s *Scanner) Flush() {
 	for n := range s.cells {
 		c := &s.cells[n]
-		if n > 0 && c.facts != [2]uint64{} {
-			s.addCell(c, s.selector.keys[n-1], s.dense.take(n))
+		if n > 0 && s.facts[n] != (factCounts{}) {
+			s.addCell(c, s.facts[n], s.selector.keys[n-1], s.dense.take(n))
 		}
 		*c = cell{values: c.values[:0], rows: c.rows, interval: c.interval}
 	}
+	clear(s.facts)
 	s.buffered = 0
+	if s.dense.isUsed() {
+		s.seen = 0
+	}
 	s.dense.end()
 }
 
-func (s *Scanner) addCell(c *cell, keys []string, histogram []bucket) {
+func (s *Scanner) addCell(c *cell, facts factCounts, keys []string, histogram []bucket) {
 	t, q := s.table, s.table.query
-	from, all := q.Bounds[s.interval], c.facts[0]+c.facts[1]
+	from, all := q.Bounds[s.interval], facts[0]+facts[1]
 	if q.By == By_HOUR {
 		from, keys = q.Bounds[0], []string{hourKey(q.Hours[s.interval])}
 	}
-	isCompared := s.kind.isWeighted() || slices.Contains(t.metric.of, s.kind)
 	if len(c.rows) == 0 || c.interval != s.interval {
 		c.rows, c.interval = c.rows[:0], s.interval
 		for _, key := range keys {
@@ -273,8 +282,8 @@ func (s *Scanner) addCell(c *cell, keys []string, histogram []bucket) {
 		}
 	}
 	for _, r := range c.rows {
-		r.Count += c.facts[1]
-		if isCompared {
+		r.Count += facts[1]
+		if s.isCompared {
 			r.Of += all
 		}
 		r.AddThreshold(c.threshold)

@@ -69,10 +69,16 @@ func (s *Seeker) Seek(key []byte) (e Entry, err error) {
 		}
 		s.view.others = append(s.view.others, s.it)
 	}
-	if s.it.SeekGE(key) {
+	if s.stepTo(key) || s.it.SeekGE(key) {
 		e = Entry{s.it.Key(), s.it.Value()}
 	}
 	return e, errors.Join(s.it.Error(), s.view.spend(len(e.Value)))
+}
+
+// stepTo reports whether the next entry is the one that Seek wants. A step costs much less than a search in each level.
+func (s *Seeker) stepTo(key []byte) bool {
+	isBefore := func() bool { return bytes.Compare(s.it.Key(), key) < 0 }
+	return s.it.Valid() && isBefore() && s.it.Next() && !isBefore()
 }
 
 // Get returns the value of a key, or nil if it does not exist.
