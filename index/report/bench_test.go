@@ -2,6 +2,7 @@ package report_test
 
 import (
 	"flag"
+	"sync"
 	"testing"
 	"time"
 
@@ -32,12 +33,13 @@ func BenchmarkLargeCentre(b *testing.B) {
 	must(b, err)
 	defer x.Close()
 	var shards []uint32
+	day := sync.OnceValue(m.day)
 	for shard := uint16(1); shard < id.DefaultShards; shard++ {
 		shards = append(shards, uint32(shard))
 		filled, err := x.Cursor(shard)
 		must(b, err)
 		if filled == 0 {
-			m.fill(b, x, shard, days)
+			m.fill(b, x, shard, day(), days)
 		}
 	}
 	query := func(by report.By, metric string) *report.Query {
@@ -98,17 +100,23 @@ func BenchmarkLargeCentre(b *testing.B) {
 	run("a day on the dashboard of one team", ratings)
 }
 
-// fill writes the conversations and the agents of a shard. The cursor stays 0 until the end.
-func (m *madeCentre) fill(b *testing.B, x *reportindex.Index, shard uint16, days int) {
-	const shards = id.DefaultShards - 1
-	must(b, x.Drop(shard))
-	var day []report.Recounted
-	for n := int(shard) - 1; n < perDay; n += shards {
+// day generates the conversations of a day, in a part for each shard.
+func (m *madeCentre) day() [][]report.Recounted {
+	parts := make([][]report.Recounted, id.DefaultShards-1)
+	for n := range perDay {
 		l := m.conversation(n, firstDay.Add(6*time.Hour+time.Duration(n)*(16*time.Hour/perDay)))
-		day = append(day, report.RecountConversation(l.ref.ID, l.events))
+		parts[n%len(parts)] = append(parts[n%len(parts)], report.RecountConversation(l.ref.ID, l.events))
 	}
+	return parts
+}
+
+// fill writes the conversations and the agents of a shard. The cursor stays 0 until the end.
+// Each day has another part, so that the store cannot compress repetitions.
+func (m *madeCentre) fill(b *testing.B, x *reportindex.Index, shard uint16, parts [][]report.Recounted, days int) {
+	shards := len(parts)
+	must(b, x.Drop(shard))
 	for n := range days {
-		must(b, x.PutMeasured(shard, day, time.Duration(n)*24*time.Hour))
+		must(b, x.PutMeasured(shard, parts[(int(shard)+n)%shards], n))
 	}
 	var shifts feed.Change
 	for n := int(shard) - 1; n < benchAgents; n += shards {

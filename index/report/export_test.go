@@ -1,14 +1,10 @@
 package report
 
-import (
-	"time"
+import "parley/engine/report"
 
-	"parley/engine/report"
-)
-
-// PutMeasured writes conversations as if they had happened some time later. A benchmark repeats one day with it,
-// because measuring the events of ten million conversations takes too long.
-func (x *Index) PutMeasured(shard uint16, conversations []report.Recounted, later time.Duration) error {
+// PutMeasured writes conversations as if they had happened some days later, with slightly other durations.
+// A benchmark repeats one day with it, because measuring the events of ten million conversations takes too long.
+func (x *Index) PutMeasured(shard uint16, conversations []report.Recounted, days int) error {
 	w := x.writer(shard)
 	for _, c := range conversations {
 		ordinal, err := w.number(c.Conversation)
@@ -26,9 +22,12 @@ func (x *Index) PutMeasured(shard uint16, conversations []report.Recounted, late
 		}
 		w.progress[c.Conversation] = p
 		for _, m := range c.Measured {
-			m.At += later.Milliseconds()
+			at, value, own := m.At, m.Value, m.Own
+			m.At += int64(days) * 24 * hourMS
+			m.Value += value * int64(days) / 499 // leaves scores and reasons as they are
+			m.Own += own * int64(days) / 499
 			w.add(ordinal, m)
-			m.At -= later.Milliseconds()
+			m.At, m.Value, m.Own = at, value, own
 		}
 	}
 	return w.commit(0)
