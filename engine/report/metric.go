@@ -115,6 +115,9 @@ func (m *Metric) Groups(by By) bool {
 	return !m.NoAgent || by != By_AGENT && by != By_TEAM
 }
 
+// HasValues reports whether the figure is a distribution of durations or lengths.
+func (m *Metric) HasValues() bool { return m.Unit == Duration || m.Unit == Messages }
+
 // HasThreshold reports whether the figure is the service level.
 func (m *Metric) HasThreshold() bool { return m.within }
 

@@ -1051,6 +1051,8 @@ type Query struct {
 	Attributes     []*AttributeFilter     `protobuf:"bytes,21,rep,name=attributes,proto3" json:"attributes,omitempty"`                               // only conversations that pass all
 	MaxRows        uint32                 `protobuf:"varint,22,opt,name=max_rows,json=maxRows,proto3" json:"max_rows,omitempty"`                     // a node stops counting when it has more; 0 = MaxRows
 	Packed         bool                   `protobuf:"varint,23,opt,name=packed,proto3" json:"packed,omitempty"`                                      // rows may have packed_histogram; an older node ignores it
+	Keys           []string               `protobuf:"bytes,24,rep,name=keys,proto3" json:"keys,omitempty"`                                           // only these groups; empty = all. This and the next since cluster version 6
+	CountsOnly     bool                   `protobuf:"varint,25,opt,name=counts_only,json=countsOnly,proto3" json:"counts_only,omitempty"`            // rows of durations and lengths have no values
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -1249,6 +1251,20 @@ func (x *Query) GetMaxRows() uint32 {
 func (x *Query) GetPacked() bool {
 	if x != nil {
 		return x.Packed
+	}
+	return false
+}
+
+func (x *Query) GetKeys() []string {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
+func (x *Query) GetCountsOnly() bool {
+	if x != nil {
+		return x.CountsOnly
 	}
 	return false
 }
@@ -1751,7 +1767,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x18\n" +
 	"\aoffered\x18\x03 \x03(\fR\aoffered\x12\x12\n" +
 	"\x04held\x18\x04 \x03(\fR\x04held\x123\n" +
-	"\btimeline\x18\x05 \x01(\v2\x17.parley.report.TimelineR\btimeline\"\xfa\x05\n" +
+	"\btimeline\x18\x05 \x01(\v2\x17.parley.report.TimelineR\btimeline\"\xb5\x06\n" +
 	"\x05Query\x12\x1c\n" +
 	"\x06metric\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x06metric\x12!\n" +
 	"\x02by\x18\x02 \x01(\x0e2\x11.parley.report.ByR\x02by\x12\x16\n" +
@@ -1781,7 +1797,10 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"attributes\x18\x15 \x03(\v2\x1e.parley.report.AttributeFilterR\n" +
 	"attributes\x12\x19\n" +
 	"\bmax_rows\x18\x16 \x01(\rR\amaxRows\x12\x16\n" +
-	"\x06packed\x18\x17 \x01(\bR\x06packedB\x06\n" +
+	"\x06packed\x18\x17 \x01(\bR\x06packed\x12\x18\n" +
+	"\x04keys\x18\x18 \x03(\tB\x04\x80\xb5\x18\x01R\x04keys\x12\x1f\n" +
+	"\vcounts_only\x18\x19 \x01(\bR\n" +
+	"countsOnlyB\x06\n" +
 	"\x04_key\"G\n" +
 	"\x0fAttributeFilter\x12\x16\n" +
 	"\x03key\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x03key\x12\x1c\n" +

@@ -142,7 +142,7 @@ func (s *Scanner) count(b *batch) {
 	} else {
 		b.hitAll(0)
 	}
-	hasValues := metric.Unit == Duration || metric.Unit == Messages
+	hasValues := s.table.hasValues()
 	if hasValues || metric.within {
 		s.readValues(b)
 	}

@@ -17,7 +17,8 @@ func (x *Query) CloneFor(shards []uint32) *Query {
 	return &Query{Metric: x.Metric, By: x.By, Bounds: x.Bounds, Queue: x.Queue, Agent: x.Agent, Team: x.Team, Within: x.Within, Viewer: x.Viewer, Hours: x.Hours, Shards: shards, Key: x.Key, Conversations: x.Conversations,
 		Short: x.Short, BusinessHours: x.BusinessHours, Missed: x.Missed, After: x.After,
 		Inbox: x.Inbox, Entered: x.Entered, PastThresholds: x.PastThresholds, ExtraBits: x.ExtraBits,
-		Attribute: x.Attribute, Attributes: x.Attributes, MaxRows: x.MaxRows, Packed: x.Packed}
+		Attribute: x.Attribute, Attributes: x.Attributes, MaxRows: x.MaxRows, Packed: x.Packed,
+		Keys: x.Keys, CountsOnly: x.CountsOnly}
 }
 
 // Scope is what counts measurements beside the query. Sees may be nil: then all queues are counted.
@@ -154,7 +155,12 @@ func (t *Table) includesClass(m *Measurement) bool {
 }
 
 // wants reports whether the answer may have rows of a group.
-func (x *Query) wants(key string) bool { return x.Key == nil || *x.Key == key }
+func (x *Query) wants(key string) bool {
+	return (x.Key == nil || *x.Key == key) && (len(x.Keys) == 0 || slices.Contains(x.Keys, key))
+}
+
+// hasValues reports whether the rows get sums and histograms.
+func (t *Table) hasValues() bool { return t.metric.HasValues() && !t.query.CountsOnly }
 
 // isWeighted reports whether a measurement stands for as many as its value says, and for no conversation.
 func (x Kind) isWeighted() bool { return x == Kind_SOLVED || x == Kind_PROACTIVE_SHOWN }
@@ -259,7 +265,7 @@ func (t *Table) count(conversation id.ID, from int64, key string, m *Measurement
 	if r.Count++; t.query.Missed {
 		return
 	}
-	if t.metric.Unit == Count || t.metric.Unit == Share {
+	if !t.hasValues() {
 		t.find(&Counted{Conversation: conversation.Bytes(), At: m.At})
 		return
 	}

@@ -87,7 +87,13 @@ func BenchmarkLargeCentre(b *testing.B) {
 		report.By_INBOX:   ofQueues, report.By_QUEUE: ofQueues, report.By_AGENT: ofAgents,
 	} {
 		for _, metric := range metrics {
-			overview = append(overview, query(by, metric))
+			q := query(by, metric)
+			overview = append(overview, q)
+			if by != report.By_NOTHING && report.Find(metric).HasValues() { // only a page of groups gets values
+				page := query(by, metric)
+				q.CountsOnly, page.Keys = true, firstKeys(b, x, q)
+				overview = append(overview, page)
+			}
 		}
 	}
 	run("overview", overview...)
@@ -98,6 +104,16 @@ func BenchmarkLargeCentre(b *testing.B) {
 	ratings := wall.CloneFor(shards)
 	ratings.Metric, ratings.Team = "satisfaction", madeID(madeTeam, 0).Bytes()
 	run("a day on the dashboard of one team", ratings)
+}
+
+// firstKeys returns the groups of a page of the overview.
+func firstKeys(b *testing.B, x *reportindex.Index, q *report.Query) (keys []string) {
+	got, err := x.Report(b.Context(), q)
+	must(b, err)
+	for _, row := range got.Rows[:min(15, len(got.Rows))] {
+		keys = append(keys, row.Key)
+	}
+	return keys
 }
 
 // day generates the conversations of a day, in a part for each shard.

@@ -11,29 +11,29 @@ import (
 )
 
 const (
-	hourMS = int64(time.Hour / time.Millisecond)
-	// tailFacts is the size at which a tail is sealed. Each write replaces the tail of its hour.
+	dayMS = int64(24 * time.Hour / time.Millisecond)
+	// tailFacts is the size at which a tail is sealed. Each write replaces the tail of its day.
 	tailFacts = 48
-	// blockFacts is the size of a full block. Sealing replaces the last block of the hour unless that is full.
+	// blockFacts is the size of a full block. Sealing replaces the last block of the day unless that is full.
 	blockFacts = 2048
 )
 
-// hour identifies the facts of one kind in one hour. Its block number 0 is the tail, which takes new facts.
+// day identifies the facts of one kind on one day in UTC. Its block number 0 is the tail, which takes new facts.
 // The others are sealed, and have a key for each column. No fact is in two blocks, but their times can overlap.
-type hour struct {
+type day struct {
 	kind report.Kind
 	n    int64 // since 1970
 }
 
-func hourOf(kind report.Kind, at int64) hour { return hour{kind, max(at, 0) / hourMS} }
+func dayOf(kind report.Kind, at int64) day { return day{kind, max(at, 0) / dayMS} }
 
-// key returns the prefix of the hour's blocks.
-func (h hour) key(shard uint16) []byte {
-	return binary.BigEndian.AppendUint64(store.Key(keyBlock, shard, byte(h.kind)), uint64(h.n))
+// key returns the prefix of the day's blocks.
+func (d day) key(shard uint16) []byte {
+	return binary.BigEndian.AppendUint64(store.Key(keyBlock, shard, byte(d.kind)), uint64(d.n))
 }
 
-func (h hour) blockKey(shard uint16, n int) []byte {
-	return binary.BigEndian.AppendUint32(h.key(shard), uint32(n))
+func (d day) blockKey(shard uint16, n int) []byte {
+	return binary.BigEndian.AppendUint32(d.key(shard), uint32(n))
 }
 
 // columnKey returns the key of a column of a sealed block. That column of the next block follows it in the store.
@@ -48,7 +48,7 @@ const kindKeyBytes = 1 + 2 + 1
 
 func isTail(blockKey []byte) bool { return binary.BigEndian.Uint32(blockKey[len(blockKey)-4:]) == 0 }
 
-// A tail begins with the time of the newest sealed fact of its hour. A later fact replaces no sealed one.
+// A tail begins with the time of the newest sealed fact of its day. A later fact replaces no sealed one.
 const tailHeaderBytes = 8
 
 func encodeTail(sealedUntil int64, facts []report.Fact) []byte {
@@ -75,9 +75,9 @@ func putSealed(b *store.Batch, key []byte, facts []report.Fact) {
 	}
 }
 
-// hourWriter adds facts to the blocks of an hour.
-type hourWriter struct {
-	hour
+// dayWriter adds facts to the blocks of a day.
+type dayWriter struct {
+	day
 	store *store.Sharded
 	shard uint16
 
@@ -88,7 +88,7 @@ type hourWriter struct {
 }
 
 // put writes facts, of which later ones replace earlier ones. Errors: those of the store, and report.ErrBlock.
-func (w *hourWriter) put(b *store.Batch, facts []report.Fact) error {
+func (w *dayWriter) put(b *store.Batch, facts []report.Fact) error {
 	if err := w.readTail(); err != nil {
 		return err
 	}
@@ -119,7 +119,7 @@ func (w *hourWriter) put(b *store.Batch, facts []report.Fact) error {
 	return nil
 }
 
-func (w *hourWriter) readTail() error {
+func (w *dayWriter) readTail() error {
 	w.sealedUntil = math.MinInt64
 	data, err := w.store.Get(w.blockKey(w.shard, 0))
 	if data == nil {
@@ -133,7 +133,7 @@ func (w *hourWriter) readTail() error {
 	return err
 }
 
-func (w *hourWriter) readSealed() error {
+func (w *dayWriter) readSealed() error {
 	w.changed = map[int][]report.Fact{}
 	if w.sealedUntil == math.MinInt64 {
 		return nil
@@ -150,7 +150,7 @@ func (w *hourWriter) readSealed() error {
 }
 
 // change returns the facts of a sealed block, which will be written again.
-func (w *hourWriter) change(n int) []report.Fact {
+func (w *dayWriter) change(n int) []report.Fact {
 	if w.changed[n] == nil {
 		w.changed[n] = w.sealed[n].Facts()
 	}
@@ -158,7 +158,7 @@ func (w *hourWriter) change(n int) []report.Fact {
 }
 
 // replaceSealed reports whether the fact has replaced a sealed one.
-func (w *hourWriter) replaceSealed(f report.Fact) bool {
+func (w *dayWriter) replaceSealed(f report.Fact) bool {
 	for n, block := range w.sealed {
 		row, found := block.Find(f)
 		if found {
@@ -170,7 +170,7 @@ func (w *hourWriter) replaceSealed(f report.Fact) bool {
 }
 
 // seal moves the tail into the last block, and into new ones when that is full.
-func (w *hourWriter) seal() {
+func (w *dayWriter) seal() {
 	w.sealedUntil = max(w.sealedUntil, w.tail[len(w.tail)-1].At())
 	n, facts := len(w.sealed), w.tail
 	if n > 0 && w.sealed[n-1].Len() < blockFacts {

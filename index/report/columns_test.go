@@ -19,7 +19,10 @@ import (
 
 func oneOf[T any](dice *rand.Rand, values ...T) T { return values[dice.IntN(len(values))] }
 
-// Any query has the answer of the recount, in hours with several full blocks. The conversations come in any order, as
+// rush is when the conversations begin. Most of them are before midnight.
+var rush = firstDay.Add(-time.Hour)
+
+// Any query has the answer of the recount, on days with several full blocks. The conversations come in any order, as
 // an import has them, and their ratings, labels and erasures come after their blocks were sealed.
 func TestAnyQueryIsThatOfTheRecount(t *testing.T) {
 	const conversations, contacts, shards = 5000, 300, 2
@@ -27,12 +30,12 @@ func TestAnyQueryIsThatOfTheRecount(t *testing.T) {
 	var logs []*madeLog
 	var all []report.Recounted
 	for n := range conversations {
-		at := firstDay.Add(time.Duration(m.IntN(3700)) * time.Second)
+		at := rush.Add(time.Duration(m.IntN(3700)) * time.Second)
 		logs = append(logs, m.conversation(n, at))
 		all = append(all, report.RecountConversation(logs[n].ref.ID, logs[n].events))
 	}
 	for n := range contacts {
-		l := m.contact(n, firstDay, 20*24*time.Hour)
+		l := m.contact(n, rush, 20*24*time.Hour)
 		logs, all = append(logs, l), append(all, report.RecountContact(l.events)...)
 	}
 	options := reportindex.Options{
@@ -76,7 +79,8 @@ func TestAnyQueryIsThatOfTheRecount(t *testing.T) {
 				t.Fatalf("page %d of %v:\n%.2000v\nthe recount says\n%.2000v", page, q, got.String(), want.String())
 			}
 			if len(got.Conversations) == 0 {
-				break
+				q.Keys, q.CountsOnly = someKeys(m.Rand, got.Rows), false
+				continue
 			}
 			q.After = got.Conversations[len(got.Conversations)-1]
 			if len(q.Hours) == 0 && q.By != report.By_NOTHING {
@@ -84,6 +88,13 @@ func TestAnyQueryIsThatOfTheRecount(t *testing.T) {
 			}
 		}
 	}
+}
+
+func someKeys(dice *rand.Rand, rows []*report.Row) (keys []string) {
+	for range min(3, len(rows)) {
+		keys = append(keys, oneOf(dice, rows...).Key)
+	}
+	return keys
 }
 
 // anyQuery returns a valid query for the first two shards, with a few options.
@@ -97,8 +108,9 @@ func (m *madeCentre) anyQuery() *report.Query {
 		Entered: m.percent(80), ExtraBits: oneOf[uint32](m.Rand, 0, report.MaxExtraBits), Packed: m.percent(80),
 		Short: oneOf[int64](m.Rand, 0, 5000), Within: oneOf[int64](m.Rand, 0, 0, 15_000), BusinessHours: m.percent(10),
 		Conversations: oneOf[uint32](m.Rand, 0, 3, 50), Missed: metric.HasTarget() && m.percent(40),
+		CountsOnly: m.percent(15),
 		PastThresholds: []*report.PastThreshold{
-			{Queue: madeID(madeQueue, 1).Bytes(), Until: firstDay.UnixMilli() + 1_000_000, Ms: 5000},
+			{Queue: madeID(madeQueue, 1).Bytes(), Until: rush.UnixMilli() + 1_000_000, Ms: 5000},
 		},
 	}
 	by := report.By(m.IntN(len(report.By_name)))
@@ -123,7 +135,7 @@ func (m *madeCentre) anyQuery() *report.Query {
 			q.Attributes = append(q.Attributes, filter)
 		}
 	}
-	since := firstDay.Add(time.Duration(m.IntN(1000)) * time.Second)
+	since := rush.Add(time.Duration(m.IntN(1000)) * time.Second)
 	until := since.Add(oneOf(m.Rand, time.Minute, 2*time.Hour, 2*time.Hour))
 	q.Bounds, _ = report.Bounds(since, until, oneOf(m.Rand, "", "15m"), time.UTC)
 	switch {
@@ -131,7 +143,7 @@ func (m *madeCentre) anyQuery() *report.Query {
 		q.Bounds, _ = report.Bounds(since, since.AddDate(0, 0, 30), "week", time.UTC)
 	case q.By == report.By_HOUR:
 		q.Bounds, q.Hours = report.Hours(since, until, time.UTC)
-		q.Key = oneOf(m.Rand, nil, new("01"))
+		q.Key = oneOf(m.Rand, nil, new("00"))
 	}
 	return q
 }

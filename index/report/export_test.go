@@ -23,7 +23,7 @@ func (x *Index) PutMeasured(shard uint16, conversations []report.Recounted, days
 		w.progress[c.Conversation] = p
 		for _, m := range c.Measured {
 			at, value, own := m.At, m.Value, m.Own
-			m.At += int64(days) * 24 * hourMS
+			m.At += int64(days) * dayMS
 			m.Value += value * int64(days) / 499 // leaves scores and reasons as they are
 			m.Own += own * int64(days) / 499
 			w.add(ordinal, m)

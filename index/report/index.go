@@ -50,14 +50,14 @@ const resetBatch = 50_000
 // The keys of the store: one of these bytes and the shard, followed by what is named here.
 const (
 	keyProgress    = 2  // conversation: see progress
-	keyBlock       = 3  // kind, hour, number: a tail, or the head of a sealed block
+	keyBlock       = 3  // kind, day, number: a tail, or the head of a sealed block
 	keyTags        = 4  // number of the page: the present tags of its conversations
 	keyWorkload    = 5  // agent: report.Workload, with the newest part of the timeline
 	keyTimeline    = 6  // agent, time: the block of the timeline that ends then
 	keyContact     = 7  // contact: report.ContactHistory
 	keyOrdinal     = 8  // ordinal: the id of the conversation
 	keyLastOrdinal = 9  // the highest ordinal
-	keyColumn      = 10 // kind, column, hour, number: a column of a sealed block
+	keyColumn      = 10 // kind, column, day, number: a column of a sealed block
 	keyDictionary  = 11 // dimension, code: the value. It is of all shards, and is never dropped
 )
 

@@ -82,7 +82,7 @@ func newShardView(view *store.View) *shardView {
 }
 
 func (s *shardView) Blocks(kind report.Kind, from, before int64) iter.Seq2[*report.Block, error] {
-	first, end := hourOf(kind, from), hourOf(kind, before-1)
+	first, end := dayOf(kind, from), dayOf(kind, before-1)
 	end.n++
 	return func(yield func(*report.Block, error) bool) {
 		var key []byte

@@ -21,7 +21,7 @@ type writer struct {
 	progress  map[id.ID]*progress              // by conversation
 	contacts  map[id.ID]*report.ContactHistory // those that have changed, by contact
 	workloads map[id.ID]*report.Workload       // the same by agent
-	facts     map[hour][]report.Fact
+	facts     map[day][]report.Fact
 	purges    bool // a conversation with attributes was erased
 
 	lastOrdinal uint32  // in the store; read when the first new one is needed
@@ -30,7 +30,7 @@ type writer struct {
 
 func (x *Index) writer(shard uint16) *writer {
 	return &writer{
-		x: x, shard: shard, facts: map[hour][]report.Fact{}, progress: map[id.ID]*progress{},
+		x: x, shard: shard, facts: map[day][]report.Fact{}, progress: map[id.ID]*progress{},
 		contacts:  map[id.ID]*report.ContactHistory{},
 		workloads: map[id.ID]*report.Workload{},
 	}
@@ -115,8 +115,8 @@ func (w *writer) number(conversation id.ID) (uint32, error) {
 }
 
 func (w *writer) add(ordinal uint32, m *report.Measurement) {
-	h := hourOf(m.Kind, m.At)
-	w.facts[h] = append(w.facts[h], w.x.dictionary.Fact(ordinal, m))
+	d := dayOf(m.Kind, m.At)
+	w.facts[d] = append(w.facts[d], w.x.dictionary.Fact(ordinal, m))
 }
 
 var postedKind = feed.EventKinds(&conv.Event{}, "posted")[0]
@@ -200,8 +200,8 @@ func (w *writer) withoutConversation(entity id.ID, events []journal.Event) error
 // commit writes everything in one step, with the log index that the shard has reached; 0 = it has not reached one yet.
 func (w *writer) commit(upTo uint64) error {
 	b := w.x.store.Batch()
-	for h, facts := range w.facts {
-		blocks := hourWriter{hour: h, store: w.x.store, shard: w.shard}
+	for d, facts := range w.facts {
+		blocks := dayWriter{day: d, store: w.x.store, shard: w.shard}
 		b.Fail(blocks.put(b, facts))
 	}
 	b.Fail(w.putTags(b))

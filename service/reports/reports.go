@@ -22,6 +22,10 @@ const maxMetrics = 10
 // holds 5,000 agents in two times.
 const maxPageRows = 10_000
 
+// maxShortPage is the number of groups up to which only those of the page get histograms. These take most of the
+// time of a report with thousands of groups, so counting twice is faster.
+const maxShortPage = 100
+
 // sortByName is the value of sort that is no metric.
 const sortByName = "name"
 
@@ -30,6 +34,34 @@ type figure struct {
 	query   *report.Query
 	rows    []*report.Row
 	partial bool
+}
+
+// count sets the rows.
+func (f *figure) count(ctx context.Context, env *service.Env) *protocol.Error {
+	answer, partial := ask(ctx, env, f.query)
+	most := f.query.RowLimit()
+	if len(answer.Rows) > most {
+		return service.Invalid("by").With("rows", len(answer.Rows)).With("most", most).
+			Say("This report has more than %d rows. Choose a shorter time, or a filter.", most)
+	}
+	if ctx.Err() != nil {
+		return service.Fault(ctx.Err())
+	}
+	f.rows, f.partial = answer.Rows, f.partial || partial
+	return nil
+}
+
+// addValues counts the groups of the rows again with their values, if these were left out.
+func (f *figure) addValues(ctx context.Context, env *service.Env) *protocol.Error {
+	if !f.query.CountsOnly || len(f.rows) == 0 {
+		return nil
+	}
+	f.query = f.query.CloneFor(nil) // a node that has not answered in time may still read the first query
+	f.query.CountsOnly = false
+	for _, r := range f.rows {
+		f.query.Keys = append(f.query.Keys, r.Key)
+	}
+	return f.count(ctx, env)
 }
 
 // reportsOn returns several figures with the same groups and filters.
@@ -44,26 +76,28 @@ func reportsOn(ctx context.Context, x *service.Exec, b *protocol.Reports) (*prot
 			return nil, service.Fault(entity.ErrClusterVersion)
 		}
 	}
-	for _, f := range figures {
+	hasPages := b.Limit > 0 && x.Backend.ClusterVersion() >= report.ColumnsSince
+	for n, f := range figures {
 		f.query.Viewer = x.Caller.ID.Bytes()
-		if b.Limit > 0 && x.Backend.ClusterVersion() >= report.ColumnsSince {
+		if hasPages {
+			isSortedBy := n == slices.Index(b.Metrics, b.Sort)
 			f.query.MaxRows = report.MaxGroups
+			f.query.CountsOnly = b.Limit <= maxShortPage && !isSortedBy && report.Find(f.query.Metric).HasValues()
 		}
-		answer, partial := ask(ctx, x.Env, f.query)
-		if len(answer.Rows) > f.query.RowLimit() {
-			return nil, service.Invalid("by").With("rows", len(answer.Rows)).With("most", f.query.RowLimit()).
-				Say("This report has more than %d rows. Choose a shorter time, or a filter.", f.query.RowLimit())
+		if bad := f.count(ctx, x.Env); bad != nil {
+			return nil, bad
 		}
-		if ctx.Err() != nil {
-			return nil, service.Fault(ctx.Err())
-		}
-		f.rows, f.partial = answer.Rows, partial
 	}
 	ok := &protocol.ReportsOK{}
 	if b.By != "" && b.Interval == "" {
 		groups := sortedGroups(b, figures, config)
 		ok.Total = len(groups)
 		ok.Groups = keepPage(b, groups, figures)
+	}
+	for _, f := range figures {
+		if bad := f.addValues(ctx, x.Env); bad != nil {
+			return nil, bad
+		}
 	}
 	rows := 0
 	for n, f := range figures {

@@ -2,10 +2,12 @@ package reports_test
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
 	. "parley/service/internal/servicetest"
@@ -60,6 +62,36 @@ func TestSeveralReportsArePagedTogether(t *testing.T) {
 		})
 		if !reflect.DeepEqual(all.Reports[1], alone) {
 			t.Errorf("%+v, but alone %+v", all.Reports[1], alone)
+		}
+	})
+}
+
+// Only the groups of a short page get their durations, in a second query.
+func TestAShortPageHasTheDurationsOfALongOne(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		putAttribute(r, protocol.Attribute{Key: "reason", Type: "choice", Choices: []string{"a", "b", "c"}})
+		for n, reason := range []string{"a", "b", "b", "c", "c", "c"} {
+			conv := protocol.OfConv{Conv: startWith(r, byte(1+n), protocol.Values{"reason": reason})}
+			r.Pass(time.Duration(10-n) * time.Second)
+			r.Node.Connect(gatewaytest.Ana)
+			Do[protocol.Empty](r.As(service.Agent), "pick", conv)
+			r.Pass(time.Duration(1+n) * time.Second)
+			Do[protocol.Empty](r.Visitor(byte(1+n)), "end", conv)
+		}
+		for sort, first := range map[string]string{"": "c", "waiting": "a", "handling": "c"} {
+			q := protocol.Reports{
+				Metrics: []string{"waiting", "handling"}, By: "attribute", Attribute: "reason",
+				Until: time.Now().Add(time.Hour).UnixMilli(), Sort: sort, Limit: 1000,
+			}
+			long := Do[protocol.ReportsOK](r.As(service.Supervisor), "reports", q)
+			q.Limit = 1
+			short := Do[protocol.ReportsOK](r.As(service.Supervisor), "reports", q)
+			for n, all := range long.Reports {
+				want := slices.DeleteFunc(all.Rows, func(row protocol.ReportRow) bool { return row.Key != first })
+				if len(want) != 1 || short.Total != 3 || !reflect.DeepEqual(short.Reports[n].Rows, want) {
+					t.Errorf("sorted by %q: %+v, want %+v", sort, short, want)
+				}
+			}
 		}
 	})
 }
