@@ -98,7 +98,6 @@ func (d *details) measureStorage(run runFunc) {
 	d.add(count(history.Conversations)+" short stored conversations", "the first page of a list, p99", p99("first page"))
 	d.add("", "a list that is filtered by a text, p99", p99("with a text"))
 	d.add("", "a search for two words, p99", p99("two words"))
-	d.add("", "a report of the service level, p99", p99("service_level"))
 	d.add("", "the start of the node after `kill -9`", number(history.StartKilled.Ready)+" s")
 }
 
