@@ -215,20 +215,26 @@ func (x *Row) Mean() float64 {
 
 // Percentile returns the lowest value that so many percent of the values do not exceed (the nearest rank).
 func (x *Row) Percentile(percent uint64) int64 {
-	return x.at(max((x.Count*percent+99)/100, 1) - 1)
+	return x.at(max((x.Count*percent+99)/100, 1)-1, x.ExtraBits > 0)
 }
 
 // Median returns the middle value, or the rounded mean of the two in the middle.
-func (x *Row) Median() int64 {
+func (x *Row) Median() int64 { return x.median(x.ExtraBits > 0) }
+
+// RankingMedian is Median for sorting rows. It tells apart rows whose medians are in the same wide bucket.
+func (x *Row) RankingMedian() int64 { return x.median(true) }
+
+func (x *Row) median(interpolate bool) int64 {
 	if x.Count == 0 {
 		return 0
 	}
-	return (x.at((x.Count-1)/2) + x.at(x.Count/2) + 1) / 2
+	return (x.at((x.Count-1)/2, interpolate) + x.at(x.Count/2, interpolate) + 1) / 2
 }
 
-// at estimates the value that has rank values before it. The values of a bucket are taken as evenly spread, so that the result does not move
-// in steps. Without extra bits it is the middle of the bucket, which keeps the error within 1/32 there too.
-func (x *Row) at(rank uint64) int64 {
+// at estimates the value that has rank values before it. If it interpolates, the values of a bucket are taken as
+// evenly spread, so that the result does not move in steps. Otherwise it is the middle of the bucket, which keeps the
+// error within 1/32 also without extra bits.
+func (x *Row) at(rank uint64, interpolate bool) int64 {
 	if rank+1 >= x.Count {
 		return x.Longest
 	}
@@ -239,7 +245,7 @@ func (x *Row) at(rank uint64) int64 {
 		}
 		low, width := rangeOf(b.n, x.ExtraBits)
 		position := 0.5
-		if x.ExtraBits > 0 {
+		if interpolate {
 			position = (float64(rank) + 0.5) / float64(b.count)
 		}
 		return min(low+int64(math.Round(position*float64(width-1))), x.Longest)

@@ -81,3 +81,14 @@ func TestALargeReportGivesUpPrecision(t *testing.T) {
 		t.Errorf("%d buckets", buckets)
 	}
 }
+
+func TestRankingTellsApartMediansInOneBucket(t *testing.T) {
+	withCounts := func(below, in, above uint64) *report.Row {
+		buckets := []*report.Bucket{{N: 199, Count: below}, {N: 200, Count: in}, {N: 201, Count: above}}
+		return &report.Row{Count: below + in + above, Longest: 1 << 30, Histogram: buckets}
+	}
+	faster, slower := withCounts(45, 20, 35), withCounts(35, 20, 45)
+	if faster.Median() != slower.Median() || faster.RankingMedian() >= slower.RankingMedian() {
+		t.Errorf("the medians for ranking are %d and %d", faster.RankingMedian(), slower.RankingMedian())
+	}
+}

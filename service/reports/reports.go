@@ -34,6 +34,7 @@ type figure struct {
 	query   *report.Query
 	rows    []*report.Row
 	partial bool
+	isShort bool // it has values, and the request is for a short page
 }
 
 // count sets the rows.
@@ -52,8 +53,10 @@ func (f *figure) count(ctx context.Context, env *service.Env) *protocol.Error {
 }
 
 // addValues counts the groups of the rows again with their values, if these were left out.
+// It does the same if they have lost precision among all groups.
 func (f *figure) addValues(ctx context.Context, env *service.Env) *protocol.Error {
-	if !f.query.CountsOnly || len(f.rows) == 0 {
+	isCoarse := func(r *report.Row) bool { return r.ExtraBits < f.query.ExtraBits }
+	if !f.isShort || !slices.ContainsFunc(f.rows, isCoarse) { // a row without values has no extra bits
 		return nil
 	}
 	f.query = f.query.CloneFor(nil) // a node that has not answered in time may still read the first query
@@ -80,9 +83,9 @@ func reportsOn(ctx context.Context, x *service.Exec, b *protocol.Reports) (*prot
 	for n, f := range figures {
 		f.query.Viewer = x.Caller.ID.Bytes()
 		if hasPages {
-			isSortedBy := n == slices.Index(b.Metrics, b.Sort)
 			f.query.MaxRows = report.MaxGroups
-			f.query.CountsOnly = b.Limit <= maxShortPage && !isSortedBy && report.Find(f.query.Metric).HasValues()
+			f.isShort = b.Limit <= maxShortPage && report.Find(f.query.Metric).HasValues()
+			f.query.CountsOnly = f.isShort && n != slices.Index(b.Metrics, b.Sort)
 		}
 		if bad := f.count(ctx, x.Env); bad != nil {
 			return nil, bad
@@ -92,11 +95,14 @@ func reportsOn(ctx context.Context, x *service.Exec, b *protocol.Reports) (*prot
 	if b.By != "" && b.Interval == "" {
 		groups := sortedGroups(b, figures, config)
 		ok.Total = len(groups)
-		ok.Groups = keepPage(b, groups, figures)
-	}
-	for _, f := range figures {
-		if bad := f.addValues(ctx, x.Env); bad != nil {
-			return nil, bad
+		keepPage(b, groups, figures)
+		for _, f := range figures {
+			if bad := f.addValues(ctx, x.Env); bad != nil {
+				return nil, bad
+			}
+		}
+		for _, g := range sortedGroups(b, figures, config) { // more precise values can have another order
+			ok.Groups = append(ok.Groups, g.ReportGroup)
 		}
 	}
 	rows := 0
@@ -221,22 +227,20 @@ func shownValue(r *report.Row, unit report.Unit) (float64, bool) {
 	case report.Share:
 		return float64(r.Count) / float64(max(r.Of, 1)), r.Of > 0
 	}
-	return float64(r.Median()), r.Count > 0
+	return float64(r.RankingMedian()), r.Count > 0
 }
 
-// keepPage returns the groups of the page, and removes the rows of other groups from the figures.
-func keepPage(b *protocol.Reports, groups []*rankedGroup, figures []*figure) (page []protocol.ReportGroup) {
+// keepPage removes the rows of groups that are not on the page from the figures.
+func keepPage(b *protocol.Reports, groups []*rankedGroup, figures []*figure) {
 	groups = groups[min(b.Offset, len(groups)):]
 	if b.Limit > 0 {
 		groups = groups[:min(b.Limit, len(groups))]
 	}
 	onPage := map[string]bool{}
 	for _, g := range groups {
-		page = append(page, g.ReportGroup)
 		onPage[g.Key] = true
 	}
 	for _, f := range figures {
 		f.rows = slices.DeleteFunc(f.rows, func(r *report.Row) bool { return !onPage[r.Key] })
 	}
-	return page
 }
