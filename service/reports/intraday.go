@@ -3,6 +3,7 @@ package reports
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"parley/engine/id"
@@ -103,6 +104,10 @@ func (d *pastDay) addForecast(ctx context.Context) {
 	past, _, err := d.demand(ctx, d.day(-7*planning.ForecastWeeks), d.now)
 	if err != nil {
 		d.ok.Partial = true
+		return
+	}
+	first := slices.IndexFunc(past, func(c planning.Count) bool { return c.Arrivals > 0 })
+	if first < 0 || d.now.Sub(past[first].From) < 24*time.Hour { // unseen times of the day would expect nothing
 		return
 	}
 	forecast := planning.NewForecast(past)

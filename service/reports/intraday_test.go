@@ -48,6 +48,10 @@ func TestIntradayComparesADayWithTheForecastBeforeIt(t *testing.T) {
 		if first.Arrivals != 15 || first.Expected != nil {
 			t.Errorf("the first day: %+v", first)
 		}
+		night := Do[protocol.IntradayOK](p.admin, "intraday", protocol.Intraday{Date: "1999-12-29"}).Intervals[2]
+		if night.Expected != nil {
+			t.Errorf("a time of day that has no history expects %+v", night.Expected)
+		}
 	})
 }
 
