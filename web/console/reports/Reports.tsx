@@ -51,14 +51,15 @@ export function Reports() {
     ofAgents
       ? saveStates(live, states!, choice, zone)
       : saveCsv(live, fileName(choice.metric, choice, inbox), csv(csvLines(report!, choice, attribute)));
+  const ofQueue = choice.queue ? `?${new URLSearchParams({ queue: choice.queue })}` : '';
   return (
     <>
       <div className="top">
         <h1 className="grow">{t('reports')}</h1>
-        <Link className="btn sm ghost" to="/reports/intraday">
+        <Link className="btn sm ghost" to={`/reports/intraday${ofQueue}`}>
           {t('intraday')}
         </Link>
-        <Link className="btn sm ghost" to="/reports/staffing">
+        <Link className="btn sm ghost" to={`/reports/staffing${ofQueue}`}>
           {t('staffing')}
         </Link>
         {overview ? (
