@@ -1,1 +1,0 @@
-import{fi as e}from"./first-qM7id4XT.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
