@@ -124,9 +124,7 @@ func (m *measuring) classify(priority int32, policy []byte) (changed bool) {
 func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 	switch b := body.Body.(type) {
 	case *conv.Event_Started:
-		m.Queue, m.Topic, m.Style, m.Ticket = b.Started.Queue, b.Started.Topic, b.Started.Style, b.Started.Kind == conv.Kind_KIND_TICKET
-		m.Inbox, m.Channel, m.Priority, m.Began = b.Started.Inbox, b.Started.Channel, b.Started.Priority, m.at
-		m.Arrivals = []*Measurement{m.add(Kind_STARTED, 0)}
+		m.started(b.Started)
 	case *conv.Event_PrioritySet:
 		return m.classify(b.PrioritySet.Priority, m.Policy)
 	case *conv.Event_KindSet:
@@ -145,15 +143,7 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		if b.Queued.Assigning {
 			return false // the wait ends in the queue in which it was; Assigned follows and names the new one
 		}
-		m.Queue = b.Queued.Queue
-		if o := b.Queued.Overflow; o != nil {
-			m.add(Kind_OVERFLOWED_OUT, 0).Queue = o.From
-			m.add(Kind_OVERFLOWED_IN, 0)
-		}
-		if m.Queued == 0 && !m.Answered {
-			m.Queued = m.at
-		}
-		m.ask()
+		m.queued(b.Queued)
 	case *conv.Event_Assigned:
 		if len(b.Assigned.R) == 0 {
 			return false // nobody has a resolved conversation
@@ -163,15 +153,7 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		if b.Posted.Note || !m.CountsMessage(by) {
 			return false
 		}
-		if by.IsProgram() {
-			m.add(Kind_PROGRAM_REPLIED, 0).Agent = by.ID.Bytes()
-			m.ProgramReplied = true
-			return true
-		}
-		if !m.hasWritten(by.ID) { // a rating counts for all agents who have written to the customer
-			m.Wrote = append(slices.Clip(m.Wrote), by.ID.Bytes())
-		}
-		m.respond(by.ID)
+		m.replied(by)
 	case *conv.Event_BotAssigned:
 		m.botAssigned(b.BotAssigned)
 	case *conv.Event_HandedOver:
@@ -198,29 +180,71 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		if !m.Ended {
 			return false // it was parked
 		}
-		if m.Bot == nil {
-			m.add(Kind_REOPENED, 0)
-		}
-		m.Ended, m.Began, m.Bot = false, m.at, nil
-		if b.Reopened.ByCustomer {
-			m.Responded, m.Asked = false, m.at
-		}
+		m.reopened(b.Reopened)
 	case *conv.Event_Rated:
-		if m.RatedAt == 0 {
-			m.RatedAt, m.RatedSeq = m.at, m.seq
-			if len(m.Wrote) == 0 {
-				m.RatedBot = m.Bot
-			}
-		}
-		r := m.add(Kind_RATED, int64(b.Rated.Score))
-		r.At, r.Seq, r.Wrote = m.RatedAt, m.RatedSeq, m.Wrote
-		if m.RatedBot != nil {
-			r.Kind, r.Agent, r.Wrote = Kind_BOT_RATED, m.RatedBot, nil
-		}
+		m.rated(b.Rated)
 	default:
 		return false
 	}
 	return true
+}
+
+func (m *measuring) started(b *conv.Started) {
+	m.Queue, m.Inbox, m.Channel = b.Queue, b.Inbox, b.Channel
+	m.Topic, m.Style, m.Priority = b.Topic, b.Style, b.Priority
+	m.Ticket = b.Kind == conv.Kind_KIND_TICKET
+	m.Began = m.at
+	m.Arrivals = []*Measurement{m.add(Kind_STARTED, 0)}
+}
+
+func (m *measuring) queued(b *conv.Queued) {
+	m.Queue = b.Queue
+	if b.Overflow != nil {
+		m.add(Kind_OVERFLOWED_OUT, 0).Queue = b.Overflow.From
+		m.add(Kind_OVERFLOWED_IN, 0)
+	}
+	if m.Queued == 0 && !m.Answered {
+		m.Queued = m.at
+	}
+	m.ask()
+}
+
+// replied measures a message of a program or an agent to the customer.
+func (m *measuring) replied(by event.Author) {
+	if by.IsProgram() {
+		m.add(Kind_PROGRAM_REPLIED, 0).Agent = by.ID.Bytes()
+		m.ProgramReplied = true
+		return
+	}
+	if !m.hasWritten(by.ID) { // a rating counts for all agents who have written to the customer
+		m.Wrote = append(slices.Clip(m.Wrote), by.ID.Bytes())
+	}
+	m.respond(by.ID)
+}
+
+func (m *measuring) reopened(b *conv.Reopened) {
+	if m.Bot == nil {
+		m.add(Kind_REOPENED, 0)
+	}
+	m.Ended, m.Began, m.Bot = false, m.at, nil
+	if b.ByCustomer {
+		m.Responded, m.Asked = false, m.at
+	}
+}
+
+// rated measures a rating. A later one has the time and the seq of the first, and so replaces it.
+func (m *measuring) rated(b *conv.Rated) {
+	if m.RatedAt == 0 {
+		m.RatedAt, m.RatedSeq = m.at, m.seq
+		if len(m.Wrote) == 0 {
+			m.RatedBot = m.Bot
+		}
+	}
+	r := m.add(Kind_RATED, int64(b.Score))
+	r.At, r.Seq, r.Wrote = m.RatedAt, m.RatedSeq, m.Wrote
+	if m.RatedBot != nil {
+		r.Kind, r.Agent, r.Wrote = Kind_BOT_RATED, m.RatedBot, nil
+	}
 }
 
 var targetKinds = map[conv.Target]Kind{
