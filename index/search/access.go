@@ -32,13 +32,22 @@ func (a *access) sees(scope string) bool {
 	return conversation.SeenBy(scopeView(scope), a.config, id.FromBytes(a.search.Viewer))
 }
 
+func (a *access) seesAll() bool {
+	viewer := a.config.Agent(id.FromBytes(a.search.Viewer))
+	return viewer != nil && !viewer.Deactivated && a.config.SeesAll(viewer)
+}
+
 func (a *access) covers(scope string) bool {
 	return !a.search.ByInbox() || a.search.Covers(scopeView(scope).Inbox)
 }
 
 // decide sets the lookups for an index that has the given scopes.
 func (a *access) decide(scopes []string) {
-	a.seen, a.inboxes = selectScopes(scopes, a.sees), selection{inverse: true}
+	everything := selection{inverse: true}
+	a.seen, a.inboxes = everything, everything
+	if !a.seesAll() { // a large centre has thousands of scopes
+		a.seen = selectScopes(scopes, a.sees)
+	}
 	if a.search.ByInbox() {
 		a.inboxes = selectScopes(scopes, a.covers)
 	}
