@@ -35,7 +35,7 @@ func (d *denseHistograms) observe(values []int64) {
 	}
 }
 
-// beginIfCheaper begins to use them if that pays after so many values.
+// beginIfCheaper begins to use the histograms if that pays after so many values.
 // They leave out the lowest and the highest hundredth of the sample, because an outlier would make them large.
 func (d *denseHistograms) beginIfCheaper(values, cells int, extra uint32) {
 	if len(d.sample) < sampleValues {
@@ -44,7 +44,11 @@ func (d *denseHistograms) beginIfCheaper(values, cells int, extra uint32) {
 	const outliers = sampleValues / 100
 	first := bucketOf(d.sample[outliers], extra)
 	stride := int(bucketOf(d.sample[sampleValues-1-outliers], extra)-first) + 1
-	if values*denseCountsPerValue >= cells*stride {
+	size := cells * stride
+	if size > 2*maxBuckets && extra > 0 { // the table will give up precision once they are filled
+		return
+	}
+	if values*denseCountsPerValue >= size {
 		d.extra, d.first, d.stride = extra, first, stride
 		d.grow(cells)
 	}
@@ -68,15 +72,15 @@ func (d *denseHistograms) add(b *batch, cells []cell) (buffered int) {
 	for n, verdict := range b.cells {
 		at, value := int(verdict+1)*int(hits[n]), values[n]
 		c := &cells[at]
-		bucket := bucketOf(value, extra) - first // wraps around below the first one
-		if bucket >= uint32(stride) {
+		offset := bucketOf(value, extra) - first // wraps around below the first bucket
+		if offset >= uint32(stride) {
 			c.values = append(c.values, value)
 			buffered++
 			continue
 		}
 		c.sum += value
 		c.longest = max(c.longest, value)
-		counts[at*stride+int(bucket)]++
+		counts[at*stride+int(offset)]++
 	}
 	return buffered
 }

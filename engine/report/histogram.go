@@ -34,6 +34,15 @@ func rangeOf(n, extra uint32) (low, width int64) {
 	return int64(n-shift<<sub) << shift, 1 << shift
 }
 
+// coarseBucket returns the bucket that contains a bucket of a precision that is not lower.
+func coarseBucket(n, from, to uint32) uint32 {
+	for extra := from; extra > to; extra-- {
+		exact := uint32(1) << ((subBits + extra) & 31) // so many buckets keep their width of 1
+		n = min(n, (n+exact)/2)
+	}
+	return n
+}
+
 // bucket is a Bucket without the weight of a message.
 type bucket struct {
 	n     uint32
@@ -135,8 +144,7 @@ func (t *Table) addHistogram(to *row, added []bucket, extra uint32) {
 		t.coarsen(extra)
 	}
 	for _, b := range added {
-		low, _ := rangeOf(b.n, extra)
-		t.counter.count(bucketOf(low, t.extraBits), b.count)
+		t.counter.count(coarseBucket(b.n, extra, t.extraBits), b.count)
 	}
 	t.setHistogram(to, t.counter.add(to.histogram, nil, t.extraBits))
 }
@@ -155,8 +163,7 @@ func (t *Table) coarsen(extra uint32) {
 func coarsened(histogram []bucket, from, to uint32) []bucket {
 	joined := histogram[:0]
 	for _, b := range histogram {
-		low, _ := rangeOf(b.n, from)
-		n, last := bucketOf(low, to), len(joined)-1
+		n, last := coarseBucket(b.n, from, to), len(joined)-1
 		if last >= 0 && joined[last].n == n {
 			joined[last].count += b.count
 		} else {

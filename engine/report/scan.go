@@ -19,8 +19,8 @@ type Shard interface {
 }
 
 // minBuffered is the number of values that a Scanner collects before it empties its cells into the table.
-// It collects more for large histograms, which are rewritten each time.
-const minBuffered = 1 << 14
+// It collects more for large histograms, which are rewritten each time, and bufferedPerCell more for each cell.
+const minBuffered, bufferedPerCell = 1 << 14, 48
 
 // Scanner counts blocks in a table, with the same result as Table.Add for each measurement.
 //
@@ -36,7 +36,7 @@ type Scanner struct {
 	// The cells have facts of one interval.
 	// A cell is at its verdict plus one, so dropped facts need no branch.
 	cells      []cell
-	facts      []factCounts // of each cell; apart from it, so that those of 5,000 agents stay in the processor's cache
+	facts      []factCounts // by cell; a slice of their own lets those of 5,000 agents stay in the processor's cache
 	interval   int
 	isCompared bool // the facts add to what the figure is compared with
 	buffered   int  // values in the cells
@@ -126,7 +126,7 @@ func (s *Scanner) count(b *batch) {
 	missing := len(s.selector.keys) + 1 - len(s.cells)
 	s.cells = append(s.cells, make([]cell, missing)...)
 	s.facts = append(s.facts, make([]factCounts, missing)...)
-	isFull := s.buffered >= minBuffered+2*s.table.buckets
+	isFull := s.buffered >= minBuffered+bufferedPerCell*len(s.cells)+2*s.table.buckets
 	if isFull || s.dense.isUsed() && !s.dense.grow(len(s.cells)) {
 		s.Flush()
 	}
