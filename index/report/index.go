@@ -39,7 +39,7 @@ type Options struct {
 const Name = "reports"
 
 // format numbers the keys and values of the store, and the rules by which events are measured. An index of another format is rebuilt.
-const format = 9
+const format = 10
 
 // fileBlockBytes is how much the store reads at once. With its default, each read costs a scan more than its bytes do.
 const fileBlockBytes = 24 << 10

@@ -75,7 +75,8 @@ func (s *Seeker) Seek(key []byte) (e Entry, err error) {
 	return e, errors.Join(s.it.Error(), s.view.spend(len(e.Value)))
 }
 
-// stepTo reports whether the next entry is the one that Seek wants. A step costs much less than a search in each level.
+// stepTo moves at most one entry on, and reports whether that is the one that Seek wants.
+// A step costs much less than a search in each level.
 func (s *Seeker) stepTo(key []byte) bool {
 	isBefore := func() bool { return bytes.Compare(s.it.Key(), key) < 0 }
 	return s.it.Valid() && isBefore() && s.it.Next() && !isBefore()
