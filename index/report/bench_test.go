@@ -89,7 +89,8 @@ func BenchmarkLargeCentre(b *testing.B) {
 		for _, metric := range metrics {
 			q := query(by, metric)
 			overview = append(overview, q)
-			if by != report.By_NOTHING && report.Find(metric).HasValues() { // only a page of groups gets values
+			isPaged := by == report.By_QUEUE || by == report.By_AGENT
+			if isPaged && report.Find(metric).HasValues() { // only a page of groups gets values
 				page := query(by, metric)
 				q.CountsOnly, page.Keys = true, firstKeys(b, x, q)
 				overview = append(overview, page)

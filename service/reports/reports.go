@@ -34,7 +34,8 @@ type figure struct {
 	query   *report.Query
 	rows    []*report.Row
 	partial bool
-	isShort bool // it has values, and the request is for a short page
+
+	valuesForPageOnly bool // the metric has values, and only those of a short page have to be precise
 }
 
 // count sets the rows.
@@ -52,19 +53,35 @@ func (f *figure) count(ctx context.Context, env *service.Env) *protocol.Error {
 	return nil
 }
 
-// addValues counts the groups of the rows again with their values, if these were left out.
-// It does the same if they have lost precision among all groups.
-func (f *figure) addValues(ctx context.Context, env *service.Env) *protocol.Error {
-	isCoarse := func(r *report.Row) bool { return r.ExtraBits < f.query.ExtraBits }
-	if !f.isShort || !slices.ContainsFunc(f.rows, isCoarse) { // a row without values has no extra bits
-		return nil
-	}
+// lacksValues reports whether the rows were counted without values, or have lost precision among all groups.
+func (f *figure) lacksValues() bool {
+	isCoarse := func(r *report.Row) bool { return r.Count > 0 && r.ExtraBits < f.query.ExtraBits }
+	return f.valuesForPageOnly && len(f.rows) > 0 && (f.query.CountsOnly || slices.ContainsFunc(f.rows, isCoarse))
+}
+
+// recountPage replaces the rows with those of a query for only their groups.
+func (f *figure) recountPage(ctx context.Context, env *service.Env) *protocol.Error {
 	f.query = f.query.CloneFor(nil) // a node that has not answered in time may still read the first query
 	f.query.CountsOnly = false
 	for _, r := range f.rows {
 		f.query.Keys = append(f.query.Keys, r.Key)
 	}
 	return f.count(ctx, env)
+}
+
+// fitsOnPage reports whether the configuration shows that a page has all groups.
+func fitsOnPage(by report.By, limit int, config *centre.Config) bool {
+	switch by {
+	case report.By_INBOX:
+		return len(config.Inboxes) <= limit
+	case report.By_QUEUE:
+		return len(config.Queues) <= limit
+	case report.By_TEAM:
+		return len(config.Teams) <= limit
+	case report.By_AGENT:
+		return len(config.Agents) <= limit
+	}
+	return false
 }
 
 // reportsOn returns several figures with the same groups and filters.
@@ -84,8 +101,9 @@ func reportsOn(ctx context.Context, x *service.Exec, b *protocol.Reports) (*prot
 		f.query.Viewer = x.Caller.ID.Bytes()
 		if hasPages {
 			f.query.MaxRows = report.MaxGroups
-			f.isShort = b.Limit <= maxShortPage && report.Find(f.query.Metric).HasValues()
-			f.query.CountsOnly = f.isShort && n != slices.Index(b.Metrics, b.Sort)
+			f.valuesForPageOnly = b.Limit <= maxShortPage && report.Find(f.query.Metric).HasValues()
+			isSortedBy := n == slices.Index(b.Metrics, b.Sort)
+			f.query.CountsOnly = f.valuesForPageOnly && !isSortedBy && !fitsOnPage(f.query.By, b.Limit, config)
 		}
 		if bad := f.count(ctx, x.Env); bad != nil {
 			return nil, bad
@@ -97,7 +115,10 @@ func reportsOn(ctx context.Context, x *service.Exec, b *protocol.Reports) (*prot
 		ok.Total = len(groups)
 		keepPage(b, groups, figures)
 		for _, f := range figures {
-			if bad := f.addValues(ctx, x.Env); bad != nil {
+			if !f.lacksValues() {
+				continue
+			}
+			if bad := f.recountPage(ctx, x.Env); bad != nil {
 				return nil, bad
 			}
 		}

@@ -1,15 +1,20 @@
 package reports_test
 
 import (
+	"context"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"parley/actors"
+	"parley/engine/event"
+	"parley/engine/report"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/backend"
 	. "parley/service/internal/servicetest"
 )
 
@@ -66,6 +71,22 @@ func TestSeveralReportsArePagedTogether(t *testing.T) {
 	})
 }
 
+// manyGroups counts with the precision that is left among thousands of groups, unless a query names its groups.
+type manyGroups struct{ backend.Backend }
+
+func (m manyGroups) Query(ctx context.Context, q actors.Query) []event.Message {
+	queryFor := q.For
+	q.For = func(shards []uint32) event.Message {
+		asked := queryFor(shards)
+		query, isReport := asked.(*report.Query)
+		if isReport && len(query.Keys) == 0 {
+			query.ExtraBits = 0
+		}
+		return asked
+	}
+	return m.Backend.Query(ctx, q)
+}
+
 // Only the groups of a short page get their durations, in a second query.
 func TestAShortPageHasTheDurationsOfALongOne(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
@@ -78,6 +99,7 @@ func TestAShortPageHasTheDurationsOfALongOne(t *testing.T) {
 			r.Pass(time.Duration(1+n) * time.Second)
 			Do[protocol.Empty](r.Visitor(byte(1+n)), "end", conv)
 		}
+		large := r.NewServices(manyGroups{r.Node})
 		for sort, first := range map[string]string{"": "c", "waiting": "a", "handling": "c"} {
 			q := protocol.Reports{
 				Metrics: []string{"waiting", "handling"}, By: "attribute", Attribute: "reason",
@@ -85,7 +107,7 @@ func TestAShortPageHasTheDurationsOfALongOne(t *testing.T) {
 			}
 			long := Do[protocol.ReportsOK](r.As(service.Supervisor), "reports", q)
 			q.Limit = 1
-			short := Do[protocol.ReportsOK](r.As(service.Supervisor), "reports", q)
+			short := Do[protocol.ReportsOK](r.As(service.Supervisor).At(large), "reports", q)
 			for n, all := range long.Reports {
 				want := slices.DeleteFunc(all.Rows, func(row protocol.ReportRow) bool { return row.Key != first })
 				if len(want) != 1 || short.Total != 3 || !reflect.DeepEqual(short.Reports[n].Rows, want) {
