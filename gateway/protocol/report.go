@@ -85,7 +85,7 @@ type ReportGroup struct {
 type ReportConversation struct {
 	Conv   string `json:"conv" class:"plain"`
 	Number uint64 `json:"number"`
-	Name   string `json:"name" class:"mixed" doc:"of the customer; empty if anonymous"`
+	Name   string `json:"name" class:"mixed" doc:"of the customer; empty if anonymous, or without conversation.read"`
 	Inbox  string `json:"inbox" class:"plain" required:"false"`
 	At     int64  `json:"at" doc:"when it was counted"`
 	TookMS int64  `json:"took_ms,omitempty" doc:"of a duration; the wait of a chat that missed the service level"`
@@ -94,7 +94,7 @@ type ReportConversation struct {
 	Abandoned bool  `json:"abandoned,omitempty" doc:"it missed the service level because it ended without an agent"`
 
 	Score   string `json:"score,omitempty" class:"plain" enum:"bad,fine,good" doc:"its present rating"`
-	Comment string `json:"comment,omitempty" class:"plain" doc:"of the rating, shortened to 200 characters"`
+	Comment string `json:"comment,omitempty" class:"plain" doc:"of the rating, shortened to 200 characters; left out without conversation.read"`
 }
 
 // ReportDefinition says what the rows count.

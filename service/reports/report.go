@@ -65,9 +65,11 @@ func reportOn(ctx context.Context, x *service.Exec, b *protocol.Report) (*protoc
 		if v, err := x.View(ctx, conv); err == nil && v.DeletedAt == 0 {
 			one := protocol.ReportConversation{
 				Conv: id.Format(id.Conversation, conv), Number: v.Number,
-				Name:  conversation.Customer(v).Name,
 				Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), At: c.At, Abandoned: c.Abandoned,
-				Score: wire.Score(v.Score), Comment: conversation.Shorten(v.Comment),
+				Score: wire.Score(v.Score),
+			}
+			if x.Caller.Can(service.ConversationRead) {
+				one.Name, one.Comment = conversation.Customer(v).Name, conversation.Shorten(v.Comment)
 			}
 			if report.Find(b.Metric).Unit == report.Messages {
 				one.Messages = c.Value

@@ -236,6 +236,29 @@ func TestReportNamesConversationsInPages(t *testing.T) {
 	})
 }
 
+func TestAReportHasTheWordsOfCustomersOnlyForThoseWhoReadConversations(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		customer := r.Visitor(1)
+		of := protocol.OfConv{Conv: Do[protocol.StartOK](customer, "start", protocol.Start{Text: "Hi", Name: "Ida"}).Conv}
+		r.Node.Connect(gatewaytest.Ana)
+		Do[protocol.Empty](r.As(service.Agent), "pick", of)
+		Do[protocol.SendOK](r.As(service.Agent), "send", protocol.Send{Conv: of.Conv, Text: "Hello."})
+		Do[protocol.Empty](customer, "end", of)
+		Do[protocol.Empty](customer, "rate", protocol.Rate{Conv: of.Conv, Score: "bad", Comment: "Slow"})
+		q := protocol.Report{Metric: "volume", Until: time.Now().Add(time.Hour).UnixMilli(), Conversations: 1}
+		for want, permissions := range map[string][]string{
+			"bad Ida Slow": {"report.read", "conversation.read"},
+			"bad  ":        {"report.read"},
+		} {
+			_, program := r.Program(protocol.CreateAPIKey{Name: want, Role: "supervisor", Permissions: permissions})
+			one := Do[protocol.ReportOK](program, "report", q).Conversations[0]
+			if got := one.Score + " " + one.Name + " " + one.Comment; got != want {
+				t.Errorf("%v: %q, want %q", permissions, got, want)
+			}
+		}
+	})
+}
+
 func TestReportsCountProgramsApart(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		key, bot := r.Program(protocol.CreateAPIKey{Name: "Order desk", Role: "supervisor"})

@@ -9465,7 +9465,7 @@ export interface components {
              * @description chats that began to wait for an agent
              */
             arrivals: number;
-            /** @description forecast from the four weeks before the day; left out if they have no chats */
+            /** @description forecast from the four weeks before the day; left out if their chats do not cover this time of day */
             expected?: components["schemas"]["ExpectedArrivals"];
             /** Format: int64 */
             from: number;
@@ -12489,7 +12489,7 @@ export interface components {
              * @description when it was counted
              */
             at: number;
-            /** @description of the rating, shortened to 200 characters */
+            /** @description of the rating, shortened to 200 characters; left out without conversation.read */
             comment?: string;
             conv: string;
             inbox?: string;
@@ -12498,7 +12498,7 @@ export interface components {
              * @description of the figure messages
              */
             messages?: number;
-            /** @description of the customer; empty if anonymous */
+            /** @description of the customer; empty if anonymous, or without conversation.read */
             name: string;
             /** Format: int64 */
             number: number;
