@@ -71,6 +71,11 @@ func (f *Forecast) Arrivals(from time.Time) float64 {
 	return f.model[from.Weekday()][intervalOfDay(from)]
 }
 
+// Covers reports whether the history has this time of day. It lacks those before its first arrival on its only day.
+func (f *Forecast) Covers(from time.Time) bool {
+	return slices.ContainsFunc(f.used, func(d pastDay) bool { return d.seen[intervalOfDay(from)] > 0 })
+}
+
 // Range returns the counts between which about 80 % of the intervals with these expected arrivals lie, both included. The counts have a
 // negative binomial distribution: they are Poisson arrivals at a rate that is itself uncertain.
 func (f *Forecast) Range(expected float64) (low, high int) {

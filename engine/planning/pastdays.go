@@ -74,7 +74,8 @@ func withoutGaps(days []pastDay) (kept []pastDay) {
 		return nil
 	}
 	slices.Sort(totals)
-	inUse := func(d pastDay) bool { return d.total() > totals[(len(totals)-1)*3/4]/20 }
+	upperQuartile := totals[(len(totals)*3-1)/4] // by the nearest rank, so of two days the busier one
+	inUse := func(d pastDay) bool { return d.total() > upperQuartile/20 }
 	days = days[slices.IndexFunc(days, inUse):]
 	days[0].trim(slices.All)
 	for n := 0; n < len(days); {

@@ -20,7 +20,7 @@ type IntradayOK struct {
 type IntradayInterval struct {
 	From     int64             `json:"from"`
 	Arrivals uint64            `json:"arrivals" doc:"chats that began to wait for an agent"`
-	Expected *ExpectedArrivals `json:"expected,omitempty" doc:"forecast from the four weeks before the day; left out if they have no chats"`
+	Expected *ExpectedArrivals `json:"expected,omitempty" doc:"forecast from the four weeks before the day; left out if their chats do not cover this time of day"`
 	Agents   float64           `json:"agents" doc:"mean number of the present members who accepted chats or had one"`
 	Handled  uint64            `json:"handled" doc:"how often an agent's work on a chat ended"`
 	HandleMS int64             `json:"handle_ms" doc:"mean time of that work"`

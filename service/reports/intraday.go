@@ -3,7 +3,6 @@ package reports
 import (
 	"cmp"
 	"context"
-	"slices"
 	"time"
 
 	"parley/engine/id"
@@ -106,10 +105,6 @@ func (d *pastDay) addForecast(ctx context.Context) {
 		d.ok.Partial = true
 		return
 	}
-	first := slices.IndexFunc(past, func(c planning.Count) bool { return c.Arrivals > 0 })
-	if first < 0 || d.now.Sub(past[first].From) < 24*time.Hour { // unseen times of the day would expect nothing
-		return
-	}
 	forecast := planning.NewForecast(past)
 	if forecast == nil {
 		return
@@ -118,6 +113,9 @@ func (d *pastDay) addForecast(ctx context.Context) {
 		expected := &protocol.ExpectedArrivals{}
 		from := time.UnixMilli(d.bounds[n]).In(d.now.Location())
 		if d.isOpen(from) {
+			if !forecast.Covers(from) {
+				continue
+			}
 			expected.Mean = hundredths(forecast.Arrivals(from))
 			expected.Low, expected.High = forecast.Range(expected.Mean)
 		}

@@ -48,9 +48,18 @@ func TestIntradayComparesADayWithTheForecastBeforeIt(t *testing.T) {
 		if first.Arrivals != 15 || first.Expected != nil {
 			t.Errorf("the first day: %+v", first)
 		}
-		night := Do[protocol.IntradayOK](p.admin, "intraday", protocol.Intraday{Date: "1999-12-29"}).Intervals[2]
-		if night.Expected != nil {
-			t.Errorf("a time of day that has no history expects %+v", night.Expected)
+	})
+}
+
+func TestIntradayForecastsOnlyTheTimesOfDayThatHaveAHistory(t *testing.T) {
+	runPlanner(t, func(t *testing.T, p *planner) {
+		p.answered(5, 1) // a trial
+		p.answered(2, 40)
+		p.Pass(time.Second)
+		day := Do[protocol.IntradayOK](p.admin, "intraday", protocol.Intraday{Date: "1999-12-31"})
+		night, morning := day.Intervals[2].Expected, day.Intervals[20].Expected
+		if night != nil || morning == nil || morning.Mean != 40 {
+			t.Errorf("the night expects %+v, and the morning %+v", night, morning)
 		}
 	})
 }

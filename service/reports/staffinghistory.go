@@ -111,14 +111,16 @@ func (h *queueHistory) demand(ctx context.Context, since, until time.Time) (chat
 	}
 	queueZone := zone.OrUTC(cmp.Or(h.settings.GetHours().GetZone(), h.now.Location().String()))
 	onHoliday := func(c planning.Count) bool { return holidays[c.From.In(queueZone).Format(time.DateOnly)] }
-	chats = slices.DeleteFunc(withoutPresent(chats, until), func(c planning.Count) bool { return onHoliday(c) || !h.isOpen(c.From) })
+	isClosed := func(c planning.Count) bool { return onHoliday(c) || !h.isOpen(c.From) }
+	chats = slices.DeleteFunc(withoutPresent(chats, until), isClosed)
 	return chats, slices.DeleteFunc(withoutPresent(tickets, until), onHoliday), nil
 }
 
 // withoutPresent removes the last interval if it is not over, unless no other one has arrivals.
 func withoutPresent(past []planning.Count, now time.Time) []planning.Count {
 	over, last := past[:len(past)-1], past[len(past)-1]
-	if last.From.Add(planning.Interval).After(now) && slices.ContainsFunc(over, func(c planning.Count) bool { return c.Arrivals > 0 }) {
+	hasArrivals := func(c planning.Count) bool { return c.Arrivals > 0 }
+	if last.From.Add(planning.Interval).After(now) && slices.ContainsFunc(over, hasArrivals) {
 		return over
 	}
 	return past
@@ -164,7 +166,9 @@ func (h *queueHistory) pastConcurrency(ctx context.Context, until time.Time) (fl
 		all, partial := handling(&report.Query{Agent: agent.Bytes(), Conversations: sampledChats, By: report.By_STYLE})
 		tickets := &report.Answer{}
 		if !partial && slices.ContainsFunc(all.Rows, func(r *report.Row) bool { return r.Key == ticketKey }) {
-			tickets, partial = handling(&report.Query{Agent: agent.Bytes(), Conversations: sampledChats, By: report.By_STYLE, Key: new(ticketKey)})
+			tickets, partial = handling(&report.Query{
+				Agent: agent.Bytes(), Conversations: sampledChats, By: report.By_STYLE, Key: new(ticketKey),
+			})
 		}
 		if partial {
 			return 0, errPartial()
