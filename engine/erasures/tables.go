@@ -3,6 +3,7 @@ package erasures
 import (
 	"bytes"
 	"slices"
+	"strings"
 
 	"parley/engine/entity"
 	"parley/engine/msg/era"
@@ -24,10 +25,20 @@ type TablesCopy struct {
 }
 
 // sameDestination matches by id too, because each host has its own path for a shared folder.
+// The same id in a bucket, or in another folder of the same host, is that of a copy.
 func sameDestination(t *era.Tables) func(*era.Tables) bool {
 	return func(other *era.Tables) bool {
-		return other.Path == t.Path || len(t.Id) > 0 && bytes.Equal(other.Id, t.Id)
+		hasSameID := len(t.Id) > 0 && bytes.Equal(other.Id, t.Id)
+		return other.Path == t.Path || hasSameID && areFoldersOfTwoHosts(t.Path, other.Path)
 	}
+}
+
+// areFoldersOfTwoHosts takes paths of the form HOST:FOLDER or s3://BUCKET/PREFIX.
+func areFoldersOfTwoHosts(a, b string) bool {
+	const bucket = "s3://"
+	hostA, _, _ := strings.Cut(a, ":")
+	hostB, _, _ := strings.Cut(b, ":")
+	return hostA != hostB && !strings.HasPrefix(a, bucket) && !strings.HasPrefix(b, bucket)
 }
 
 func (s *State) tablesWritten(t *era.Tables, env *entity.Env) (entity.Outcome, error) {

@@ -48,3 +48,15 @@ func TestReceiptsFollowTheRunsOfTables(t *testing.T) {
 		t.Errorf("removing it again: %v", err)
 	}
 }
+
+func TestACopyOfTablesDoesNotReplaceItsOriginal(t *testing.T) {
+	r := newRegister(t)
+	for _, path := range []string{"a:/tables", "a:/copy", "s3://copy", "s3://second"} {
+		r.tables(&era.Tables{Id: stage.ID(1).Bytes(), Path: path})
+	}
+	redacted := r.erase(1)
+	receipt := erasures.ReceiptOf(r.head(), redacted.Body.(*era.Event).GetRedacted(), &redacted)
+	if len(receipt.Tables) != 4 {
+		t.Errorf("the receipt names %v", receipt.Tables)
+	}
+}

@@ -192,8 +192,8 @@ func atLeast(n int, all rows) rows {
 	}
 }
 
-// sorted has an error for a row that is not in the order of the first column, as after a spreadsheet has sorted a file.
-func sorted(all rows) rows {
+// checkSorted yields an error for a row that is not in the order of the first column, as after a spreadsheet has sorted a file.
+func checkSorted(all rows) rows {
 	return func(yield func(row, error) bool) {
 		previous := ""
 		for one, err := range all {
@@ -239,7 +239,7 @@ func merged[T any](old rows, spooled entries, rowsOf func(*T) []row) rows {
 			next, failure, more = pull()
 			return !slices.ContainsFunc(rowsOf(&object), func(one row) bool { return !yield(one, nil) })
 		}
-		for one, err := range sorted(old) {
+		for one, err := range checkSorted(old) {
 			if err != nil {
 				yield(nil, fmt.Errorf("%w: %w", errStale, err))
 				return

@@ -16,6 +16,8 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
+	"parley/engine/msg/cfg"
+	"parley/engine/org"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/randtest"
@@ -290,6 +292,20 @@ func TestFilesOfOthersAreLeftAlone(t *testing.T) {
 		if !r.to.contains("mine") {
 			r.t.Error("a file of the analyst was removed")
 		}
+	})
+}
+
+func TestAPausedCopyLeavesTheTablesOfItsOriginalAlone(t *testing.T) {
+	withRig(t, "csv", func(r *rig) {
+		r.write()
+		pause := &cfg.Command{Body: &cfg.Command_Pause{Pause: &cfg.Pause{BackupAt: 1}}}
+		r.node.Do(event.Author{Kind: event.Actor_OPERATOR}, org.Self, pause)
+		r.pass(time.Second)
+		if _, err := Write(r.t.Context(), r.options); !errors.Is(err, ErrOtherCentre) {
+			r.t.Errorf("into the tables of the original: %v", err)
+		}
+		r.to.files = map[string][]byte{}
+		r.write()
 	})
 }
 

@@ -67,7 +67,7 @@ func TablesPage(
 	if done || b.After == "" {
 		config := x.Backend.Config()
 		page.Centre = wire.TableCentre(config, export.Personal)
-		page.Centre.ID = x.Backend.Derive("tables centre", nil).String()
+		page.Centre.ID = tablesOwner(x)
 		page.Centre.Zone, page.Centre.Now = zone.OrUTC(config.Settings.GetZone()).String(), now
 	}
 	switch {
@@ -80,6 +80,15 @@ func TablesPage(
 		page.Next = signCursor(x, tablesCursorPurpose, data)
 	}
 	return page, nil
+}
+
+// tablesOwner identifies the centre in a destination. A paused copy counts as another centre, because it would
+// bring back into the tables of its original what that has erased since the backup.
+func tablesOwner(x *service.Exec) string {
+	if x.Backend.Config().Paused() {
+		return x.Backend.Derive("tables of a paused copy", nil).String()
+	}
+	return x.Backend.Derive("tables centre", nil).String()
 }
 
 func readTablesRequest(x *service.Exec, b *protocol.ExportTables, now int64) (*facts.Export, *protocol.Error) {
