@@ -63,7 +63,11 @@ func (c *recountCmd) Run(_ context.Context, s streams) error {
 }
 
 func (c *recountCmd) query() recount.Query {
-	return recount.Query{Metric: c.Metric, By: c.By, Attribute: c.Attribute, Since: c.Since, Until: c.Until, Interval: c.Interval, Within: c.Within, Short: c.Short, BusinessHours: c.Business}
+	return recount.Query{
+		Metric: c.Metric, By: c.By, Attribute: c.Attribute,
+		Since: c.Since, Until: c.Until, Interval: c.Interval,
+		Within: c.Within, Short: c.Short, BusinessHours: c.Business,
+	}
 }
 
 // asUsageError turns the error of an invalid query into one of the command line.
