@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"parley/actors"
@@ -387,6 +388,17 @@ func TestAHistoryOfManyPages(t *testing.T) {
 		rowsOf := func(table string) int { return strings.Count(r.values(table, columnOf("day", date)), "[") }
 		if rowsOf("conversations") != 2*conversations || rowsOf("parts") != 2*conversations || rowsOf("states") != states {
 			r.t.Errorf("%d conversations, %d parts and %d states", rowsOf("conversations"), rowsOf("parts"), rowsOf("states"))
+		}
+	})
+}
+
+func TestTablesNeedClusterVersion6(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t, "csv", gatewaytest.Options{ClusterVersion: 5})
+		_, err := Write(t.Context(), r.options)
+		refusal, isRefusal := errors.AsType[*protocol.Error](err)
+		if !isRefusal || refusal.Code != "cluster_version" || len(r.to.written) > 0 {
+			t.Errorf("%v, and %v were written", err, r.to.written)
 		}
 	})
 }

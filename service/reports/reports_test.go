@@ -138,3 +138,27 @@ func TestSeveralReportsRefuseWhatMakesNoSense(t *testing.T) {
 		}
 	})
 }
+
+// A node of 0.4.0 would ignore an attribute and the groups of a page.
+func TestAtClusterVersion5ReportsHavePagesAndNoAttributes(t *testing.T) {
+	RunWith(t, gatewaytest.Options{Lists: true, ClusterVersion: 5}, func(t *testing.T, r *Centre) {
+		putAttribute(r, protocol.Attribute{Key: "reason", Type: "choice", Choices: []string{"a"}})
+		startWith(r, 1, protocol.Values{"reason": "a"})
+		boss, until := r.As(service.Supervisor), time.Now().Add(time.Hour).UnixMilli()
+		for _, q := range []protocol.Reports{
+			{Metrics: []string{"volume"}, By: "attribute", Attribute: "reason"},
+			{Metrics: []string{"volume"}, Attributes: map[string][]string{"reason": {"a"}}},
+			{Metrics: []string{"volume", "repeat_contacts"}},
+		} {
+			q.Until = until
+			if got := boss.Call("reports", q); got.Code() != "cluster_version" {
+				t.Errorf("%+v: %s", q, got.Body)
+			}
+		}
+		q := protocol.Reports{Metrics: []string{"volume", "waiting"}, By: "queue", Limit: 1, Until: until}
+		page := Do[protocol.ReportsOK](boss, "reports", q)
+		if page.Total != 1 || page.Reports[0].Rows[0].Count != 1 {
+			t.Errorf("a page of queues: %+v", page)
+		}
+	})
+}
