@@ -3,6 +3,7 @@ package report
 import (
 	"bytes"
 	"cmp"
+	"maps"
 	"slices"
 	"sort"
 	"time"
@@ -191,6 +192,9 @@ func hourKey(hour uint32) string { return string([]byte{'0' + byte(hour/10), '0'
 
 // styles are the groups of a report by style.
 var styles = map[centre.Style]string{centre.Style_LIVE: "live", centre.Style_LIVE_RETURN: "live_return", centre.Style_MESSAGING: "messaging"}
+
+// ChatStyles returns the groups of a report by style, without that of tickets. The empty one has chats without a style.
+func ChatStyles() []string { return append(slices.Sorted(maps.Values(styles)), "") }
 
 // priorities are the groups of a report by priority, beside normal.
 var priorities = map[int32]string{1: "urgent", 2: "high", 4: "low"}

@@ -163,29 +163,21 @@ func (h *queueHistory) pastConcurrency(ctx context.Context, until time.Time) (fl
 	var mean float64
 	for key, share := range sampleAgents(agents.Rows) {
 		agent, _ := id.Parse(id.Agent, key)
-		all, partial := handling(&report.Query{Agent: agent.Bytes(), Conversations: sampledChats, By: report.By_STYLE})
-		tickets := &report.Answer{}
-		if !partial && slices.ContainsFunc(all.Rows, func(r *report.Row) bool { return r.Key == ticketKey }) {
-			tickets, partial = handling(&report.Query{
-				Agent: agent.Bytes(), Conversations: sampledChats, By: report.By_STYLE, Key: new(ticketKey),
-			})
-		}
+		chats, partial := handling(&report.Query{
+			Agent: agent.Bytes(), Conversations: sampledChats, By: report.By_STYLE, Keys: report.ChatStyles(),
+		})
 		if partial {
 			return 0, errPartial()
 		}
 		steps := map[int64]float64{} // by which the agent's chats change at a time
-		for _, c := range all.Conversations {
+		for _, c := range chats.Conversations {
 			steps[c.At-c.Value]++
 			steps[c.At]--
-		}
-		for _, c := range tickets.Conversations {
-			steps[c.At-c.Value]--
-			steps[c.At]++
 		}
 		var chatTime, weighted, held float64
 		var last int64
 		for _, at := range slices.Sorted(maps.Keys(steps)) {
-			spent := max(held, 0) * float64(at-last)
+			spent := held * float64(at-last)
 			chatTime, weighted, held, last = chatTime+spent, weighted+spent*held, held+steps[at], at
 		}
 		mean += share * max(1, weighted/max(chatTime, 1))
