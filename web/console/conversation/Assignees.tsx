@@ -1,5 +1,6 @@
 import type { Named, Refusal, Row } from '@parley/client';
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { compareNames } from '../format/names';
 import { t as main } from '../i18n';
 import { asRead } from '../lists/bulk/bulk';
 import { mine, owns, parked, resolved } from '../lists/groups';
@@ -201,7 +202,7 @@ function Everybody({
   const away = (view: AgentView | undefined) => present && view && absence(view);
   const list = candidates
     .filter((a) => a.id === holder || away(then.current?.get(a.id)) !== 'offline')
-    .sort((a, b) => place(a) - place(b) || a.name.localeCompare(b.name));
+    .sort((a, b) => place(a) - place(b) || compareNames(a.name, b.name));
   const box = useRef<HTMLDivElement>(null);
   const known = agents !== null;
   const complete = candidates.every(hasState);

@@ -2,6 +2,7 @@ import type { Named, Refusal, Row } from '@parley/client';
 import { type KeyboardEvent, type ReactNode, Suspense, useRef, useState } from 'react';
 import { composes } from '../../kit/composition';
 import { SummaryButton, useAssisted } from '../assistant/lazyAssistant';
+import { compareNames } from '../format/names';
 import { fold } from '../format/text';
 import { ANYWAY, asRead } from '../lists/bulk/bulk';
 import { asked, questionWords } from '../lists/groups';
@@ -65,7 +66,7 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
   const then = useRef(agents);
   then.current ??= agents;
   const people = others.toSorted(
-    (a, b) => away(then.current?.get(a.id)) - away(then.current?.get(b.id)) || a.name.localeCompare(b.name),
+    (a, b) => away(then.current?.get(a.id)) - away(then.current?.get(b.id)) || compareNames(a.name, b.name),
   );
   const queues = invites ? [] : found(active.filter((q) => q.id !== row.queue.id));
   const choose = (target: Target) => (setChosen(target), setError(null));

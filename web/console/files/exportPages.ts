@@ -1,3 +1,5 @@
+import { compareNames } from '../format/names';
+
 export type Cells = (string | number)[];
 
 /** One page of a list. */
@@ -39,6 +41,5 @@ export async function readPages(
 /** Returns the rows sorted by a column, and otherwise in their order. */
 export function grouped(rows: Cells[], by: number | undefined): Cells[] {
   if (by === undefined) return rows;
-  const { compare } = new Intl.Collator();
-  return rows.toSorted((a, b) => compare(String(a[by]), String(b[by])));
+  return rows.toSorted((a, b) => compareNames(String(a[by]), String(b[by])));
 }

@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { Link, Navigate, useNavigate, useParams } from 'react-router';
+import { sortedByName } from '../format/names';
 import { address } from '../root';
 import { errorText } from '../session/errorText';
 import type { Result } from '../session/subscriptions';
@@ -47,7 +48,7 @@ export function IntegrationsPage<T extends Entry, L>(props: Props<T, L>) {
   const { value: list, error, refresh } = props.subscription;
   const [created, setCreated] = useState<(Secrets & { id: string }) | null>(null);
   const [deletedId, setDeletedId] = useState('');
-  const entries = list === undefined ? undefined : props.entries(list);
+  const entries = list === undefined ? undefined : sortedByName(props.entries(list));
   const entry = entries?.find((one) => one.id === id);
   const home = [settingsText('settings'), '/settings'] as const;
   const fault = error && (

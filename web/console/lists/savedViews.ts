@@ -1,10 +1,14 @@
+import type { AnswerOf } from '@parley/client';
+import { sortedByName } from '../format/names';
 import type { Live } from '../session/live';
 import type { SavedView } from '../session/store';
 import { OF_LIST } from './buckets';
 
+const inOrder = (saved: AnswerOf<'views'>) => ({ ...saved, views: sortedByName(saved.views) });
+
 /** Loads the views and the columns, for a page that needs a change before the subscription brings it. */
 export async function readViews(live: Pick<Live, 'connection' | 'store'>): Promise<void> {
-  live.store.set({ saved: await live.connection.call('views', {}) });
+  live.store.set({ saved: inOrder(await live.connection.call('views', {})) });
 }
 
 /**
@@ -17,7 +21,7 @@ export function nameTaken(views: readonly SavedView[], name: string, self: strin
 
 /** Keeps the views and the columns current until the returned function is called. */
 export function followViews({ subscriptions, store }: Pick<Live, 'subscriptions' | 'store'>): () => void {
-  return subscriptions.subscribe('views', {}, ({ value }) => value && store.set({ saved: value })).close;
+  return subscriptions.subscribe('views', {}, ({ value }) => value && store.set({ saved: inOrder(value) })).close;
 }
 
 /** What a view keeps of an address, with the columns that the list has. */

@@ -1,6 +1,7 @@
 import type { AnswerOf, BodyOf } from '@parley/client';
 import { useEffect, useId, useState } from 'react';
 import { clock } from '../format/clock';
+import { sortedByName } from '../format/names';
 import { percent } from '../format/units';
 import { number } from '../i18n';
 import { useLive, useZone } from '../session/context';
@@ -144,7 +145,7 @@ function Comparison({ result, queue = '' }: { result: Result; queue: string | un
         onChange={(e) => choose(e.target.value)}
       >
         <option value="">{t('replayedAll')}</option>
-        {result.queues.map((q) => (
+        {sortedByName(result.queues).map((q) => (
           <option key={q.queue} value={q.queue} dir="auto">
             {q.name}
           </option>

@@ -1,4 +1,4 @@
-import { tag } from '../i18n';
+import { compareNames } from '../format/names';
 
 /** The order of a table. In the address it is the id of a column, with a minus in front if it is descending. */
 export interface Sort {
@@ -30,10 +30,9 @@ export function sorted<T>(
   { descending }: Sort,
   valueOf: (row: T) => string | number | undefined,
 ): T[] {
-  const names = new Intl.Collator(tag(), { numeric: true });
   return rows.toSorted((x, y) => {
     const [a, b] = [valueOf(x), valueOf(y)];
     if (a === undefined || b === undefined) return Number(a === undefined) - Number(b === undefined);
-    return (descending ? -1 : 1) * (typeof a === 'string' ? names.compare(a, String(b)) : a - Number(b));
+    return (descending ? -1 : 1) * (typeof a === 'string' ? compareNames(a, String(b)) : a - Number(b));
   });
 }

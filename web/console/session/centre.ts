@@ -1,4 +1,5 @@
 import type { AnswerOf, Centre, Named, Row } from '@parley/client';
+import { compareNames, sortedByName } from '../format/names';
 import type { Attribute, Config, Label } from '../settings/model/config';
 
 export type ConsoleConfig = NonNullable<AnswerOf<'short_config'>['config']>;
@@ -48,7 +49,7 @@ export function namesOf(
   config: ConsoleConfig,
   known: readonly Colleague[],
 ): { centre: Centre; former: Named[]; properties: Properties } {
-  const { centre, labels, attributes, required, skills, panels, unserved = [] } = config;
+  const { centre, labels = [], attributes = [], required, skills = [], panels, inboxes, unserved = [] } = config;
   const active = known.filter((a) => !a.deactivated);
   const members: Record<string, string[]> = {};
   for (const { id } of centre.queues) if (!unserved.includes(id)) members[id] = [];
@@ -63,14 +64,18 @@ export function namesOf(
       supervised: config.supervised_teams?.includes(id) === true,
       members: inTeam[id] ?? [],
     }))
-    .sort((a, b) => Number(b.supervised) - Number(a.supervised) || a.name.localeCompare(b.name));
+    .sort((a, b) => Number(b.supervised) - Number(a.supervised) || compareNames(a.name, b.name));
   const partial = config.more_agents === true;
   return {
-    centre: { ...centre, agents: active.map(({ id, name, role }) => ({ id, name, role })) },
+    centre: {
+      ...centre,
+      queues: sortedByName(centre.queues),
+      agents: active.map(({ id, name, role }) => ({ id, name, role })),
+    },
     former: known.filter((a) => a.deactivated).map(({ id, name }) => ({ id, name })),
     properties: {
-      labels,
-      attributes,
+      labels: sortedByName(labels),
+      attributes: sortedByName(attributes),
       required,
       partial,
       members,
@@ -78,9 +83,9 @@ export function namesOf(
       cannotReply: active.filter((a) => a.cannot_reply).map((a) => a.id),
       teams,
       archived: config.archived,
-      skills,
-      panels,
-      inboxes: config.inboxes,
+      skills: skills.toSorted(compareNames),
+      panels: panels && sortedByName(panels),
+      inboxes: inboxes && sortedByName(inboxes),
       botInboxes: config.bot_inboxes ?? [],
       aliases: Object.fromEntries(known.map((a) => [a.id, a.public_name])),
     },

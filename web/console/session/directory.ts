@@ -1,4 +1,5 @@
 import type { BodyOf, Connection, Named } from '@parley/client';
+import { sortedByName } from '../format/names';
 import { type Colleague, type ConsoleConfig, namesOf } from './centre';
 import { RefCounts } from './refCounts';
 import type { Store } from './store';
@@ -92,10 +93,7 @@ export class Directory {
     for (const old of unused.slice(0, -UNUSED_MOST)) this.#answers.delete(old);
     if (!this.#config) return;
     const known = new Map([...this.#answers.values()].flatMap((answer) => answer.agents).map((a) => [a.id, a]));
-    const names = namesOf(
-      this.#config,
-      [...known.values()].sort((a, b) => a.name.localeCompare(b.name)),
-    );
+    const names = namesOf(this.#config, sortedByName([...known.values()]));
     const { centre, former, properties } = this.#store.state;
     if (JSON.stringify(names) !== JSON.stringify({ centre, former, properties })) this.#store.set(names);
   }

@@ -632,3 +632,12 @@ test('whatever the order of events, rows and answers, the row is as the server h
     expect([seed, live.store.state.rows.get('cnv_1')]).toMatchObject([seed, { seq: log.length - 1, ...log.at(-1) }]);
   }
 });
+
+test('queues are in the order of their names, also one that comes later', async () => {
+  const peer = await world.connect();
+  const queues = (...names: string[]) => names.map((name) => ({ id: name, name }));
+  peer.say({ ev: 'queues', body: { all: true, queues: queues('Queue 1', 'Queue 10', 'Queue 2') } });
+  peer.say({ ev: 'queues', body: { queues: queues('Queue 3') } });
+  await settle();
+  expect(live.store.state.queues!.map((q) => q.name)).toEqual(['Queue 1', 'Queue 2', 'Queue 3', 'Queue 10']);
+});

@@ -30,6 +30,7 @@ import { Trays } from '../conversation/composer/trays';
 import { firstName } from '../conversation/firstName';
 import { mentionPath, toldOf } from '../conversation/mentions';
 import { conversationLabel } from '../conversation/rows';
+import { sortedByName } from '../format/names';
 import { t } from '../i18n';
 import { Keymap } from '../keyboard/keymap';
 import { DoneToday } from '../lists/doneToday';
@@ -587,7 +588,8 @@ export class Live {
   /** all: they replace the queues sent earlier. */
   #queues(changed: QueueView[], all: boolean): void {
     const before = all ? [] : (this.store.state.queues ?? []);
-    const queues = [...new Map([...before, ...changed].map((q) => [q.id, q])).values()];
+    const byId = new Map([...before, ...changed].map((q) => [q.id, q]));
+    const queues = sortedByName([...byId.values()]);
     this.#named(changed);
     this.notifier.queues(queues);
     this.store.set({ queues, figuresAt: this.now() });

@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import { tag } from '../i18n';
+import { compareNames } from '../format/names';
 import { languageName } from '../offers/Offers';
 
 /** The languages that are offered. Texts and articles can have any language, also one that the chat itself lacks. */
@@ -27,7 +27,7 @@ export function LanguageInput({
   const options = CODES.split(' ')
     .filter((code) => !without.includes(code))
     .map((code) => ({ code, name: languageName(code) }))
-    .sort((a, b) => a.name.localeCompare(b.name, tag()));
+    .sort((a, b) => compareNames(a.name, b.name));
   const change = (text: string) => {
     const chosen = options.find(({ name }) => name.toLowerCase() === text.trim().toLowerCase());
     setTyped(chosen ? null : text);

@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useRef } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
+import { compareNames } from '../format/names';
 import { fold } from '../format/text';
 import { Icon } from '../ui/Icon';
 import { Empty } from '../ui/Placeholders';
@@ -20,7 +21,7 @@ import '../conversation/properties/labels.css';
 export function LabelsPage() {
   const editor = useEditor();
   const navigate = useNavigate();
-  const labels = useAll<Label>('label').sort((a, b) => (a.group ?? '').localeCompare(b.group ?? ''));
+  const labels = useAll<Label>('label').sort((a, b) => compareNames(a.group ?? '', b.group ?? ''));
   const attributes = useAll<Attribute>('attribute');
   const add = (kind: 'label' | 'attribute', value: Thing) => {
     const key = editor.begin(kind, { name: '', ...value });

@@ -1,4 +1,5 @@
 import type { components } from '../../client/gen/api';
+import { compareNames } from '../format/names';
 import { durationText } from '../format/units';
 import { t, tag } from '../i18n';
 
@@ -19,7 +20,7 @@ export function skillNames(agents: readonly Holder[]): string[] {
   const names = new Map<string, string>();
   for (const { name } of agents.flatMap((a) => (a.deactivated ? [] : (a.skills ?? []))))
     if (name !== '' && !names.has(skillKey(name))) names.set(skillKey(name), name);
-  return [...names.values()].sort((a, b) => a.localeCompare(b));
+  return [...names.values()].sort(compareNames);
 }
 
 /**

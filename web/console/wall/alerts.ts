@@ -1,4 +1,5 @@
 import { clock, moment } from '../format/clock';
+import { compareNames } from '../format/names';
 import type { ListRow } from '../lists/listTypes';
 import {
   absence,
@@ -261,7 +262,7 @@ export function hints(
       });
     }
   }
-  return [...out.sort((a, b) => (a.since ?? LAST) - (b.since ?? LAST) || a.about.localeCompare(b.about)), ...quiet];
+  return [...out.sort((a, b) => (a.since ?? LAST) - (b.since ?? LAST) || compareNames(a.about, b.about)), ...quiet];
 }
 
 const ORDER: AgentView['presence'][] = ['accepting', 'call', 'break', 'not_accepting', 'offline'];
@@ -276,7 +277,7 @@ export function byNeed(agents: readonly AgentView[]): AgentView[] {
       need(a) - need(b) ||
       ORDER.indexOf(a.presence) - ORDER.indexOf(b.presence) ||
       load(b) - load(a) ||
-      a.name.localeCompare(b.name),
+      compareNames(a.name, b.name),
   );
 }
 

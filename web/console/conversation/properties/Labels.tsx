@@ -1,6 +1,7 @@
 import type { Row } from '@parley/client';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { composes } from '../../../kit/composition';
+import { compareNames } from '../../format/names';
 import { search } from '../../keyboard/paletteSearch';
 import { t } from '../../lists/locales';
 import type { Properties } from '../../session/centre';
@@ -151,7 +152,7 @@ function LabelSheet({
       run: () => toggle(l.id),
     }));
   const found = search(
-    entries.sort((a, b) => a.group.localeCompare(b.group)),
+    entries.sort((a, b) => compareNames(a.group, b.group)),
     typed,
     [],
     entries.length,

@@ -1,4 +1,6 @@
+import type { Named } from '@parley/client';
 import type { components } from '../../../client/gen/api';
+import { compareNames } from '../../format/names';
 
 type Schemas = components['schemas'];
 
@@ -87,10 +89,21 @@ export function withThing(config: Config, key: Key, value: Thing): Config {
   const at = all.findIndex((o) => o.id === id);
   if (at >= 0 && all[at]!.name === value.name) return { ...config, [LISTS[kind]]: (all as Thing[]).with(at, value) };
   const list = all.filter((o) => o.id !== id);
-  const next = [...list, value as { id: string; name: string }].sort(
-    (a, b) => a.name.localeCompare(b.name) || (a.id < b.id ? -1 : 1),
-  );
+  const next = [...list, value as { id: string; name: string }].sort(byName);
   return { ...config, [LISTS[kind]]: next };
+}
+
+const byName = (a: Named, b: Named) => compareNames(a.name, b.name) || (a.id < b.id ? -1 : 1);
+
+/** Returns the configuration with its lists sorted by name. A list that is in order stays the same object. */
+export function withSortedLists(config: Config): Config {
+  const next = { ...config };
+  for (const field of Object.values(LISTS)) {
+    const list: readonly Named[] = config[field] ?? [];
+    const sorted = list.toSorted(byName);
+    if (sorted.some((o, i) => o !== list[i])) Object.assign(next, { [field]: sorted });
+  }
+  return next;
 }
 
 const PREFIX = {

@@ -1,3 +1,4 @@
+import { compareNames } from '../../format/names';
 import { type Agent, byId, type Config, idOf, type Key, keyOf, kindOf, type Member, type Queue } from './config';
 import type { Edits } from './edits';
 
@@ -17,7 +18,7 @@ const serves = (queue: string) => (a: Agent) => !a.deactivated && rankOf(a, queu
 export function membersOf(agents: readonly Agent[], queue: string): Agent[] {
   return agents
     .filter(serves(queue))
-    .sort((a, b) => rankOf(a, queue)! - rankOf(b, queue)! || a.name.localeCompare(b.name));
+    .sort((a, b) => rankOf(a, queue)! - rankOf(b, queue)! || compareNames(a.name, b.name));
 }
 
 /** Returns the number of saved members by queue, including those that are not loaded. */

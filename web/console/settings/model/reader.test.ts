@@ -59,5 +59,5 @@ test('a page replaces the previous one, except for an agent who is edited while 
   await Promise.all([reader.read(), reader.read()]);
   expect(sent).toHaveLength(1);
   expect(reader.want({ page: { text: 'CD' } })).toBe(true);
-  expect(await reader.read()).toMatchObject({ page: { text: 'CD' }, config: { agents: named('M', 'A', 'C', 'D') } });
+  expect(await reader.read()).toMatchObject({ page: { text: 'CD' }, config: { agents: named('A', 'C', 'D', 'M') } });
 });

@@ -1,5 +1,5 @@
 import { type BodyOf, Refusal, type SendCommand } from '@parley/client';
-import { byId, type Config } from './config';
+import { byId, type Config, withSortedLists } from './config';
 
 /** The server's limit for the agents that a request names. */
 const NAMED_MOST = 500;
@@ -63,7 +63,10 @@ export class ConfigReader {
 
   /** Errors: Refusal. */
   async read(): Promise<Read> {
-    if (!(await this.#large())) return (this.#last = { config: await this.#call('config', {}) });
+    if (!(await this.#large())) {
+      const config = await this.#call('config', {});
+      return (this.#last = { config: withSortedLists(config) });
+    }
     // Each read builds on the one before it.
     this.#next ??= this.#running.then(() => {
       this.#next = undefined;
@@ -97,13 +100,13 @@ export class ConfigReader {
     // An agent of the previous page may have been edited or selected meanwhile, and must not get lost.
     const lost = (id: string) => before && byId(before.config.agents).has(id) && !byId(config.agents).has(id);
     if (only && [...this.#agents].slice(only.agents!.length).some(lost)) return this.#readChanges();
-    return (this.#last = { config, membersOf, page: only?.page });
+    return (this.#last = { config: withSortedLists(config), membersOf, page: only?.page });
   }
 }
 
-/** Returns a list with changed and new objects, sorted by name as the server does it. */
-function merged<T extends { id: string; name: string }>(list: T[], changed: readonly T[]): T[] {
+/** Returns a list with changed and new objects. */
+function merged<T extends { id: string }>(list: T[], changed: readonly T[]): T[] {
   if (changed.length === 0) return list;
   const all = new Map([...list, ...changed].map((o) => [o.id, o]));
-  return [...all.values()].sort((a, b) => ((a.name === b.name ? a.id < b.id : a.name < b.name) ? -1 : 1));
+  return [...all.values()];
 }

@@ -1,4 +1,5 @@
 import type { components } from '../../../client/gen/api';
+import { compareNames } from '../../format/names';
 import { type Skill, skillKey } from '../../skills/skills';
 import { type Agent, byId, type Config, idOf, type Inbox, kindOf, type Queue } from './config';
 import type { Edits } from './edits';
@@ -54,7 +55,7 @@ export function skillUses(config: Config, edits: Edits, rules: readonly Rule[] =
   for (const rule of rules)
     for (const use of new Set(rule.actions.filter((a) => a.do === 'require_skill').map((a) => of(a.value))))
       use.rules.push(rule);
-  return [...uses.values()].sort((a, b) => a.name.localeCompare(b.name));
+  return [...uses.values()].sort((a, b) => compareNames(a.name, b.name));
 }
 
 const isLanguage = (name: string) =>
