@@ -168,8 +168,12 @@ test('reports group and filter by attributes, and say which ones they cannot use
   assert.equal(await field('Reason').inputValue(), 'reason:Shipping');
 
   // Occupancy cannot be filtered by an attribute, and must not make the overview fail.
-  await field('Reason').selectOption('Invoice');
-  await page.getByRole('link', { name: 'Overview' }).click();
+  // The link is clicked before the page has drawn the filter.
+  await field('Reason').evaluate((select) => {
+    select.value = 'reason:Invoice';
+    select.dispatchEvent(new Event('change', { bubbles: true }));
+    document.querySelector('.rep-list a[href*=overview]').click();
+  });
   await page.getByRole('link', { name: /^Conversations 3 -25% previous: 4/ }).waitFor();
   await page
     .getByRole('region', { name: 'Agents' })

@@ -1,5 +1,5 @@
-import { useState } from 'react';
-import { Link, useSearchParams } from 'react-router';
+import { type MouseEvent, useState } from 'react';
+import { Link, useNavigate, useSearchParams } from 'react-router';
 import { Icon } from '../ui/Icon';
 import { list, t } from './locales';
 import type { Metric } from './report';
@@ -37,16 +37,29 @@ const KEPT = new Set([
   'hours',
 ]);
 
+function pathOf(metric: Metric, search: URLSearchParams): string {
+  const kept = [...search].filter(([name]) => KEPT.has(name));
+  return `/reports?${new URLSearchParams([['figure', metric], ...kept])}`;
+}
+
 /** The reports by subject. In a narrow window a button unfolds the list. */
 export function ReportList({ current }: { current: Metric }) {
   const [search] = useSearchParams();
   const [open, setOpen] = useState(false);
-  const kept = [...search].filter(([name]) => KEPT.has(name));
+  const navigate = useNavigate();
+  const follow = (e: MouseEvent, metric: Metric) => {
+    setOpen(false);
+    if (e.metaKey || e.ctrlKey || e.shiftKey || e.altKey) return;
+    // The filters are those of the browser's address: the page may not have drawn the last choice yet.
+    e.preventDefault();
+    const to = pathOf(metric, new URLSearchParams(location.search));
+    void navigate(to, { replace: to === `/reports${location.search}` });
+  };
   const entry = (metric: Metric) => (
     <Link
-      to={`/reports?${new URLSearchParams([['figure', metric], ...kept])}`}
+      to={pathOf(metric, search)}
       aria-current={metric === current ? 'page' : undefined}
-      onClick={() => setOpen(false)}
+      onClick={(e) => follow(e, metric)}
     >
       {list('figureNames')[metric]}
     </Link>
