@@ -213,6 +213,15 @@ test('the server sorts and pages the agents of the overview, and the file has al
   await next.click();
   await until(async () => String(await shown()) === 'Temp24,Temp25', 'the second page');
   assert.ok(await next.evaluate((button) => button === document.activeElement));
+  await agents.getByRole('link').first().click();
+  await agents.waitFor({ state: 'detached' });
+  await page.goBack();
+  await agents.getByText('16 to 17 of 17').waitFor();
+  await page.getByLabel('Period').selectOption('today');
+  await agents.getByText('1 to 15 of 17').waitFor();
+  await page.goto(`${one.url}/reports?sort_agent=name&page_agent=99`);
+  await page.waitForURL(/page_agent=2/);
+  await until(async () => String(await shown()) === 'Temp24,Temp25', 'the last page');
   const lines = await saved(page, agents);
   assert.deepEqual(
     lines.map((cells) => cells.split(',')[0]),

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { csv, saveCsv } from '../files/csv';
 import { useLive } from '../session/context';
@@ -23,7 +23,7 @@ import { Part } from './Part';
 import { type Choice, fileName, scopeOf } from './report';
 import { SaveButton } from './SaveButton';
 import { SortHeading, useSort } from './SortHeading';
-import { NAME, sorted } from './sorting';
+import { lastPage, NAME, sorted } from './sorting';
 import { useReports } from './useReports';
 import { longestOf, valueText } from './valueText';
 import { whyNot } from './whyNot';
@@ -43,12 +43,14 @@ export function Groups({ by, choice, zone }: { by: GroupedBy; choice: Choice; zo
   const rising = columns.filter((c) => c.better > 0).map(columnId);
   const sort = useSort(`sort_${by}`, columns.map(columnId), { column: 'volume', descending: true }, rising);
   const all = { metrics: metricsOf(columns), by, ...scopeOf(choice, zone) } as Request;
-  const order = `${sort.column} ${sort.descending}`;
-  const [turned, turn] = useState({ order, page: 0 });
-  if (turned.order !== order) turn({ order, page: 0 });
-  const page = turned.order === order ? turned.page : 0;
+  const { page = 0, turn } = sort;
   const body = { ...all, ...orderOf(sort), limit: OVERVIEW_PAGE, offset: page * OVERVIEW_PAGE } as Request;
   const loaded = useReports(body, (ask) => ask(body));
+  // An old address may name a page that no longer exists.
+  const last = loaded.result?.value && lastPage(loaded.result.value.total ?? 0, OVERVIEW_PAGE);
+  useEffect(() => {
+    if (last !== undefined && page > last) turn(last);
+  }, [page, last, turn]);
 
   const [saving, setSaving] = useState(false);
   const save = async () => {
@@ -79,13 +81,7 @@ export function Groups({ by, choice, zone }: { by: GroupedBy; choice: Choice; zo
     const longest = longestOf(groups.flatMap((g) => g.values.filter((_, i) => columns[i]!.unit === 'duration')));
     return (
       <div className="rep-table">
-        <Pager
-          page={page}
-          size={OVERVIEW_PAGE}
-          total={answer.total}
-          label={title}
-          turn={(to) => turn({ order, page: to })}
-        />
+        <Pager page={page} size={OVERVIEW_PAGE} total={answer.total} label={title} turn={turn} />
         <table className="tbl blocks">
           <thead>
             <tr>

@@ -14,6 +14,7 @@ import { Part } from './Part';
 import { type Choice, CLOSED, fileName, type Query, queryOf } from './report';
 import { ReportTable, useLayout } from './ReportTable';
 import { SaveButton } from './SaveButton';
+import { PAGE_OF } from './sorting';
 import { useReports } from './useReports';
 
 /** Why customers wrote, and what has grown: the conversations by one of the attributes that `reasonsOf` returns. */
@@ -38,7 +39,7 @@ export function Reasons({ choice: overview, zone, of }: { choice: Choice; zone: 
           className="in"
           aria-label={t('reasonsBy')}
           value={attribute.key}
-          onChange={(e) => set({ reasons: e.target.value, ...CLOSED })}
+          onChange={(e) => set({ reasons: e.target.value, ...CLOSED, [PAGE_OF.sort_reasons]: '' })}
         >
           {of.map(({ key, name }) => (
             <option key={key} value={key} dir="auto">

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import type { Attribute } from '../settings/model/config';
-import { usePaged } from '../ui/Pager';
 import { useChange } from '../ui/useTyped';
 import { useAttribute, valuesOf } from './attributes';
 import { cellText, type Column, columnsOf, groupHeading, longestIn, namer, TARGETS } from './columns';
@@ -22,7 +21,8 @@ import {
   wholeOf,
 } from './report';
 import { SortHeading, type Sorting, useSort } from './SortHeading';
-import { NAME, sorted } from './sorting';
+import { NAME, sorted, type SortName } from './sorting';
+import { tablePage } from './tablePage';
 
 const PRIORITIES = ['urgent', 'high', 'normal', 'low'];
 
@@ -37,7 +37,7 @@ export interface Layout {
 }
 
 /** Returns the layout of a table whose order is kept in the address under this name. */
-export function useLayout(name: string, { definition: { unit, zone }, rows }: Compared, choice: Choice): Layout {
+export function useLayout(name: SortName, { definition: { unit, zone }, rows }: Compared, choice: Choice): Layout {
   const attribute = useAttribute(choice.attribute);
   const timed = isInterval(choice.by);
   const columns = columnsOf(choice, unit, rows);
@@ -80,13 +80,19 @@ export function ReportTable({ report: { definition, rows }, whole, choice, query
     0,
     order.findIndex((i) => rowId(query, rows[i]!) === opened.row),
   );
-  const page = usePaged(order, size, heading, { first, reset: `${sort.column} ${sort.descending}` });
-  const common = { columns, zone, longest: longestIn(columns, whole ? [whole, ...rows] : rows) };
+  const { page, shown, pager } = tablePage(order, sort, { size, label: heading, first });
+  const set = useChange();
+  const show = (list: Record<string, string>) => {
+    set(list);
+    // The page may be that of the list which was open until now.
+    if (page > 0) sort.turn(page);
+  };
+  const common = { show, columns, zone, longest: longestIn(columns, whole ? [whole, ...rows] : rows) };
   const nameCell = (row: ReportRow) =>
     attribute ? <Value {...{ choice, attribute, row }} name={nameOf(row)} /> : <bdi>{nameOf(row)}</bdi>;
   return (
     <>
-      {page.pager}
+      {pager}
       <table className="tbl blocks">
         <thead>
           <tr>
@@ -102,7 +108,7 @@ export function ReportTable({ report: { definition, rows }, whole, choice, query
         </thead>
         <tbody>
           {whole && <Row row={whole} name={t('wholeTime')} query={wholeOf(query)} {...common} />}
-          {page.shown.map((i) => (
+          {shown.map((i) => (
             <Row
               key={rowId(query, rows[i]!)}
               row={rows[i]!}
@@ -155,12 +161,13 @@ interface RowProps {
   zone: string;
   /** The longest duration of the table. */
   longest: number;
+  /** Opens or closes a list of conversations, with these parameters of the address. */
+  show: (list: Record<string, string>) => void;
 }
 
 /** A row whose counts open the conversations behind them. */
-function Row({ row, next, name, query, columns, zone, longest }: RowProps) {
+function Row({ row, next, name, query, columns, zone, longest, show }: RowProps) {
   const opened = openedOf(useSearchParams()[0]);
-  const set = useChange();
   const id = rowId(query, row);
   const target = TARGETS[query.metric] !== undefined;
   const missed = opened.missed && target;
@@ -187,7 +194,9 @@ function Row({ row, next, name, query, columns, zone, longest }: RowProps) {
                 type="button"
                 className="rep-n"
                 aria-expanded={c === open}
-                onClick={() => set(c === open ? CLOSED : { ...CLOSED, open: id, missed: c.id === 'missed' ? '1' : '' })}
+                onClick={() =>
+                  show(c === open ? CLOSED : { ...CLOSED, open: id, missed: c.id === 'missed' ? '1' : '' })
+                }
               >
                 {cellText(c, row, longest)}
               </button>
@@ -207,7 +216,7 @@ function Row({ row, next, name, query, columns, zone, longest }: RowProps) {
               all={open.valueOf(row)!}
               zone={zone}
               pages={opened.pages}
-              show={(pages) => set({ pages: String(pages) })}
+              show={(pages) => show({ pages: String(pages) })}
             />
           </td>
         </tr>

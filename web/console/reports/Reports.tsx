@@ -19,6 +19,7 @@ import { Overview } from './Overview';
 import { choiceOf, CLOSED, fileName, metricOf, queryOf, scopeOf } from './report';
 import { ReportList } from './ReportList';
 import { SaveButton } from './SaveButton';
+import { FIRST_PAGES } from './sorting';
 import type { States } from './states';
 import { saveStates, StatesOfAgents } from './StatesOfAgents';
 import { useReports } from './useReports';
@@ -43,7 +44,7 @@ export function Reports() {
   const set = useChange();
   // The figure is that of the browser's address: the page may not have drawn the previous choice yet.
   const choose: typeof set = (change) =>
-    set({ figure: metricOf(new URLSearchParams(location.search)), ...change, ...CLOSED });
+    set({ figure: metricOf(new URLSearchParams(location.search)), ...change, ...CLOSED, ...FIRST_PAGES });
   const report = result?.value?.report;
   const inbox = useInboxName(choice.inbox);
   const attribute = useAttribute(choice.attribute);

@@ -7,13 +7,13 @@ import { useLive, useLiveState } from '../session/context';
 import type { Live } from '../session/live';
 import { presenceWord, reasonWord } from '../session/me';
 import { OffersSheet } from '../skills/lazySkills';
-import { usePaged } from '../ui/Pager';
 import { Empty, Skeleton, UNKNOWN } from '../ui/Placeholders';
 import { list, t } from './locales';
 import { begins, type Choice, queryOf } from './report';
 import { SortHeading, useSort } from './SortHeading';
 import { NAME, sorted } from './sorting';
 import { type AgentStates, daysOf, lasted, type Span, spansOf, type State, type States } from './states';
+import { tablePage } from './tablePage';
 import { elapsed } from './valueText';
 import { whyNot } from './whyNot';
 
@@ -72,7 +72,7 @@ export function StatesOfAgents({
       ),
     )
     .filter(({ spans }) => spans.some((s) => s.state !== 'offline'));
-  const { shown, pager } = usePaged(rows, PAGE, t('agents'), { reset: `${query} ${sort.column} ${sort.descending}` });
+  const { shown, pager } = tablePage(rows, sort, { size: PAGE, label: t('agents') });
   if (answer?.query !== query) return <Skeleton rows={4} height={60} />;
   if (!states) return <Empty icon="warn" title={answer.why!} />;
   const days = period

@@ -24,6 +24,27 @@ export function toggled(sort: Sort, column: string, rising: readonly string[] = 
   return descending ? `-${column}` : column;
 }
 
+/** The tables of the reports. Each has the parameter of its order in the address, and that of its page. */
+export const PAGE_OF = {
+  sort: 'page',
+  sort_reasons: 'page_reasons',
+  sort_inbox: 'page_inbox',
+  sort_queue: 'page_queue',
+  sort_agent: 'page_agent',
+} as const;
+
+export type SortName = keyof typeof PAGE_OF;
+
+/** The parameters of the address with all tables at their first page. */
+export const FIRST_PAGES = Object.fromEntries(Object.values(PAGE_OF).map((name) => [name, '']));
+
+/** Returns the page that an address names, counted from 0. The address counts from 1. */
+export const pageOf = (text: string | null): number | undefined =>
+  /^[1-9]\d{0,5}$/.test(text ?? '') ? Number(text) - 1 : undefined;
+
+/** Returns the last page of a table, counted from 0. */
+export const lastPage = (total: number, size: number): number => Math.max(0, Math.ceil(total / size) - 1);
+
 /** Sorts rows by a value. Rows without one come last in both directions, and equal ones keep their order. */
 export function sorted<T>(
   rows: readonly T[],
