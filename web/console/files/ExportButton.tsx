@@ -1,5 +1,4 @@
 import { useEffect, useRef, useState } from 'react';
-import { wallTime } from '../format/snooze';
 import { number } from '../i18n';
 import { useLive, useZone } from '../session/context';
 import { errorText } from '../session/errorText';
@@ -7,6 +6,7 @@ import { Icon } from '../ui/Icon';
 import { usePhone } from '../ui/mediaQuery';
 import { type Source, tableOf } from './conversationTables';
 import { csv, saveCsv } from './csv';
+import { exportName } from './exportName';
 import { grouped, MOST_ROWS, readPages } from './exportPages';
 import { t } from './locales';
 
@@ -30,7 +30,7 @@ export function ExportButton({ of, label = t('exportList') }: { of: Source; labe
       else if (rows !== 'stopped')
         saveCsv(
           live,
-          `conversations ${wallTime(live.now(), zone).replace('T', ' ').replace(':', '')}.csv`,
+          exportName(of, live.store.state, live.now(), zone),
           csv([table.head, ...grouped(rows, table.groupBy)]),
         );
     } catch (error) {

@@ -2,7 +2,6 @@ import { useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { csv, saveCsv } from '../files/csv';
 import { useLive } from '../session/context';
-import { useInboxName } from '../session/useInboxes';
 import { Pager } from '../ui/Pager';
 import { useNothingText } from './Access';
 import { csvValue } from './columns';
@@ -36,7 +35,6 @@ const heading = (c: MainFigure) => (columnId(c) === c.metric ? list('figureNames
 export function Groups({ by, choice, zone }: { by: GroupedBy; choice: Choice; zone: string }) {
   const live = useLive();
   const nothing = useNothingText(choice);
-  const inbox = useInboxName(choice.inbox);
   const columns = tableColumns(by, choice);
   const nameless = t(by === 'agent' ? 'withoutAgent' : 'noGroup');
   // The first click on a metric brings the worst groups to the top.
@@ -65,7 +63,7 @@ export function Groups({ by, choice, zone }: { by: GroupedBy; choice: Choice; zo
         ...values.map((value, i) => csvValue(value, columns[i]!.unit === 'duration')),
       ]),
     ];
-    saveCsv(live, fileName(by === 'inbox' ? 'inboxes' : `${by}s`, choice, inbox), csv(lines));
+    saveCsv(live, fileName(by === 'inbox' ? 'inboxes' : `${by}s`, choice, live.store.state), csv(lines));
   };
   const begin = () => {
     setSaving(true);

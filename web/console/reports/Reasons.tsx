@@ -1,7 +1,6 @@
 import { useSearchParams } from 'react-router';
 import { csv, saveCsv } from '../files/csv';
 import { useLive } from '../session/context';
-import { useInboxName } from '../session/useInboxes';
 import type { Attribute } from '../settings/model/config';
 import { useChange } from '../ui/useTyped';
 import { useNothingText } from './Access';
@@ -26,12 +25,12 @@ export function Reasons({ choice: overview, zone, of }: { choice: Choice; zone: 
   const choice: Choice = { ...overview, metric: 'volume', by: 'attribute', attribute: attribute.key };
   const query = queryOf(choice, zone);
   const nothing = useNothingText(choice);
-  const inbox = useInboxName(choice.inbox);
   const loaded = useReports([query, choice.period], async (ask, now) => ({
     reports: [await loadReport(ask, query, previousOf(choice, now, zone))],
   }));
   const report = loaded.result?.value?.reports[0];
-  const save = () => saveCsv(live, fileName('volume', choice, inbox), csv(csvLines(report!, choice, attribute)));
+  const save = () =>
+    saveCsv(live, fileName('volume', choice, live.store.state), csv(csvLines(report!, choice, attribute)));
   const beside = (
     <>
       {of.length > 1 && (

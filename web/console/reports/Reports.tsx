@@ -3,7 +3,6 @@ import { Link, useSearchParams } from 'react-router';
 import { csv, saveCsv } from '../files/csv';
 import { Export } from '../files/lazyExport';
 import { useLive, useNow, useZone } from '../session/context';
-import { useInboxName } from '../session/useInboxes';
 import { Strips } from '../shell/Strips';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
@@ -46,12 +45,11 @@ export function Reports() {
   const choose: typeof set = (change) =>
     set({ figure: metricOf(new URLSearchParams(location.search)), ...change, ...CLOSED, ...FIRST_PAGES });
   const report = result?.value?.report;
-  const inbox = useInboxName(choice.inbox);
   const attribute = useAttribute(choice.attribute);
   const save = () =>
     ofAgents
       ? saveStates(live, states!, choice, zone)
-      : saveCsv(live, fileName(choice.metric, choice, inbox), csv(csvLines(report!, choice, attribute)));
+      : saveCsv(live, fileName(choice.metric, choice, live.store.state), csv(csvLines(report!, choice, attribute)));
   const ofQueue = choice.queue ? `?${new URLSearchParams({ queue: choice.queue })}` : '';
   return (
     <>

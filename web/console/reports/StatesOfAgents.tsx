@@ -9,7 +9,7 @@ import { presenceWord, reasonWord } from '../session/me';
 import { OffersSheet } from '../skills/lazySkills';
 import { Empty, Skeleton, UNKNOWN } from '../ui/Placeholders';
 import { list, t } from './locales';
-import { begins, type Choice, queryOf } from './report';
+import { begins, type Choice, fileName, queryOf } from './report';
 import { SortHeading, useSort } from './SortHeading';
 import { NAME, sorted } from './sorting';
 import { type AgentStates, daysOf, lasted, type Span, spansOf, type State, type States } from './states';
@@ -215,12 +215,12 @@ function Row({
 }
 
 /** Saves one line for each state. Times are those of the centre. */
-export function saveStates(live: Live, { agents, until }: States, { first, last }: Choice, zone: string): void {
+export function saveStates(live: Live, { agents, until }: States, choice: Choice, zone: string): void {
   const heads = list('stateColumns');
   const time = (ms: number) => wallTime(ms, zone).replace('T', ' ');
   saveCsv(
     live,
-    `states ${first} ${last}.csv`,
+    fileName('states', choice, live.store.state),
     csv([
       [
         list('groupNames')['agent']!,
@@ -231,7 +231,7 @@ export function saveStates(live: Live, { agents, until }: States, { first, last 
         heads['seconds']!,
       ],
       ...agents.flatMap((a) =>
-        spansOf(a, begins(first, zone), until).map((s) => [
+        spansOf(a, begins(choice.first, zone), until).map((s) => [
           a.name,
           time(s.from),
           time(s.until),

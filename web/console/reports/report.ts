@@ -1,4 +1,5 @@
 import type { AnswerOf } from '@parley/client';
+import { csvName, type Names, scopeNames } from '../files/fileName';
 import { isDay } from '../format/day';
 import { wallTime } from '../format/snooze';
 
@@ -311,11 +312,11 @@ export function addressOf(choice: Choice, figure: Metric, more: Record<string, s
   return `/reports?${new URLSearchParams(all.filter(([, value]) => value))}`;
 }
 
-/** The name of a CSV file. `inbox` is the name of the inbox by which it is filtered. */
-export function fileName(subject: string, choice: Choice, inbox?: string): string {
+/** The name of a CSV file, with the filters and the period of its report. */
+export function fileName(subject: string, choice: Choice, known: Names): string {
   const { attribute, business, first, last } = choice;
-  const value = whereOf(choice).value?.replace(/^(.{40}).+/su, '$1');
-  return `${[subject, attribute, inbox, value, business && 'business hours', first, last].filter(Boolean).join(' ')}.csv`;
+  const filters = [...scopeNames(known, choice), whereOf(choice).value, business ? 'business hours' : ''];
+  return csvName([subject, attribute, ...filters], `${first} ${last}`);
 }
 
 /** The body of the command `report`. */
