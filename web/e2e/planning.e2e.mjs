@@ -153,12 +153,28 @@ test('why the worst half hour was bad', async () => {
     since: worst.from,
     until: worst.from + 1_800_000,
   });
-  await page.getByText(`Late or abandoned: ${rows[0].of - rows[0].count} of ${rows[0].of}`).waitFor();
+  const figures = page.locator('.staffing-totals');
+  await figures.getByText(`Late or abandoned: ${rows[0].of - rows[0].count} of ${rows[0].of}`).waitFor();
   assert.ok(intervals.some((i) => i.agents > 0 && i.expected.mean > 0));
   await page.getByText('Show as a table').click();
   const cells = page.getByRole('row', { name: new RegExp(`^${time}`) }).getByRole('cell');
   assert.equal(Number(await cells.nth(2).textContent()), worst.arrivals);
   await look(ines, 'intraday', page.locator('.intraday-chart'));
+
+  await page.getByText('The worst half hour has the most late or abandoned chats.').waitFor();
+  const period = { since: worst.from, until: worst.from + 1_800_000 };
+  const byQueue = await admin.call('report', { metric: 'service_level', by: 'queue', ...period });
+  const [queue] = byQueue.rows
+    .filter((row) => 100 * row.count < row.goal * row.of)
+    .sort((a, b) => b.of - b.count - (a.of - a.count));
+  const below = page.getByRole('group', { name: 'Queues below their goal in this half hour' });
+  await below.getByRole('link', { name: queue.name, exact: true }).click();
+  await below.waitFor({ state: 'detached' });
+  await page.getByRole('heading', { name: new RegExp(`half hour: ${time}`, 'i') }).waitFor();
+  await figures.getByText(`Late or abandoned: ${queue.of - queue.count} of ${queue.of}`).waitFor();
+  await page.goBack();
+  await look(ines, 'intraday-queues', below.getByRole('link').first());
+
   await page.getByRole('combobox', { name: 'Half hour' }).selectOption({ index: 0 });
   await page.getByRole('combobox', { name: 'Half hour' }).selectOption(`${time} · Worst half hour`);
   await heading.waitFor();

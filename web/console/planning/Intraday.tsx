@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { isDay } from '../format/day';
 import { dateOf } from '../reports/report';
@@ -13,6 +13,7 @@ import { activePart, type Day, worstOf } from './halfHours';
 import { IntradayChanges } from './IntradayChanges';
 import { IntradayChart } from './IntradayChart';
 import { IntradayFigures, IntradayTable } from './IntradayFigures';
+import { IntradayQueues } from './IntradayQueues';
 import { IntradayWeeks } from './IntradayWeeks';
 import { t } from './locales';
 import { useAnswer } from './useAnswer';
@@ -22,7 +23,7 @@ import './intraday.css';
 /** How often the figures of today are loaded again. */
 const REFRESH_MS = 300_000;
 
-/** A day by half hour, with what can explain its service level. The day and the queue are in the address. */
+/** A day by half hour, with what can explain its service level. What is chosen is in the address. */
 export function Intraday() {
   const live = useLive();
   const [search] = useSearchParams();
@@ -37,13 +38,13 @@ export function Intraday() {
   const version = Math.floor(now / REFRESH_MS);
   // The server knows best which day it is.
   const body = date === today ? { queue } : { queue, date };
-  const { answer: day, error, again } = useAnswer('intraday', body, date === today ? version : 0);
+  const dayVersion = date === today ? version : 0;
+  const { answer: day, error, again } = useAnswer('intraday', body, dayVersion);
   // The start of a half hour. One of another day selects nothing.
-  const [chosen, choose] = useState<number>();
-  const chooseQueue = (id: string) => {
-    choose(undefined);
-    set({ queue: id });
-  };
+  const chosen = Number(search.get('at'));
+  const choose = (from: number) => set({ at: String(from) });
+  const chooseQueue = (id: string) => set({ queue: id, at: '' });
+  const queuesAt = (from: number) => !queue && <IntradayQueues date={date} from={from} version={dayVersion} />;
   return (
     <>
       <div className="top">
@@ -72,12 +73,12 @@ export function Intraday() {
               <DayField required max={today} value={date} onDay={(other) => set({ day: other })} />
             </label>
           </div>
-          <IntradayWeeks today={today} chosen={date} queue={queue} version={version} chooseHalfHour={choose} />
+          <IntradayWeeks today={today} chosen={date} queue={queue} version={version} />
         </div>
         {day && error !== undefined && <Warning text={errorText(error)} />}
         {day?.partial && <Warning text={t('intradayPartial')} />}
         {day ? (
-          <DayView key={`${date} ${queue}`} day={day} now={now} chosen={chosen} choose={choose} />
+          <DayView key={`${date} ${queue}`} day={day} now={now} chosen={chosen} choose={choose} queuesAt={queuesAt} />
         ) : error ? (
           <Empty icon="warn" title={errorText(error)}>
             <button type="button" className="btn" onClick={again}>
@@ -104,11 +105,13 @@ function Warning({ text }: { text: string }) {
 interface DayProps {
   day: Day;
   now: number;
-  chosen: number | undefined;
+  chosen: number;
   choose: (from: number) => void;
+  /** Draws the queues of the half hour that begins at this time. */
+  queuesAt: (from: number) => ReactNode;
 }
 
-function DayView({ day, now, chosen, choose }: DayProps) {
+function DayView({ day, now, chosen, choose, queuesAt }: DayProps) {
   const shown = activePart(day);
   const past = shown.filter((i) => i.from <= now);
   const worst = worstOf(day);
@@ -119,6 +122,7 @@ function DayView({ day, now, chosen, choose }: DayProps) {
     <>
       <section className="card intraday">
         <IntradayFigures day={day} past={past} selected={selected} worst={worst} choose={choose} />
+        {queuesAt(selected.from)}
         <IntradayChart day={day} shown={shown} selected={selected} worst={worst} choose={choose} />
         <IntradayTable zone={day.zone} past={past} />
       </section>

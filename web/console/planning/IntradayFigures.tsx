@@ -62,6 +62,7 @@ export function IntradayFigures(props: {
             </option>
           ))}
         </select>
+        {worst && <p className="meta">{t('intradayWorstMeans')}</p>}
       </div>
       <dl className="staffing-totals">
         {figure(

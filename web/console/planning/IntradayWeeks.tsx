@@ -15,11 +15,10 @@ interface Props {
   queue: string | undefined;
   /** The figures are loaded again when it changes. */
   version: number;
-  chooseHalfHour: (from: number) => void;
 }
 
 /** The days of last week and this week with their service levels, so that a bad day is found at once. */
-export function IntradayWeeks({ today, chosen, queue, version, chooseHalfHour }: Props) {
+export function IntradayWeeks({ today, chosen, queue, version }: Props) {
   const zone = useZone();
   const monday = mondayOf(today);
   const lastMonday = plus(monday, -7);
@@ -33,7 +32,7 @@ export function IntradayWeeks({ today, chosen, queue, version, chooseHalfHour }:
     waits: of,
     in_time: count,
   }));
-  const common = { today, chosen, all, goal: answer?.definition.goal, chooseHalfHour };
+  const common = { today, chosen, all, goal: answer?.definition.goal };
   return (
     <div className="intraday-weeks">
       <Week title={t('intradayLastWeek')} monday={lastMonday} {...common} />
@@ -50,20 +49,16 @@ interface WeekProps {
   /** The half hours of both weeks. */
   all: readonly (Waits & { from: number; date: string })[];
   goal: number | undefined;
-  chooseHalfHour: (from: number) => void;
 }
 
-function Week({ title, monday, today, chosen, all, goal, chooseHalfHour }: WeekProps) {
+function Week({ title, monday, today, chosen, all, goal }: WeekProps) {
   const id = useId();
   const zone = useZone();
   const set = useChange();
   const days = Array.from({ length: 7 }, (_, n) => plus(monday, n)).filter((day) => day <= today);
   const intervals = all.filter(({ date }) => days.includes(date));
   const worst = worstOf({ intervals, goal });
-  const open = ({ date, from }: { date: string; from: number }) => {
-    chooseHalfHour(from);
-    set({ day: date });
-  };
+  const open = ({ date, from }: { date: string; from: number }) => set({ day: date, at: String(from) });
   return (
     <div className="intraday-days" role="group" aria-labelledby={id}>
       <p>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { activePart, type Change, HALF_HOUR_MS, type HalfHour, handleOf, worstOf } from './halfHours';
+import { activePart, belowGoal, type Change, HALF_HOUR_MS, type HalfHour, handleOf, worstOf } from './halfHours';
 
 const EMPTY = { arrivals: 0, agents: 0, handled: 0, handle_ms: 0, waits: 0, in_time: 0 };
 const day = (...all: Partial<HalfHour>[]): HalfHour[] =>
@@ -22,4 +22,10 @@ test('the chart has the whole hours with chats, agents or changes', () => {
   expect(activePart({ intervals, changes: [] })).toEqual(intervals.slice(2, 4));
   expect(activePart({ intervals, changes: [{ at: 4 * HALF_HOUR_MS } as Change] })).toEqual(intervals.slice(2, 6));
   expect(activePart({ intervals: day({}, {}), changes: [] })).toEqual([]);
+});
+
+test('a queue is measured by its own goal, and that with the most missed chats comes first', () => {
+  const row = (name: string, count: number, of: number, goal: number) => ({ from: 0, name, count, of, goal });
+  const rows = [row('few', 0, 2, 80), row('met', 80, 100, 80), row('strict', 85, 100, 90), row('empty', 0, 0, 80)];
+  expect(belowGoal(rows).map(({ name }) => name)).toEqual(['strict', 'few']);
 });

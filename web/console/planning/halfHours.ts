@@ -1,4 +1,5 @@
 import type { AnswerOf } from '@parley/client';
+import { compareNames } from '../format/names';
 import { wallTime } from '../format/snooze';
 import { sum } from './staffingFigures';
 
@@ -40,6 +41,14 @@ export function worstOf<T extends Waits>(of: { intervals: readonly T[]; goal?: n
   return (below.length > 0 ? below : intervals)
     .filter((i) => missed(i) > 0)
     .toSorted((a, b) => missed(b) - missed(a) || a.waits - b.waits)[0];
+}
+
+/** Returns the queues of a report of the service level that missed their goal, those with the most missed chats first. */
+export function belowGoal(rows: AnswerOf<'report'>['rows']): (Waits & { id: string; name: string; goal: number })[] {
+  return rows
+    .map(({ key = '', name = '', goal = 0, count, of = 0 }) => ({ id: key, name, goal, waits: of, in_time: count }))
+    .filter((queue) => 100 * queue.in_time < queue.goal * queue.waits)
+    .sort((a, b) => missed(b) - missed(a) || compareNames(a.name, b.name));
 }
 
 /** Returns the whole hours from the first to the last one in which something happened or was expected. */

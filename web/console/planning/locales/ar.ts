@@ -135,6 +135,8 @@ export const words = {
   intradayPartial: 'لم يستجب جزء من المجموعة. قد تكون الأرقام أقل من الواقع، وقد تنقص التوقعات أو التغييرات.',
   intradayEmpty: 'لا توجد دردشات في هذا اليوم.',
   intradayWorst: 'أسوأ نصف ساعة',
+  intradayWorstMeans:
+    'أسوأ نصف ساعة هو الذي فيه أكبر عدد من الدردشات المتأخرة أو المتروكة. وإن كانت هناك أنصاف ساعات دون الهدف فهو أحدها.',
   intradayWorstAt: 'أسوأ نصف ساعة: {time}',
   intradayAt: 'نصف الساعة: {time}',
   intradayArrivals: 'الدردشات الواردة',
@@ -144,6 +146,8 @@ export const words = {
   intradayWholeDay: 'اليوم كله: {time}',
   intradayGoal: 'الهدف: {share}',
   intradayBelowGoal: 'دون الهدف',
+  intradayQueuesBelowGoal: 'القوائم التي كانت دون هدفها في نصف الساعة هذا',
+  intradayNoQueueBelowGoal: 'لم تكن أي قائمة دون هدفها.',
   intradayTable: 'عرض كجدول',
   intradayChanges: 'تغييرات الإعدادات',
   intradayLastChange: 'آخر تغيير، في {time}:',

@@ -148,6 +148,8 @@ export const words = {
     'Ein Teil des Clusters hat nicht geantwortet. Zahlen können zu niedrig sein, und die Prognose oder Änderungen können fehlen.',
   intradayEmpty: 'An diesem Tag gibt es keine Chats.',
   intradayWorst: 'Schlechteste halbe Stunde',
+  intradayWorstMeans:
+    'Die schlechteste halbe Stunde hat die meisten zu spät angenommenen oder abgebrochenen Chats. Lagen halbe Stunden unter dem Ziel, ist sie eine davon.',
   intradayWorstAt: 'Schlechteste halbe Stunde: {time}',
   intradayAt: 'Halbe Stunde: {time}',
   intradayArrivals: 'Eingehende Chats',
@@ -157,6 +159,8 @@ export const words = {
   intradayWholeDay: 'Ganzer Tag: {time}',
   intradayGoal: 'Ziel: {share}',
   intradayBelowGoal: 'Unter dem Ziel',
+  intradayQueuesBelowGoal: 'Warteschlangen unter ihrem Ziel in dieser halben Stunde',
+  intradayNoQueueBelowGoal: 'Keine Warteschlange lag unter ihrem Ziel.',
   intradayTable: 'Als Tabelle anzeigen',
   intradayChanges: 'Änderungen der Einstellungen',
   intradayLastChange: 'Letzte Änderung, um {time}:',

@@ -139,6 +139,8 @@ export const words = {
     'Part of the cluster did not answer. Numbers may be too low, and the forecast or changes may be missing.',
   intradayEmpty: 'This day has no chats.',
   intradayWorst: 'Worst half hour',
+  intradayWorstMeans:
+    'The worst half hour has the most late or abandoned chats. If some half hours were below the goal, it is one of them.',
   intradayWorstAt: 'Worst half hour: {time}',
   intradayAt: 'Half hour: {time}',
   intradayArrivals: 'Incoming chats',
@@ -148,6 +150,8 @@ export const words = {
   intradayWholeDay: 'Whole day: {time}',
   intradayGoal: 'Goal: {share}',
   intradayBelowGoal: 'Below the goal',
+  intradayQueuesBelowGoal: 'Queues below their goal in this half hour',
+  intradayNoQueueBelowGoal: 'No queue was below its goal.',
   intradayTable: 'Show as a table',
   intradayChanges: 'Changes of settings',
   intradayLastChange: 'Last change, at {time}:',

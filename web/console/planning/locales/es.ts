@@ -145,6 +145,8 @@ export const words = {
     'Parte del clúster no respondió. Las cifras pueden ser demasiado bajas, y pueden faltar la previsión o cambios.',
   intradayEmpty: 'Este día no tiene chats.',
   intradayWorst: 'Peor media hora',
+  intradayWorstMeans:
+    'La peor media hora tiene más chats atendidos tarde o abandonados. Si hubo medias horas por debajo del objetivo, es una de ellas.',
   intradayWorstAt: 'Peor media hora: {time}',
   intradayAt: 'Media hora: {time}',
   intradayArrivals: 'Chats entrantes',
@@ -154,6 +156,8 @@ export const words = {
   intradayWholeDay: 'Todo el día: {time}',
   intradayGoal: 'Objetivo: {share}',
   intradayBelowGoal: 'Por debajo del objetivo',
+  intradayQueuesBelowGoal: 'Colas por debajo de su objetivo en esta media hora',
+  intradayNoQueueBelowGoal: 'Ninguna cola estuvo por debajo de su objetivo.',
   intradayTable: 'Mostrar como tabla',
   intradayChanges: 'Cambios de configuración',
   intradayLastChange: 'Último cambio, a las {time}:',

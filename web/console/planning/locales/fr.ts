@@ -146,6 +146,8 @@ export const words = {
     'Une partie du cluster n’a pas répondu. Les chiffres peuvent être trop bas, et la prévision ou des modifications peuvent manquer.',
   intradayEmpty: 'Il n’y a aucun chat ce jour-là.',
   intradayWorst: 'Pire demi-heure',
+  intradayWorstMeans:
+    'La pire demi-heure compte le plus de chats en retard ou abandonnés. Si des demi-heures étaient sous l’objectif, c’est l’une d’elles.',
   intradayWorstAt: 'Pire demi-heure : {time}',
   intradayAt: 'Demi-heure : {time}',
   intradayArrivals: 'Chats entrants',
@@ -155,6 +157,8 @@ export const words = {
   intradayWholeDay: 'Toute la journée : {time}',
   intradayGoal: 'Objectif : {share}',
   intradayBelowGoal: 'Sous l’objectif',
+  intradayQueuesBelowGoal: 'Files sous leur objectif dans cette demi-heure',
+  intradayNoQueueBelowGoal: 'Aucune file n’était sous son objectif.',
   intradayTable: 'Afficher en tableau',
   intradayChanges: 'Modifications des paramètres',
   intradayLastChange: 'Dernière modification, à {time} :',

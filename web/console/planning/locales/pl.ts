@@ -141,6 +141,8 @@ export const words = {
   intradayPartial: 'Część klastra nie odpowiedziała. Liczby mogą być zaniżone i może brakować prognozy lub zmian.',
   intradayEmpty: 'Tego dnia nie ma czatów.',
   intradayWorst: 'Najgorsze pół godziny',
+  intradayWorstMeans:
+    'Najgorsze pół godziny ma najwięcej spóźnionych lub porzuconych czatów. Jeśli któreś półgodziny były poniżej celu, jest jedną z nich.',
   intradayWorstAt: 'Najgorsze pół godziny: {time}',
   intradayAt: 'Pół godziny: {time}',
   intradayArrivals: 'Czaty przychodzące',
@@ -150,6 +152,8 @@ export const words = {
   intradayWholeDay: 'Cały dzień: {time}',
   intradayGoal: 'Cel: {share}',
   intradayBelowGoal: 'Poniżej celu',
+  intradayQueuesBelowGoal: 'Kolejki poniżej celu w tej półgodzinie',
+  intradayNoQueueBelowGoal: 'Żadna kolejka nie była poniżej celu.',
   intradayTable: 'Pokaż jako tabelę',
   intradayChanges: 'Zmiany ustawień',
   intradayLastChange: 'Ostatnia zmiana, o {time}:',
