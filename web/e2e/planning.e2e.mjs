@@ -16,7 +16,8 @@ before(async () => {
   ines = await place.supervisor();
   ines.page.setDefaultTimeout(60_000);
 });
-after(() => place.close(/status of 500/));
+// On a busy machine, a forecast is refused with 503 after waiting for the one before it, and is asked for again.
+after(() => place.close(/status of 50[03]/));
 
 /** Checks a page in light, dark and at the width of a phone. */
 async function look(one, name, part) {
@@ -135,6 +136,34 @@ test('how many agents all queues need on Thursday of this week', async () => {
   await page.getByRole('heading', { name: 'Agents needed this week' }).waitFor();
   await page.goBack();
   await total.waitFor();
+  await page.getByText('The agents are for chats only.').waitFor();
+  // Nor is the total after a visit to another page, or for another shrinkage.
+  await page.getByRole('link', { name: 'Reports' }).first().click();
+  await page.getByRole('heading', { name: 'Reports' }).waitFor();
+  await page.goBack();
+  await page.getByLabel('Shrinkage').fill('50');
+  const thursday = total.getByRole('cell').nth(3);
+  await until(async () => Number(await thursday.textContent()) === 2 * Math.max(...needed), 'twice the agents');
+  await page.unroute('**/api/v1/staffing');
+
+  // A change of the settings makes the forecasts stale.
+  await page.getByRole('link', { name: 'Reports' }).first().click();
+  await page.getByRole('heading', { name: 'Reports' }).waitFor();
+  await admin.changeQueue('Sales', { wrap_up_ms: 30_000 });
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route('**/api/v1/staffing', async (route) => {
+    await released;
+    const response = await route.fetch();
+    await route.fulfill({ response, json: { ...(await response.json()), backtest: undefined } });
+  });
+  await page.goBack();
+  await look(ines, 'staffing-progress', page.getByRole('progressbar', { name: `Queues done: 0 of ${queues.length}` }));
+  release();
+  const warnings = page.getByRole('group', { name: 'Warnings' });
+  await warnings.getByText(`too short to test the forecast. Queues: ${queues.length} of ${queues.length}`).click();
+  const ofSupport = warnings.getByRole('listitem').filter({ hasText: /^SupportThis forecast is rough/ });
+  await look(ines, 'staffing-warnings', ofSupport);
   await page.unroute('**/api/v1/staffing');
 });
 

@@ -11,10 +11,11 @@ import { Empty, Skeleton } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
 import { assumedIn, parametersOf } from './assumptions';
 import { list, t } from './locales';
+import { withShrinkage } from './shrinkage';
 import { StaffingAssumptions } from './StaffingAssumptions';
 import { StaffingDays } from './StaffingDays';
 import { saveStaffing } from './staffingFile';
-import { StaffingQueues } from './StaffingQueues';
+import { StaffingQueues, StaffingTotalWarnings } from './StaffingQueues';
 import { StaffingBasis, StaffingSummary, StaffingWarnings } from './StaffingSummary';
 import { totalOf } from './staffingTotal';
 import { useForecasts } from './useForecasts';
@@ -46,14 +47,22 @@ export function Staffing() {
     within_ms: within * 1000,
     ...parameters,
   };
-  const { done, forecasts, error, again } = useForecasts(
-    target && planned?.map(({ id }) => ({ queue: id, ...(week === 'this' && { week }), ...target })),
+  const {
+    done,
+    forecasts: answers,
+    error,
+    again,
+  } = useForecasts(target && planned?.map(({ id }) => ({ queue: id, ...(week === 'this' && { week }), ...target })));
+  const shrinkage = assumed.shrinkage / 100;
+  const forecasts = useMemo(
+    () => answers && new Map([...answers].map(([id, answer]) => [id, withShrinkage(answer, shrinkage)])),
+    [answers, shrinkage],
   );
   const total = useMemo(() => (forecasts?.size ? totalOf([...forecasts.values()]) : undefined), [forecasts]);
   const forecast = queue && forecasts?.get(queue.id);
   const save = () => {
     const named = planned!.flatMap((q) => (forecasts!.has(q.id) ? [[q.name, forecasts!.get(q.id)!] as const] : []));
-    saveStaffing(live, named, assumed);
+    saveStaffing(live, named, assumed, queue?.name);
   };
   const select = (label: string, name: string, value: string | number, options: ReactNode) => (
     <label>
@@ -111,7 +120,11 @@ export function Staffing() {
         </div>
         {total ? (
           <>
-            {forecast && <StaffingWarnings forecast={forecast} />}
+            {forecast ? (
+              <StaffingWarnings forecast={forecast} />
+            ) : (
+              <StaffingTotalWarnings queues={planned!} forecasts={forecasts!} />
+            )}
             <StaffingSummary plan={forecast ?? total} />
             {!forecast && <StaffingQueues total={total} queues={planned!} forecasts={forecasts!} />}
             <section className="card staffing-week">
@@ -123,7 +136,8 @@ export function Staffing() {
                       share: percent(forecast.service_level),
                       within: durationText(forecast.within_ms),
                       concurrency: number(forecast.concurrency),
-                    })}
+                    })}{' '}
+                    {t('staffingChatsOnly')}
                   </p>
                 )}
               </div>
@@ -144,8 +158,14 @@ export function Staffing() {
         ) : (
           <>
             <p className="meta" role="status">
-              {t('simulating')} {done > 0 && t('staffingProgress', { n: number(done), of: number(planned!.length) })}
+              {t('simulating')}
             </p>
+            {planned && planned.length > 1 && (
+              <label className="staffing-progress">
+                <span className="num">{t('staffingProgress', { n: number(done), of: number(planned.length) })}</span>
+                <progress value={done} max={planned.length} />
+              </label>
+            )}
             <Skeleton rows={4} height={60} />
           </>
         )}

@@ -2,27 +2,90 @@ import { useMemo } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { number } from '../i18n';
 import { Icon } from '../ui/Icon';
-import { t } from './locales';
+import type { Forecast } from './forecastCache';
+import { list, t } from './locales';
 import { shortDayText } from './staffingFigures';
 import { datesOf, peaksOf, type Plan } from './staffingTotal';
-import { warningsOf } from './staffingWarnings';
-import type { Forecast } from './useForecasts';
+import { WARNING_KINDS, warningsByQueue } from './staffingWarnings';
+
+interface Queue {
+  id: string;
+  name: string;
+}
+
+interface Props {
+  total: Plan;
+  queues: readonly Queue[];
+  forecasts: ReadonlyMap<string, Forecast>;
+}
+
+/** The live figures of the queues draw the page again each second, so warnings and peaks are computed only once. */
+function useWarnings({ queues, forecasts }: Omit<Props, 'total'>) {
+  const ids = queues.map((q) => q.id).join();
+  return useMemo(() => warningsByQueue(ids.split(','), forecasts, Date.now()), [ids, forecasts]);
+}
+
+/** Leads to the plan of a queue, with the same week and assumptions. */
+function QueueLink({ queue }: { queue: Queue }) {
+  const [search] = useSearchParams();
+  const next = new URLSearchParams(search);
+  next.set('queue', queue.id);
+  return (
+    <Link className="link" to={`?${next}`} dir="auto">
+      {queue.name}
+    </Link>
+  );
+}
+
+/** The reasons to distrust a total. Each has one line, which unfolds to its queues. */
+export function StaffingTotalWarnings(props: Omit<Props, 'total'>) {
+  const { queues } = props;
+  const warnings = useWarnings(props);
+  const kinds = WARNING_KINDS.map((kind) => ({
+    kind,
+    found: queues.flatMap((queue) =>
+      warnings.get(queue.id)!.flatMap((w) => (w.kind === kind ? [{ queue, text: w.text }] : [])),
+    ),
+  })).filter(({ found }) => found.length > 0);
+  if (kinds.length === 0) return null;
+  return (
+    <div className="staffing-warnings" role="group" aria-label={t('staffingHasWarnings')}>
+      {kinds.map(({ kind, found }) => (
+        <details key={kind}>
+          <summary className="bar warn">
+            <Icon name="warn" className="sm" />
+            <span className="grow">
+              {list('staffingWarningKinds')[kind]}{' '}
+              {t('staffingWarnedQueues', { n: number(found.length), of: number(queues.length) })}
+            </span>
+            <Icon name="cdown" className="sm" />
+          </summary>
+          <ul>
+            {found.map(({ queue, text }) => (
+              <li key={queue.id}>
+                <QueueLink queue={queue} />
+                <span>{text}</span>
+              </li>
+            ))}
+          </ul>
+        </details>
+      ))}
+    </div>
+  );
+}
 
 /** The agents that all queues together, and each of them, need at the peak of each day. */
-export function StaffingQueues({
-  total,
-  queues,
-  forecasts,
-}: {
-  total: Plan;
-  queues: readonly { id: string; name: string }[];
-  forecasts: ReadonlyMap<string, Forecast>;
-}) {
-  const [search] = useSearchParams();
+export function StaffingQueues(props: Props) {
+  const { total, queues, forecasts } = props;
+  const warnings = useWarnings(props);
   const dates = useMemo(() => datesOf(total), [total]);
+  const peaks = useMemo(
+    () => new Map([total, ...forecasts.values()].map((plan) => [plan, peaksOf(plan, dates)])),
+    [total, forecasts, dates],
+  );
   const days = [...new Set(dates)];
   const cells = (plan: Plan) =>
-    [...peaksOf(plan, dates)].map(([date, peak]) => (
+    [...peaks.get(plan)!].map(([date, peak]) => (
       <td key={date} className="r num">
         {number(peak)}
       </td>
@@ -31,6 +94,7 @@ export function StaffingQueues({
     <section className="card staffing-week">
       <div>
         <h2>{t('staffingPeak')}</h2>
+        <p>{t('staffingChatsOnly')}</p>
         <p>{t('staffingTotalMeans')}</p>
       </div>
       <div className="staffing-queues" role="group" aria-label={t('staffingPeak')} tabIndex={0}>
@@ -50,21 +114,14 @@ export function StaffingQueues({
               <th scope="row">{t('allQueues')}</th>
               {cells(total)}
             </tr>
-            {queues.map(({ id, name }) => {
-              const forecast = forecasts.get(id);
-              const warnings = forecast ? warningsOf(forecast, Date.now()).join(' ') : '';
+            {queues.map((queue) => {
+              const forecast = forecasts.get(queue.id);
               return (
-                <tr key={id}>
+                <tr key={queue.id}>
                   <th scope="row">
-                    <Link
-                      className="link"
-                      to={`?${new URLSearchParams({ ...Object.fromEntries(search), queue: id })}`}
-                      dir="auto"
-                    >
-                      {name}
-                    </Link>{' '}
-                    {warnings && (
-                      <span className="chip warn" title={warnings}>
+                    <QueueLink queue={queue} />{' '}
+                    {forecast && warnings.get(queue.id)!.length > 0 && (
+                      <span className="chip warn">
                         <Icon name="warn" className="sm" />
                         {t('staffingHasWarnings')}
                       </span>

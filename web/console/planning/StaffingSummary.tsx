@@ -2,11 +2,11 @@ import { clock } from '../format/clock';
 import { percent } from '../format/units';
 import { number } from '../i18n';
 import { Icon } from '../ui/Icon';
+import type { Forecast } from './forecastCache';
 import { t } from './locales';
 import { dayText, decimal, highest, sum } from './staffingFigures';
 import type { Plan } from './staffingTotal';
 import { warningsOf } from './staffingWarnings';
-import type { Forecast } from './useForecasts';
 
 /** The reasons to distrust a forecast. */
 export function StaffingWarnings({ forecast }: { forecast: Forecast }) {
@@ -14,7 +14,7 @@ export function StaffingWarnings({ forecast }: { forecast: Forecast }) {
   if (warnings.length === 0) return null;
   return (
     <div className="staffing-warnings" role="status">
-      {warnings.map((text) => (
+      {warnings.map(({ text }) => (
         <div key={text} className="bar warn">
           <Icon name="warn" className="sm" />
           <span>{text}</span>

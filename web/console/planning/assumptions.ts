@@ -31,11 +31,13 @@ export function assumedIn(search: URLSearchParams): Assumed {
   return Object.fromEntries(entries) as Assumed;
 }
 
-/** Returns the parameters of the command `staffing`, or undefined if a value is not allowed. */
+/**
+ * Returns the parameters of the command `staffing`, or undefined if a value is not allowed. The page applies the
+ * shrinkage itself.
+ */
 export function parametersOf(assumed: Assumed) {
   if (Object.values(assumed).some(Number.isNaN)) return undefined;
   return {
-    shrinkage: assumed.shrinkage / 100,
     max_occupancy: assumed.occupancy / 100,
     slowdown: assumed.slowdown / 100,
     extra_volume: assumed.extra / 100,

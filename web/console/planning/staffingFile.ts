@@ -1,5 +1,6 @@
 import type { AnswerOf } from '@parley/client';
 import { csv, saveCsv } from '../files/csv';
+import { csvName } from '../files/fileName';
 import { wallTime } from '../format/snooze';
 import { durationText, percent } from '../format/units';
 import type { Live } from '../session/live';
@@ -9,12 +10,13 @@ import { unitOf } from './StaffingAssumptions';
 
 /**
  * Saves the forecasts of queues as CSV, with the assumptions in each row. Times are those of the centre. The tickets of
- * a day are in its first row, so that their columns add up.
+ * a day are in its first row, so that their columns add up. `onlyQueue` is for the name of the file.
  */
 export function saveStaffing(
   live: Live,
   all: readonly (readonly [queue: string, forecast: AnswerOf<'staffing'>])[],
   assumed: Assumed,
+  onlyQueue: string | undefined,
 ): void {
   const rows = all.flatMap(([queue, forecast]) =>
     forecast.intervals.map((i) => {
@@ -49,5 +51,6 @@ export function saveStaffing(
     t('staffingWithin'),
     ...ASSUMPTION_NAMES.map((name) => `${t(ASSUMPTIONS[name].label)} (${unitOf(name)})`),
   ];
-  saveCsv(live, `staffing ${String(rows[0]![1]).slice(0, 10)}.csv`, csv([heading, ...rows]));
+  const monday = String(rows[0]![1]).slice(0, 10);
+  saveCsv(live, csvName(['staffing', onlyQueue], monday), csv([heading, ...rows]));
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Forecast } from './forecastCache';
+import { withShrinkage } from './shrinkage';
 import { datesOf, peaksOf, totalOf } from './staffingTotal';
-import type { Forecast } from './useForecasts';
 
 const HALF_HOUR = 1_800_000;
 /** 23:00 in Berlin. */
@@ -33,4 +34,10 @@ test('the handle time is weighted by chats, and queues without tickets add none'
   expect(total.handle_ms).toBe(200);
   expect(total.tickets).toEqual([{ from: FROM, tickets: 12, hours: 2, scheduled_hours: 4 }]);
   expect(totalOf([forecast(100, [3])]).tickets).toBeUndefined();
+});
+
+test('the shrinkage adds to the agents and to the hours for tickets', () => {
+  const tickets = [{ from: FROM, tickets: 42, hours: 7, scheduled_hours: 7 }];
+  const plan = withShrinkage(forecast(1, [1], { tickets }), 0.3);
+  expect([plan.intervals[0]!.scheduled, plan.tickets![0]!.scheduled_hours]).toEqual([1.43, 10]);
 });

@@ -1,6 +1,6 @@
 import { wallTime } from '../format/snooze';
+import type { Forecast } from './forecastCache';
 import { sum } from './staffingFigures';
-import type { Forecast } from './useForecasts';
 
 type Interval = Forecast['intervals'][number];
 type Range = 'arrivals_low' | 'arrivals_high';

@@ -1,7 +1,8 @@
 import type { AnswerOf } from '@parley/client';
 import { expect, test } from 'vitest';
 import { loadNamespace } from '../i18n';
-import { warningsOf } from './staffingWarnings';
+import { list } from './locales';
+import { WARNING_KINDS, warningsByQueue, warningsOf } from './staffingWarnings';
 
 await loadNamespace('planning');
 
@@ -40,5 +41,16 @@ test.each<[string, Partial<Forecast>, string[]]>([
   ['a quiet last week', { recent_factor: 0.83 }, ['usual volume by -17%']],
   ['an erratic history', { backtest: { ...backtest, day_error: 0.93 } }, ['off by 93%']],
 ])('the warnings of %s', (_, part, want) => {
-  expect(warningsOf({ ...sound, ...part }, 0)).toEqual(want.map((text) => expect.stringContaining(text)));
+  const texts = warningsOf({ ...sound, ...part }, 0).map(({ text }) => text);
+  expect(texts).toEqual(want.map((text) => expect.stringContaining(text)));
+});
+
+test('a total warns of its queues, and of those that it leaves out', () => {
+  const forecasts = new Map([
+    ['sound', sound],
+    ['short', { ...sound, backtest: undefined }],
+  ]);
+  const warnings = warningsByQueue(['sound', 'short', 'new'], forecasts, 0);
+  expect([...warnings.values()].map((all) => all.map(({ kind }) => kind))).toEqual([[], ['short'], ['missing']]);
+  expect(Object.keys(list('staffingWarningKinds'))).toEqual(WARNING_KINDS);
 });

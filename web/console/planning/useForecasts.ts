@@ -1,9 +1,9 @@
-import { type AnswerOf, type BodyOf, Refusal } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
-import { useLive, useLiveState } from '../session/context';
+import { dateOf } from '../reports/report';
+import { useLive, useLiveState, useNow, useZone } from '../session/context';
+import type { Live } from '../session/live';
+import { type Forecast, ForecastCache, type Request } from './forecastCache';
 import { simulate } from './simulate';
-
-export type Forecast = AnswerOf<'staffing'>;
 
 interface Answer {
   /** The number of queues that the server has answered. */
@@ -13,56 +13,46 @@ interface Answer {
   error?: unknown;
 }
 
-/** The latest answer for a queue. It has no forecast if the queue has no history. */
-interface Known {
-  body: string;
-  at: number;
-  forecast: Forecast | undefined;
+/** A cache ends with its session, which is also replaced when the agent's role changes. */
+const caches = new WeakMap<Live, ForecastCache>();
+
+function cacheOf(live: Live): ForecastCache {
+  if (!caches.has(live)) caches.set(live, new ForecastCache(() => live.now()));
+  return caches.get(live)!;
 }
 
-/** How long an answer is used again. */
-const FRESH_MS = 1_800_000;
-
-const noHistory = (error: unknown): undefined => {
-  if (!(error instanceof Refusal && error.code === 'no_history')) throw error;
-};
-
 /**
- * Asks for one queue after the other, because a node runs one simulation at a time. The answers are kept, so the total
- * of many queues continues after a failure, and is back at once after a look at one of them.
+ * Loads the forecasts of queues. Those of an earlier visit are used again if the day and the configuration are the
+ * same. Leaving the page stops the requests, because they would keep the node's simulator from other people.
  */
-export function useForecasts(bodies: readonly BodyOf<'staffing'>[] | undefined): Answer & { again: () => void } {
+export function useForecasts(requests: readonly Request[] | undefined): Answer & { again: () => void } {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
+  const today = dateOf(useNow(60_000), useZone());
   const [attempt, setAttempt] = useState(0);
-  const question = bodies && JSON.stringify([bodies, attempt]);
+  const question = requests && JSON.stringify([requests, today, attempt]);
   const [answer, setAnswer] = useState<Answer & { question: string }>();
-  const known = useRef(new Map<string, Known>());
+  // It is read once for each visit. Otherwise every edit of an agent in a large centre would start the total again.
+  const configVersion = useRef<number>(undefined);
   useEffect(() => {
     if (!question || !online) return undefined;
-    const request = new AbortController();
-    const show = (next: Answer) => request.signal.aborted || setAnswer({ question, ...next });
+    const needed = new AbortController();
+    const { signal } = needed;
+    const show = (next: Answer) => signal.aborted || setAnswer({ question, ...next });
     const load = async () => {
-      const [asked] = JSON.parse(question) as [BodyOf<'staffing'>[]];
-      const forecasts = new Map<string, Forecast>();
-      for (const [done, body] of asked.entries()) {
-        let last = known.current.get(body.queue);
-        if (last?.body !== JSON.stringify(body) || last.at < live.now() - FRESH_MS) {
-          if (done > 0) show({ done });
-          try {
-            const forecast = await simulate(live, 'staffing', body, request.signal).catch(noHistory);
-            last = { body: JSON.stringify(body), at: live.now(), forecast };
-          } catch (error) {
-            return show({ done, error });
-          }
-          known.current.set(body.queue, last);
-        }
-        if (last.forecast) forecasts.set(body.queue, last.forecast);
-      }
-      return show({ done: asked.length, forecasts });
+      const [asked, day] = JSON.parse(question) as [Request[], string];
+      configVersion.current ??= (await live.connection.call('config', { only: {} })).version;
+      const forecasts = await cacheOf(live).load({
+        requests: asked,
+        basis: `${day} ${configVersion.current}`,
+        ask: (request) => simulate(live, 'staffing', request, signal),
+        progress: (done) => show({ done }),
+        signal,
+      });
+      show({ done: asked.length, forecasts });
     };
-    void load();
-    return () => request.abort();
+    load().catch((error: unknown) => show({ done: 0, error }));
+    return () => needed.abort();
   }, [live, online, question]);
   return { done: 0, ...(answer?.question === question && answer), again: () => setAttempt(attempt + 1) };
 }

@@ -135,6 +135,18 @@ export const words = {
   staffingProgress: 'Fertige Warteschlangen: {n} von {of}',
   staffingTotalMeans:
     'Die Summe addiert die Warteschlangen je halbe Stunde, deshalb kann ihre Spitze unter der Summe der Spitzen liegen. Ein Team, das mehrere Warteschlangen bedient, braucht weniger Agenten.',
+  staffingChatsOnly: 'Die Agenten gelten nur für Chats. Die Stunden für Tickets kommen hinzu.',
+  staffingWarnedQueues: 'Warteschlangen: {n} von {of}',
+  staffingWarningKinds: {
+    missing: 'In der Summe fehlen Warteschlangen ohne Prognose.',
+    oneAtOnce: 'Der Plan hat mehr Chats gleichzeitig, als die Agenten meist hatten.',
+    idle: 'Der Plan enthält geöffnete Stunden, in denen kein Chat erwartet wird.',
+    short: 'Der Verlauf ist zu kurz, um die Prognose zu prüfen.',
+    unreliable: 'Die Prognose lag in vergangenen Wochen weit daneben.',
+    old: 'Der Verlauf endet vor mehreren Tagen.',
+    change: 'Die Prognose nimmt an, dass eine Änderung des Volumens anhält.',
+    recent: 'Die Prognose folgt den letzten sieben Tagen, die ungewöhnlich waren.',
+  },
   staffingHasWarnings: 'Warnungen',
   staffingNoForecast: 'Keine Prognose',
   staffingNoHistoryAll:

@@ -127,6 +127,18 @@ export const words = {
   staffingProgress: 'Queues done: {n} of {of}',
   staffingTotalMeans:
     'The total adds the queues for each half hour, so its peak can be lower than the sum of their peaks. A team that shares several queues needs fewer agents.',
+  staffingChatsOnly: 'The agents are for chats only. The hours for tickets come on top.',
+  staffingWarnedQueues: 'Queues: {n} of {of}',
+  staffingWarningKinds: {
+    missing: 'The total leaves out queues without a forecast.',
+    oneAtOnce: 'The plan has more chats at once than agents mostly had.',
+    idle: 'The plan includes open hours in which no chat is expected.',
+    short: 'The history is too short to test the forecast.',
+    unreliable: 'The forecast was far off in past weeks.',
+    old: 'The history ends several days ago.',
+    change: 'The forecast assumes that a change of volume lasts.',
+    recent: 'The forecast follows the last seven days, which were unusual.',
+  },
   staffingHasWarnings: 'Warnings',
   staffingNoForecast: 'No forecast',
   staffingNoHistoryAll: 'No agent has finished a chat in the last twelve weeks, so there is no forecast.',

@@ -133,6 +133,18 @@ export const words = {
   staffingProgress: 'Colas terminadas: {n} de {of}',
   staffingTotalMeans:
     'El total suma las colas en cada media hora, así que su pico puede ser menor que la suma de los picos. Un equipo que comparte varias colas necesita menos agentes.',
+  staffingChatsOnly: 'Los agentes son solo para chats. Las horas para tickets se suman aparte.',
+  staffingWarnedQueues: 'Colas: {n} de {of}',
+  staffingWarningKinds: {
+    missing: 'El total omite las colas sin previsión.',
+    oneAtOnce: 'El plan prevé más chats a la vez de los que solían tener los agentes.',
+    idle: 'El plan incluye horas de apertura sin chats previstos.',
+    short: 'El historial es demasiado corto para comprobar la previsión.',
+    unreliable: 'La previsión se desvió mucho en semanas pasadas.',
+    old: 'El historial termina hace varios días.',
+    change: 'La previsión supone que un cambio de volumen se mantiene.',
+    recent: 'La previsión sigue los últimos siete días, que fueron inusuales.',
+  },
   staffingHasWarnings: 'Avisos',
   staffingNoForecast: 'Sin previsión',
   staffingNoHistoryAll: 'Ningún agente ha terminado un chat en las últimas doce semanas, así que no hay previsión.',

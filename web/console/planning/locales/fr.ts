@@ -133,6 +133,18 @@ export const words = {
   staffingProgress: 'Files terminées : {n} sur {of}',
   staffingTotalMeans:
     'Le total additionne les files par demi-heure, sa pointe peut donc être inférieure à la somme des pointes. Une équipe qui partage plusieurs files a besoin de moins de conseillers.',
+  staffingChatsOnly: 'Les conseillers ne couvrent que les chats. Les heures pour les tickets s’y ajoutent.',
+  staffingWarnedQueues: 'Files : {n} sur {of}',
+  staffingWarningKinds: {
+    missing: 'Le total omet les files sans prévision.',
+    oneAtOnce: 'Le plan prévoit plus de chats à la fois que les conseillers n’en avaient d’habitude.',
+    idle: 'Le plan comprend des heures d’ouverture sans chat attendu.',
+    short: 'L’historique est trop court pour tester la prévision.',
+    unreliable: 'La prévision s’est beaucoup écartée les semaines passées.',
+    old: 'L’historique s’arrête il y a plusieurs jours.',
+    change: 'La prévision suppose qu’un changement de volume va durer.',
+    recent: 'La prévision suit les sept derniers jours, qui étaient inhabituels.',
+  },
   staffingHasWarnings: 'Avertissements',
   staffingNoForecast: 'Pas de prévision',
   staffingNoHistoryAll:

@@ -130,6 +130,18 @@ export const words = {
   staffingProgress: 'Gotowe kolejki: {n} z {of}',
   staffingTotalMeans:
     'Suma dodaje kolejki dla każdej półgodziny, więc jej szczyt może być niższy niż suma szczytów. Zespół obsługujący kilka kolejek potrzebuje mniej konsultantów.',
+  staffingChatsOnly: 'Liczba konsultantów dotyczy tylko czatów. Godziny na zgłoszenia trzeba doliczyć.',
+  staffingWarnedQueues: 'Kolejki: {n} z {of}',
+  staffingWarningKinds: {
+    missing: 'Suma pomija kolejki bez prognozy.',
+    oneAtOnce: 'Plan zakłada więcej czatów naraz, niż konsultanci zwykle mieli.',
+    idle: 'Plan obejmuje godziny otwarcia, w których nie oczekuje się czatów.',
+    short: 'Historia jest za krótka, aby sprawdzić prognozę.',
+    unreliable: 'W minionych tygodniach prognoza znacznie się myliła.',
+    old: 'Historia kończy się wiele dni temu.',
+    change: 'Prognoza zakłada, że zmiana ruchu się utrzyma.',
+    recent: 'Prognoza uwzględnia ostatnie siedem dni, które były nietypowe.',
+  },
   staffingHasWarnings: 'Ostrzeżenia',
   staffingNoForecast: 'Brak prognozy',
   staffingNoHistoryAll: 'W ostatnich dwunastu tygodniach żaden konsultant nie zakończył czatu, więc nie ma prognozy.',
