@@ -221,4 +221,13 @@ test('why the worst half hour was bad', async () => {
   assert.equal(await change.count(), 0);
   await page.getByLabel('Day', { exact: true }).fill('2001-01-01');
   await page.getByText('This day has no chats.').waitFor();
+
+  // Incomplete figures of the weeks must not look like days without chats.
+  await page.routeWebSocket(/\/ws\b/, (socket) => {
+    const asPartial = (text) => text.replace('"definition":', '"partial":true,"definition":');
+    socket.connectToServer().onMessage((text) => socket.send(asPartial(text)));
+  });
+  await page.reload();
+  await look(ines, 'intraday-partial', page.getByText('Part of the cluster did not answer.'));
+  assert.equal(await page.locator('.intraday-weeks').count(), 0);
 });

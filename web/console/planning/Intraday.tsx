@@ -14,6 +14,7 @@ import { IntradayChanges } from './IntradayChanges';
 import { IntradayChart } from './IntradayChart';
 import { IntradayFigures, IntradayTable } from './IntradayFigures';
 import { IntradayQueues } from './IntradayQueues';
+import { IntradayWarning } from './IntradayWarning';
 import { IntradayWeeks } from './IntradayWeeks';
 import { t } from './locales';
 import { useAnswer } from './useAnswer';
@@ -40,7 +41,7 @@ export function Intraday() {
   const body = date === today ? { queue } : { queue, date };
   const dayVersion = date === today ? version : 0;
   const { answer: day, error, again } = useAnswer('intraday', body, dayVersion);
-  // The start of a half hour. One of another day selects nothing.
+  // The start of a half hour. A time on another day selects nothing.
   const chosen = Number(search.get('at'));
   const choose = (from: number) => set({ at: String(from) });
   const chooseQueue = (id: string) => set({ queue: id, at: '' });
@@ -75,8 +76,8 @@ export function Intraday() {
           </div>
           <IntradayWeeks today={today} chosen={date} queue={queue} version={version} />
         </div>
-        {day && error !== undefined && <Warning text={errorText(error)} />}
-        {day?.partial && <Warning text={t('intradayPartial')} />}
+        {day && error !== undefined && <IntradayWarning text={errorText(error)} />}
+        {day?.partial && <IntradayWarning text={t('intradayPartial')} />}
         {day ? (
           <DayView key={`${date} ${queue}`} day={day} now={now} chosen={chosen} choose={choose} queuesAt={queuesAt} />
         ) : error ? (
@@ -90,15 +91,6 @@ export function Intraday() {
         )}
       </div>
     </>
-  );
-}
-
-function Warning({ text }: { text: string }) {
-  return (
-    <div className="bar warn" role="status">
-      <Icon name="warn" className="sm" />
-      <span>{text}</span>
-    </div>
   );
 }
 

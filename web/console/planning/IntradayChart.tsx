@@ -37,9 +37,9 @@ export function IntradayChart(props: {
       })
       .join('');
   const points = (of: 'mean' | 'low' | 'high') =>
-    shown.map((i, x) => `${x + 0.5},${100 - (100 * (i.expected?.[of] ?? 0)) / chats}`);
+    shown.flatMap(({ expected }, x) => (expected ? `${x + 0.5},${100 - (100 * expected[of]) / chats}` : []));
   const below = (i: HalfHour) => 100 * i.in_time < goal * i.waits;
-  const hasForecast = !!selected.expected;
+  const hasForecast = shown.some((i) => i.expected);
   const changeLines = changes.map(({ at }) => `M${(at - shown[0]!.from) / HALF_HOUR_MS},0V100`).join('');
   const plot = (name: string, top: string, drawing: ReactNode, keys?: ReactNode) => (
     <>

@@ -2,9 +2,11 @@ import { useId } from 'react';
 import { percent } from '../format/units';
 import { begins, dateOf, mondayOf, plus } from '../reports/report';
 import { useZone } from '../session/context';
+import { errorText } from '../session/errorText';
 import { Icon } from '../ui/Icon';
 import { useChange } from '../ui/useTyped';
 import { levelOf, timeText, type Waits, worstOf } from './halfHours';
+import { IntradayWarning } from './IntradayWarning';
 import { t } from './locales';
 import { shortDayText } from './staffingFigures';
 import { useAnswer } from './useAnswer';
@@ -23,10 +25,12 @@ export function IntradayWeeks({ today, chosen, queue, version }: Props) {
   const monday = mondayOf(today);
   const lastMonday = plus(monday, -7);
   const period = { since: begins(lastMonday, zone), until: begins(plus(today, 1), zone) };
-  const { answer } = useAnswer('report', { metric: 'service_level', interval: '30m', queue, ...period }, version);
+  const request = { metric: 'service_level', interval: '30m', queue, ...period } as const;
+  const { answer, error } = useAnswer('report', request, version);
+  if (!answer && error !== undefined) return <IntradayWarning text={errorText(error)} />;
   // A part of the figures could name a wrong half hour as the worst.
-  const rows = answer && !answer.partial ? answer.rows : [];
-  const all = rows.map(({ from, count, of = 0 }) => ({
+  if (answer?.partial) return <IntradayWarning text={t('intradayPartial')} />;
+  const all = (answer?.rows ?? []).map(({ from, count, of = 0 }) => ({
     from,
     date: dateOf(from, zone),
     waits: of,
