@@ -204,6 +204,12 @@ test('why the worst half hour was bad', async () => {
   await page.goBack();
   await look(ines, 'intraday-queues', below.getByRole('link').first());
 
+  await page.getByRole('link', { name: 'Overview of this day' }).click();
+  const dayEnd = intervals.at(-1).from + 1_800_000;
+  const ofDay = await admin.call('report', { metric: 'volume', since: intervals[0].from, until: dayEnd });
+  await page.getByRole('link', { name: new RegExp(`^Conversations ${ofDay.rows[0].count} `) }).waitFor();
+  await page.goBack();
+
   await page.getByRole('combobox', { name: 'Half hour' }).selectOption({ index: 0 });
   await page.getByRole('combobox', { name: 'Half hour' }).selectOption(`${time} · Worst half hour`);
   await heading.waitFor();

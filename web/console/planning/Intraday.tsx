@@ -45,6 +45,7 @@ export function Intraday() {
   const chosen = Number(search.get('at'));
   const choose = (from: number) => set({ at: String(from) });
   const chooseQueue = (id: string) => set({ queue: id, at: '' });
+  const overview = new URLSearchParams({ period: 'days', first: date, last: date, ...(queue && { queue }) });
   const queuesAt = (from: number) => !queue && <IntradayQueues date={date} from={from} version={dayVersion} />;
   return (
     <>
@@ -53,6 +54,9 @@ export function Intraday() {
           <Icon name="cleft" />
         </Link>
         <h1 className="grow">{t('intraday')}</h1>
+        <Link className="btn sm ghost" to={`/reports?${overview}`}>
+          {t('intradayOverview')}
+        </Link>
       </div>
       <Strips />
       <div className="staffing" role="region" aria-label={t('intraday')} tabIndex={0}>

@@ -134,7 +134,7 @@ export const words = {
   staffingThisWeek: 'Benötigte Agenten diese Woche',
   staffingProgress: 'Fertige Warteschlangen: {n} von {of}',
   staffingTotalMeans:
-    'Die Summe addiert die Warteschlangen je halbe Stunde, deshalb kann ihre Spitze unter der Summe der Spitzen liegen. Ein Team, das mehrere Warteschlangen bedient, braucht weniger Agenten.',
+    'Die Summe addiert die Warteschlangen je halbe Stunde vor dem Runden, deshalb kann ihre Spitze unter der Summe der Spitzen liegen. Ein Team, das mehrere Warteschlangen bedient, braucht weniger Agenten.',
   staffingChatsOnly: 'Die Agenten gelten nur für Chats. Die Stunden für Tickets kommen hinzu.',
   staffingWarnedQueues: 'Warteschlangen: {n} von {of}',
   staffingWarningKinds: {
@@ -156,6 +156,7 @@ export const words = {
   intradayDay: 'Tag',
   intradayLastWeek: 'Servicelevel letzte Woche',
   intradayThisWeek: 'Servicelevel diese Woche',
+  intradayOverview: 'Übersicht dieses Tages',
   intradayPartial:
     'Ein Teil des Clusters hat nicht geantwortet. Zahlen können zu niedrig sein, und die Prognose oder Änderungen können fehlen.',
   intradayEmpty: 'An diesem Tag gibt es keine Chats.',

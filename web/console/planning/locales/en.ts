@@ -126,7 +126,7 @@ export const words = {
   staffingThisWeek: 'Agents needed this week',
   staffingProgress: 'Queues done: {n} of {of}',
   staffingTotalMeans:
-    'The total adds the queues for each half hour, so its peak can be lower than the sum of their peaks. A team that shares several queues needs fewer agents.',
+    'The total adds the queues for each half hour before rounding, so its peak can be lower than the sum of their peaks. A team that shares several queues needs fewer agents.',
   staffingChatsOnly: 'The agents are for chats only. The hours for tickets come on top.',
   staffingWarnedQueues: 'Queues: {n} of {of}',
   staffingWarningKinds: {
@@ -147,6 +147,7 @@ export const words = {
   intradayDay: 'Day',
   intradayLastWeek: 'Service level last week',
   intradayThisWeek: 'Service level this week',
+  intradayOverview: 'Overview of this day',
   intradayPartial:
     'Part of the cluster did not answer. Numbers may be too low, and the forecast or changes may be missing.',
   intradayEmpty: 'This day has no chats.',

@@ -132,7 +132,7 @@ export const words = {
   staffingThisWeek: 'Agentes necesarios esta semana',
   staffingProgress: 'Colas terminadas: {n} de {of}',
   staffingTotalMeans:
-    'El total suma las colas en cada media hora, así que su pico puede ser menor que la suma de los picos. Un equipo que comparte varias colas necesita menos agentes.',
+    'El total suma las colas en cada media hora antes de redondear, así que su pico puede ser menor que la suma de los picos. Un equipo que comparte varias colas necesita menos agentes.',
   staffingChatsOnly: 'Los agentes son solo para chats. Las horas para tickets se suman aparte.',
   staffingWarnedQueues: 'Colas: {n} de {of}',
   staffingWarningKinds: {
@@ -153,6 +153,7 @@ export const words = {
   intradayDay: 'Día',
   intradayLastWeek: 'Nivel de servicio de la semana pasada',
   intradayThisWeek: 'Nivel de servicio de esta semana',
+  intradayOverview: 'Resumen de este día',
   intradayPartial:
     'Parte del clúster no respondió. Las cifras pueden ser demasiado bajas, y pueden faltar la previsión o cambios.',
   intradayEmpty: 'Este día no tiene chats.',

@@ -132,7 +132,7 @@ export const words = {
   staffingThisWeek: 'Conseillers nécessaires cette semaine',
   staffingProgress: 'Files terminées : {n} sur {of}',
   staffingTotalMeans:
-    'Le total additionne les files par demi-heure, sa pointe peut donc être inférieure à la somme des pointes. Une équipe qui partage plusieurs files a besoin de moins de conseillers.',
+    'Le total additionne les files par demi-heure avant d’arrondir, sa pointe peut donc être inférieure à la somme des pointes. Une équipe qui partage plusieurs files a besoin de moins de conseillers.',
   staffingChatsOnly: 'Les conseillers ne couvrent que les chats. Les heures pour les tickets s’y ajoutent.',
   staffingWarnedQueues: 'Files : {n} sur {of}',
   staffingWarningKinds: {
@@ -154,6 +154,7 @@ export const words = {
   intradayDay: 'Jour',
   intradayLastWeek: 'Niveau de service de la semaine dernière',
   intradayThisWeek: 'Niveau de service de cette semaine',
+  intradayOverview: 'Aperçu de ce jour',
   intradayPartial:
     'Une partie du cluster n’a pas répondu. Les chiffres peuvent être trop bas, et la prévision ou des modifications peuvent manquer.',
   intradayEmpty: 'Il n’y a aucun chat ce jour-là.',

@@ -129,7 +129,7 @@ export const words = {
   staffingThisWeek: 'Konsultanci potrzebni w tym tygodniu',
   staffingProgress: 'Gotowe kolejki: {n} z {of}',
   staffingTotalMeans:
-    'Suma dodaje kolejki dla każdej półgodziny, więc jej szczyt może być niższy niż suma szczytów. Zespół obsługujący kilka kolejek potrzebuje mniej konsultantów.',
+    'Suma dodaje kolejki dla każdej półgodziny przed zaokrągleniem, więc jej szczyt może być niższy niż suma szczytów. Zespół obsługujący kilka kolejek potrzebuje mniej konsultantów.',
   staffingChatsOnly: 'Liczba konsultantów dotyczy tylko czatów. Godziny na zgłoszenia trzeba doliczyć.',
   staffingWarnedQueues: 'Kolejki: {n} z {of}',
   staffingWarningKinds: {
@@ -150,6 +150,7 @@ export const words = {
   intradayDay: 'Dzień',
   intradayLastWeek: 'Poziom obsługi w poprzednim tygodniu',
   intradayThisWeek: 'Poziom obsługi w tym tygodniu',
+  intradayOverview: 'Przegląd tego dnia',
   intradayPartial: 'Część klastra nie odpowiedziała. Liczby mogą być zaniżone i może brakować prognozy lub zmian.',
   intradayEmpty: 'Tego dnia nie ma czatów.',
   intradayWorst: 'Najgorsze pół godziny',
