@@ -103,7 +103,7 @@ func (s *State) Evolve(e *event.Event) {
 	case *era.Event_TablesWritten:
 		s.head.Tables = withTables(s.head.Tables, b.TablesWritten)
 	case *era.Event_TablesRemoved:
-		s.head.Tables = slices.DeleteFunc(s.head.Tables, sameDestination(b.TablesRemoved))
+		s.head.Tables = slices.DeleteFunc(s.head.Tables, sameDestination(s.head.Tables, b.TablesRemoved))
 	}
 }
 

@@ -26,10 +26,14 @@ type TablesCopy struct {
 
 // sameDestination matches by id too, because each host has its own path for a shared folder.
 // The same id in a bucket, or in another folder of the same host, is that of a copy.
-func sameDestination(t *era.Tables) func(*era.Tables) bool {
+// Once a copy is known, the id does not tell which of them is meant.
+func sameDestination(known []*era.Tables, t *era.Tables) func(*era.Tables) bool {
+	withID := slices.DeleteFunc(slices.Clone(known), func(other *era.Tables) bool {
+		return len(t.Id) == 0 || !bytes.Equal(other.Id, t.Id)
+	})
+	isShared := len(withID) == 1 && areFoldersOfTwoHosts(t.Path, withID[0].Path)
 	return func(other *era.Tables) bool {
-		hasSameID := len(t.Id) > 0 && bytes.Equal(other.Id, t.Id)
-		return other.Path == t.Path || hasSameID && areFoldersOfTwoHosts(t.Path, other.Path)
+		return other.Path == t.Path || isShared && other == withID[0]
 	}
 }
 
@@ -50,8 +54,9 @@ func (s *State) tablesWritten(t *era.Tables, env *entity.Env) (entity.Outcome, e
 	}
 	now := env.Now.UnixMilli()
 	next := &era.Tables{Id: t.Id, Path: t.Path, FirstAt: now, AsOf: max(0, min(t.AsOf, now))}
+	isSame := sameDestination(s.head.Tables, t)
 	for _, known := range s.head.Tables {
-		if sameDestination(t)(known) {
+		if isSame(known) {
 			next.FirstAt, next.AsOf = min(next.FirstAt, known.FirstAt), max(next.AsOf, known.AsOf)
 		}
 	}
@@ -59,14 +64,14 @@ func (s *State) tablesWritten(t *era.Tables, env *entity.Env) (entity.Outcome, e
 }
 
 func (s *State) tablesRemoved(t *era.Tables) (entity.Outcome, error) {
-	if !slices.ContainsFunc(s.head.Tables, sameDestination(t)) {
+	if !slices.ContainsFunc(s.head.Tables, sameDestination(s.head.Tables, t)) {
 		return entity.Outcome{}, entity.ErrUnknownEntity
 	}
 	return wrote(&era.Event{Body: &era.Event_TablesRemoved{TablesRemoved: t}}), nil
 }
 
 func withTables(all []*era.Tables, t *era.Tables) []*era.Tables {
-	all = append(slices.DeleteFunc(all, sameDestination(t)), t)
+	all = append(slices.DeleteFunc(all, sameDestination(all, t)), t)
 	return all[max(0, len(all)-maxTables):]
 }
 

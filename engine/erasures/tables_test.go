@@ -51,7 +51,7 @@ func TestReceiptsFollowTheRunsOfTables(t *testing.T) {
 
 func TestACopyOfTablesDoesNotReplaceItsOriginal(t *testing.T) {
 	r := newRegister(t)
-	for _, path := range []string{"a:/tables", "a:/copy", "s3://copy", "s3://second"} {
+	for _, path := range []string{"a:/tables", "a:/copy", "b:/tables", "s3://copy"} {
 		r.tables(&era.Tables{Id: stage.ID(1).Bytes(), Path: path})
 	}
 	redacted := r.erase(1)

@@ -66,8 +66,7 @@ func listFiles(ctx context.Context, d Destination) (map[string]int64, error) {
 }
 
 // ErrOtherCentre is returned for a destination that has the tables of another centre.
-var ErrOtherCentre = errors.New("it has the tables of another centre, and a restored one counts as another " +
-	"while it is paused: choose another place, or empty this one")
+var ErrOtherCentre = errors.New("it has the tables of another centre: choose another place, or empty this one")
 
 const ownerPath = "owner.json"
 

@@ -302,11 +302,11 @@ func TestAPausedCopyLeavesTheTablesOfItsOriginalAlone(t *testing.T) {
 		pause := &cfg.Command{Body: &cfg.Command_Pause{Pause: &cfg.Pause{BackupAt: 1}}}
 		r.node.Do(event.Author{Kind: event.Actor_OPERATOR}, org.Self, pause)
 		r.pass(time.Second)
-		if _, err := Write(r.t.Context(), r.options); !errors.Is(err, ErrOtherCentre) {
-			r.t.Errorf("into the tables of the original: %v", err)
+		r.to.written = nil
+		_, err := Write(r.t.Context(), r.options)
+		if err == nil || !strings.Contains(err.Error(), "ends the pause") || len(r.to.written) > 0 {
+			r.t.Errorf("%v, and %v were written", err, r.to.written)
 		}
-		r.to.files = map[string][]byte{}
-		r.write()
 	})
 }
 

@@ -33,6 +33,10 @@ const (
 const tablesCursorPurpose = "tables cursor"
 
 func exportTables(ctx context.Context, x *service.Exec, b *protocol.ExportTables) (*service.Download, *protocol.Error) {
+	if x.Backend.Config().Paused() { // a copy would write back what its original has erased since the backup
+		return nil, protocol.NewError(protocol.Forbidden).
+			Say("The centre was restored from a backup, and writes no tables until an administrator ends the pause.")
+	}
 	file := tablesFile
 	if b.Personal {
 		file = personalTablesFile
@@ -67,7 +71,7 @@ func TablesPage(
 	if done || b.After == "" {
 		config := x.Backend.Config()
 		page.Centre = wire.TableCentre(config, export.Personal)
-		page.Centre.ID = tablesOwner(x)
+		page.Centre.ID = x.Backend.Derive("tables centre", nil).String()
 		page.Centre.Zone, page.Centre.Now = zone.OrUTC(config.Settings.GetZone()).String(), now
 	}
 	switch {
@@ -80,15 +84,6 @@ func TablesPage(
 		page.Next = signCursor(x, tablesCursorPurpose, data)
 	}
 	return page, nil
-}
-
-// tablesOwner identifies the centre in a destination. A paused copy counts as another centre, because it would
-// bring back into the tables of its original what that has erased since the backup.
-func tablesOwner(x *service.Exec) string {
-	if x.Backend.Config().Paused() {
-		return x.Backend.Derive("tables of a paused copy", nil).String()
-	}
-	return x.Backend.Derive("tables centre", nil).String()
 }
 
 func readTablesRequest(x *service.Exec, b *protocol.ExportTables, now int64) (*facts.Export, *protocol.Error) {

@@ -1,6 +1,5 @@
 import { type Ref, useEffect, useRef, useState } from 'react';
 import type { components } from '../../client/gen/api';
-import { sortedByName } from '../format/names';
 import { tag } from '../i18n';
 import { address } from '../root';
 import { useLive, useNow } from '../session/context';
@@ -85,7 +84,7 @@ export function ApiKeysPage() {
       ) : list.keys.length === 0 ? (
         !created && <Empty icon="lock" title={t('noApiKeys')} />
       ) : (
-        <Searchable list={sortedByName(list.keys)} label={t('apiKeys')}>
+        <Searchable list={list.keys} label={t('apiKeys')}>
           {(shown) => (
             <ul className="apikeys" aria-label={t('apiKeys')}>
               {shown.map((key) => (

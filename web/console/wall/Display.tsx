@@ -2,7 +2,6 @@ import type { DisplayOK } from '@parley/client';
 import { type CSSProperties, useEffect, useState } from 'react';
 import { useLocation, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
-import { sortedByName } from '../format/names';
 import { t as main, tag } from '../i18n';
 import { Bell } from '../notifications/sound';
 import { useNow } from '../session/context';
@@ -61,10 +60,7 @@ export function Display() {
     [hash, title, ids],
   );
   const ok = shown?.ok;
-  const queues = sortedByName(ok?.queues ?? []).map((q) => ({
-    ...q,
-    breached: q.breached ?? (ok?.partial ? undefined : 0),
-  }));
+  const queues = (ok?.queues ?? []).map((q) => ({ ...q, breached: q.breached ?? (ok?.partial ? undefined : 0) }));
   useLateSound(
     bell,
     sound,
