@@ -71,7 +71,7 @@ func (f *Forecast) Arrivals(from time.Time) float64 {
 	return f.model[from.Weekday()][intervalOfDay(from)]
 }
 
-// Covers reports whether the history has this time of day. It lacks those before its first arrival on its only day.
+// Covers reports whether the history has this time of day. A history of one day begins with its first arrival.
 func (f *Forecast) Covers(from time.Time) bool {
 	return slices.ContainsFunc(f.used, func(d pastDay) bool { return d.seen[intervalOfDay(from)] > 0 })
 }

@@ -74,7 +74,7 @@ func withoutGaps(days []pastDay) (kept []pastDay) {
 		return nil
 	}
 	slices.Sort(totals)
-	upperQuartile := totals[(len(totals)*3-1)/4] // by the nearest rank, so of two days the busier one
+	upperQuartile := totals[max((len(totals)-1)*3/4, len(totals)/2)] // of two days, the busier one
 	inUse := func(d pastDay) bool { return d.total() > upperQuartile/20 }
 	days = days[slices.IndexFunc(days, inUse):]
 	days[0].trim(slices.All)
