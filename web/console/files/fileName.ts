@@ -11,9 +11,9 @@ export interface Scope {
   agent?: string;
 }
 
-const MOST_OF_PART = 40;
+const MAX_PART_LENGTH = 40;
 /** The audit log refuses a name of more than 200 characters, and the period needs some of them. */
-const MOST_OF_PARTS = 170;
+const MAX_SUBJECT_LENGTH = 170;
 
 const cut = (text: string, most: number) => [...text].slice(0, most).join('').trimEnd();
 
@@ -29,6 +29,6 @@ export function scopeNames(known: Names, { inbox, queue, team, agent }: Scope): 
 
 /** Returns the name of a CSV file. Long parts are shortened, and the period never is. */
 export function csvName(parts: readonly (string | undefined)[], period: string): string {
-  const subject = parts.flatMap((part) => (part ? [cut(part, MOST_OF_PART)] : [])).join(' ');
-  return `${cut(subject, MOST_OF_PARTS)} ${period}.csv`;
+  const subject = parts.flatMap((part) => (part ? [cut(part, MAX_PART_LENGTH)] : [])).join(' ');
+  return `${cut(subject, MAX_SUBJECT_LENGTH)} ${period}.csv`;
 }

@@ -3,7 +3,7 @@ import { clock } from '../format/clock';
 import { percent } from '../format/units';
 import { number } from '../i18n';
 import { ticksOf } from '../reports/axis';
-import { type Day, HALF_HOUR_MS, type HalfHour, levelOf, spanText, timeText } from './halfHours';
+import { type Day, forecastRuns, HALF_HOUR_MS, type HalfHour, levelOf, spanText, timeText } from './halfHours';
 import { columns } from './IntradayFigures';
 import { list, t } from './locales';
 import { highest } from './staffingFigures';
@@ -36,10 +36,13 @@ export function IntradayChart(props: {
         return share === undefined ? '' : `M${x + 0.12},100V${Math.min(97, 100 - 100 * share)}h0.76V100z`;
       })
       .join('');
-  const points = (of: 'mean' | 'low' | 'high') =>
-    shown.flatMap(({ expected }, x) => (expected ? `${x + 0.5},${100 - (100 * expected[of]) / chats}` : []));
+  const runs = forecastRuns(shown);
+  const points = (run: readonly number[], of: 'mean' | 'low' | 'high') =>
+    run.map((x) => `${x + 0.5},${100 - (100 * shown[x]!.expected![of]) / chats}`);
+  const range = runs.map((run) => `M${[...points(run, 'high'), ...points(run, 'low').toReversed()].join(' ')}z`);
+  const line = runs.map((run) => `M${points(run, 'mean').join(' ')}`);
   const below = (i: HalfHour) => 100 * i.in_time < goal * i.waits;
-  const hasForecast = shown.some((i) => i.expected);
+  const hasForecast = runs.length > 0;
   const changeLines = changes.map(({ at }) => `M${(at - shown[0]!.from) / HALF_HOUR_MS},0V100`).join('');
   const plot = (name: string, top: string, drawing: ReactNode, keys?: ReactNode) => (
     <>
@@ -99,11 +102,9 @@ export function IntradayChart(props: {
         t('intradayArrivals'),
         number(chats),
         <>
-          {hasForecast && (
-            <polygon className="range" points={[...points('high'), ...points('low').toReversed()].join(' ')} />
-          )}
+          <path className="range" d={range.join('')} />
           <path className="value" d={bars((i) => i.arrivals / chats || undefined)} />
-          {hasForecast && <polyline className="line" points={points('mean').join(' ')} />}
+          <path className="line" d={line.join('')} />
         </>,
         hasForecast && (
           <>

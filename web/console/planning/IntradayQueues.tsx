@@ -9,7 +9,7 @@ import { belowGoal, HALF_HOUR_MS, missed } from './halfHours';
 import { t } from './locales';
 import { useAnswer } from './useAnswer';
 
-/** So many fit beside each other. */
+/** The number of queues that fit in one row. */
 const PAGE = 5;
 
 interface Props {

@@ -10,7 +10,7 @@ const NO_HISTORY_MS = 60_000;
 /** About 30 MB, or five plans of 200 queues. */
 const MOST_ENTRIES = 1_000;
 /** A node runs one simulation at a time. A second request waits there, so the node is not idle between two. */
-const AT_ONCE = 2;
+const MAX_IN_FLIGHT = 2;
 
 interface Entry {
   /** Undefined if the queue has no history. */
@@ -23,7 +23,7 @@ interface Load {
   /** Names what the answers depend on besides the history. Those of another basis are dropped. */
   basis: string;
   ask: (request: Request) => Promise<Forecast>;
-  /** Is told the number of answered requests, as long as some are missing. */
+  /** It is called with the number of answered requests, as long as some are missing. */
   progress: (done: number) => void;
   signal: AbortSignal;
 }
@@ -66,7 +66,7 @@ export class ForecastCache {
       }
     };
     // After a failure no further request is sent. The answer to one that is on its way is still kept.
-    await Promise.all(Array.from({ length: AT_ONCE }, work)).finally(() => missing.splice(0));
+    await Promise.all(Array.from({ length: MAX_IN_FLIGHT }, work)).finally(() => missing.splice(0));
 
     const forecasts = new Map<string, Forecast>();
     for (const { queue } of requests) {

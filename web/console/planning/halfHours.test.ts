@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { activePart, belowGoal, type Change, HALF_HOUR_MS, type HalfHour, handleOf, worstOf } from './halfHours';
+import {
+  activePart,
+  belowGoal,
+  type Change,
+  forecastRuns,
+  HALF_HOUR_MS,
+  type HalfHour,
+  handleOf,
+  worstOf,
+} from './halfHours';
 
 const EMPTY = { arrivals: 0, agents: 0, handled: 0, handle_ms: 0, waits: 0, in_time: 0 };
 const day = (...all: Partial<HalfHour>[]): HalfHour[] =>
@@ -28,4 +37,9 @@ test('a queue is measured by its own goal, and that with the most missed chats c
   const row = (name: string, count: number, of: number, goal: number) => ({ from: 0, name, count, of, goal });
   const rows = [row('few', 0, 2, 80), row('met', 80, 100, 80), row('strict', 85, 100, 90), row('empty', 0, 0, 80)];
   expect(belowGoal(rows).map(({ name }) => name)).toEqual(['strict', 'few']);
+});
+
+test('the forecast is not drawn across times without a history', () => {
+  const known = { expected: { mean: 0, low: 0, high: 0 } };
+  expect(forecastRuns([known, {}, {}, known, known, {}])).toEqual([[0], [3, 4]]);
 });

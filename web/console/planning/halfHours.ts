@@ -61,3 +61,14 @@ export function activePart({ intervals, changes }: Pick<Day, 'intervals' | 'chan
   const last = intervals.findLastIndex(active);
   return first < 0 ? [] : intervals.slice(first - (first % 2), last - (last % 2) + 2);
 }
+
+/** Returns the indexes of the half hours that have a forecast, in runs without a gap. */
+export function forecastRuns(intervals: readonly Pick<HalfHour, 'expected'>[]): number[][] {
+  const runs: number[][] = [];
+  for (const [n, { expected }] of intervals.entries()) {
+    if (!expected) continue;
+    if (!intervals[n - 1]?.expected) runs.push([]);
+    runs.at(-1)!.push(n);
+  }
+  return runs;
+}

@@ -2,7 +2,7 @@ import type { Forecast } from './forecastCache';
 
 /**
  * Returns a forecast with the agents and hours to schedule for a shrinkage, which is a share below 1. The server
- * divides and rounds in the same way, but would read the queue's history again for each value.
+ * divides in the same way, but would read the queue's history again for each value.
  */
 export function withShrinkage(forecast: Forecast, shrinkage: number): Forecast {
   const scheduled = (needed: number) => Math.round(100 * (needed / (1 - shrinkage))) / 100;
