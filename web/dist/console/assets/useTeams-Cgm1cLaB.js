@@ -1,1 +1,0 @@
-import{pi as e}from"./first-8C91NyNU.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
