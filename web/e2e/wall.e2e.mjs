@@ -141,7 +141,7 @@ test('a bad rating appears with its comment, and satisfaction with the number of
   await figure.click();
   await page
     .getByRole('region', { name: 'Satisfaction' })
-    .getByRole('row', { name: 'Support 50% 1 1 2' })
+    .getByRole('row', { name: 'Support 50% – – 1 1 2' })
     .getByRole('button')
     .last()
     .click();
