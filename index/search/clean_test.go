@@ -44,7 +44,7 @@ func said(n int, text string) *dialogue {
 // unstarted returns an index whose rounds the test calls. Its log has no events, so every conversation that it reads has lost its words.
 func unstarted(t *testing.T, dir string) *Index {
 	t.Helper()
-	x, err := open(Options{Dir: dir, Now: func() time.Time { return time.Unix(1, 0) }, Config: func() *centre.Config { return nil },
+	x, err := open(Options{Dir: dir, Now: func() time.Time { return time.Unix(1, 0) }, Config: emptyConfig,
 		Events: func(uint16, id.Ref, uint64, int) ([]journal.Event, error) { return nil, nil }})
 	if err != nil {
 		t.Fatal(err)
@@ -220,7 +220,7 @@ func TestCleanEndsWhenAFileCannotBeWritten(t *testing.T) {
 func TestAnIndexThatCannotBeReplaced(t *testing.T) {
 	parent := filepath.Join(t.TempDir(), "parent")
 	restarts := 0
-	x := &Index{drafting: make(chan struct{}, 1), opts: Options{Dir: filepath.Join(parent, "search"), Now: time.Now, Logger: slog.New(slog.DiscardHandler), Restart: func() { restarts++ }, Config: func() *centre.Config { return nil }}}
+	x := &Index{drafting: make(chan struct{}, 1), opts: Options{Dir: filepath.Join(parent, "search"), Now: time.Now, Logger: slog.New(slog.DiscardHandler), Restart: func() { restarts++ }, Config: emptyConfig}}
 	x.cleanAt = time.Now().Add(cleanEvery)
 	x.ctx, x.cancel = context.WithCancel(t.Context())
 	s, err := x.reopen()
@@ -288,3 +288,6 @@ func TestErasedWordsLeaveTheVocabulary(t *testing.T) {
 		})
 	}
 }
+
+// emptyConfig is what a node has before its first configuration.
+func emptyConfig() *centre.Config { return &centre.Config{} }

@@ -39,7 +39,7 @@ func (x *Index) Search(ctx context.Context, q *listing.Search) (*listing.Found, 
 		found.Behind, found.Missing = min(cmp.Or(found.Behind, since), since), max(found.Missing, uint64(fresh.unread))
 	}
 	p := planOf(q, x.spoken(fresh.languages()))
-	p.masked = config != nil && config.MasksContacts(id.FromBytes(q.Viewer))
+	p.masked = config.MasksContacts(id.FromBytes(q.Viewer))
 	if p.parts == 0 && len(q.Clauses) > 0 { // only signs
 		return found, nil
 	}

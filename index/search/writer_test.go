@@ -10,7 +10,6 @@ import (
 
 	"parley/cluster/feed"
 	"parley/cluster/journal"
-	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -47,7 +46,7 @@ func TestTheWriterKeepsUpAndOtherwiseRests(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				var written atomic.Int64
-				x, err := Open(Options{Now: time.Now, Config: func() *centre.Config { return nil },
+				x, err := Open(Options{Now: time.Now, Config: emptyConfig,
 					CPU: cpushare.New(cpushare.Options{Cores: 1, Now: time.Now, Overloaded: func() bool { return tt.overloaded }}),
 					Events: func(uint16, id.Ref, uint64, int) ([]journal.Event, error) {
 						time.Sleep(time.Millisecond)
