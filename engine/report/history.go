@@ -205,7 +205,8 @@ func (h history) dimensions(i int) *Measurement {
 			m.Queue = b.GetQueued().Queue
 		}
 		if h.assigns(n) && n < i {
-			if m.Agent = b.GetAssigned().Agent; len(b.GetAssigned().Queue) > 0 {
+			m.Agent = b.GetAssigned().Agent
+			if len(b.GetAssigned().Queue) > 0 {
 				m.Queue = b.GetAssigned().Queue
 			}
 		}
