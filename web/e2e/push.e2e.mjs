@@ -13,7 +13,6 @@ let service;
 let place;
 let phone;
 let notes;
-let worker;
 
 before(async () => {
   service = await makers();
@@ -44,31 +43,20 @@ test('the switch stands in one’s own settings, and the server knows this brows
 test('a page in front needs no notification, and one that is over goes by itself', async () => {
   const deliver = await notes.line();
   const note = (lasts, tag = 'cnv_1') => JSON.stringify({ tag, title: 'Anna', body: 'Hello', url: '/c/1', lasts });
-  worker = notes.worker();
-  await worker.evaluate(() => {
-    const show = self.registration.showNotification.bind(self.registration);
-    self.shows = 0;
-    self.registration.showNotification = (...of) => show(...of).then(() => void self.shows++);
-  });
-  // Chromium may lose a notification that is being shown while somebody reads the list: only what stands is looked for.
-  const told = (count, what) => until(async () => (await worker.evaluate(() => self.shows)) === count, what);
   await deliver(note(60_000));
-  await told(1, 'it is shown, as Safari wants it');
   await until(async () => (await notes.shown()).length === 0, 'and taken away at once');
   await phone.page.goto(place.demo.shop_url);
   await deliver(note(10_000));
-  await told(2, 'it is shown');
   await until(async () => (await notes.shown()).length === 1, 'it stands');
   await until(async () => (await notes.shown()).length === 0, 'it is over');
   await deliver(note(600_000));
   await deliver(note(10_000, 'cnv_2'));
-  await told(4, 'both are shown');
   await until(
     async () => (await notes.shown()).length === 2,
     'the second one does not wait until the first one is over',
   );
   await until(async () => (await notes.shown()).map((n) => n.tag).join() === 'cnv_1', 'the first one stays');
-  await worker.evaluate(async () => (await self.registration.getNotifications()).forEach((n) => n.close()));
+  await notes.worker().evaluate(async () => (await self.registration.getNotifications()).forEach((n) => n.close()));
 });
 
 test('an offer comes to a browser without a page, and its button accepts it', async () => {
@@ -80,7 +68,6 @@ test('an offer comes to a browser without a page, and its button accepts it', as
   await anna.begin({ ...ANNA, text: 'Is the blue one back?' });
   const sent = await service.take();
   await deliver(sent);
-  await until(async () => (await worker.evaluate(() => self.shows)) === 5, 'the notification is shown');
   await until(async () => (await notes.shown()).length === 1, 'the notification stands');
   const [note] = await notes.shown();
   assert.match(note.title, /^Offer from Nordlicht Outdoor · Support, \d\d s$/);

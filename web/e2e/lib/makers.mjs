@@ -90,12 +90,28 @@ export function subscribable({ endpoint, p256dh, auth }) {
   };
 }
 
+/** Runs in a service worker. Returns how many notifications it has shown since the first call. */
+function countShown() {
+  if (self.shownCount === undefined) {
+    const show = self.registration.showNotification.bind(self.registration);
+    self.shownCount = 0;
+    self.registration.showNotification = async (...args) => {
+      await show(...args);
+      self.shownCount++;
+    };
+  }
+  return self.shownCount;
+}
+
 /** What a browser does with a push while no page of the console is open. base: address of the gateway there, without a slash at the end. */
 export function pocket({ page, context }, base) {
-  const worker = () => context.serviceWorkers().find((one) => one.url().startsWith(`${base}/console/`));
+  const worker = () => context.serviceWorkers().findLast((one) => one.url().startsWith(`${base}/console/`));
   return {
     worker,
-    /** Chromium's own way to say what the maker's servers would. */
+    /**
+     * Returns a function that delivers a push through Chromium's test hook, and waits until it was shown.
+     * Chromium loses a notification if the list is read before that.
+     */
     async line() {
       const cdp = await context.newCDPSession(page);
       const found = new Promise((resolve) =>
@@ -106,8 +122,11 @@ export function pocket({ page, context }, base) {
       );
       await cdp.send('ServiceWorker.enable');
       const registrationId = await found;
-      return (data) =>
-        cdp.send('ServiceWorker.deliverPushMessage', { origin: new URL(base).origin, registrationId, data });
+      return async (data) => {
+        const before = await worker().evaluate(countShown);
+        await cdp.send('ServiceWorker.deliverPushMessage', { origin: new URL(base).origin, registrationId, data });
+        await until(async () => (await worker().evaluate(countShown)) > before, 'the worker to show the push');
+      };
     },
     shown: () =>
       page.evaluate(async (scope) => {
