@@ -13,7 +13,9 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/conversation"
+	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/engine/rules"
 )
 
 // MaxLimit is the largest limit of a query.
@@ -155,6 +157,19 @@ func Abandoned(v *conv.View) bool {
 func Due(v *conv.View, c *centre.Config, zone func(string) *time.Location) int64 {
 	reply, resolution := conversation.Clocks(v, c, zone)
 	return min(cmp.Or(reply.Due, resolution.Due), cmp.Or(resolution.Due, reply.Due))
+}
+
+// DueBasis has the objects of the configuration that Due reads. They are replaced and never modified, so the result
+// for a conversation holds as long as its basis is equal.
+type DueBasis struct {
+	settings *centre.Settings
+	queue    *centre.Queue
+	policy   *rules.Rule
+}
+
+// DueBasisOf returns the basis for a conversation with a queue and an SLA policy, which may be zero.
+func DueBasisOf(c *centre.Config, queue, policy id.ID) DueBasis {
+	return DueBasis{c.Settings, c.Queue(queue), c.ActiveRules().Rule(policy).Stored()}
 }
 
 // Overdue reports whether the time of a target has come, as the conversation itself decides it. due is 0 if there is none.

@@ -59,6 +59,9 @@ type tracked struct {
 	topic    string     // likewise
 	lostText bool       // since the last look
 
+	policy   id.ID            // of its targets, as of the last look
+	dueBasis listing.DueBasis // of entry.due
+
 	places  []place // in the groups
 	scanned uint64  // the last scan of the shard that has tested it
 
@@ -119,7 +122,10 @@ func (t *tracked) refresh(x *Index) {
 		t.entry.returnsTo, t.entry.waitsSince = x.ids.number(id.FromBytes(v.LastAgent)), cmp.Or(v.Rank.GetSinceMs(), v.StartedAt)
 	}
 	if x.opts.Config != nil {
-		t.entry.due = listing.Due(v, x.opts.Config(), zone.OrUTC)
+		config := x.opts.Config()
+		t.entry.due = listing.Due(v, config, zone.OrUTC)
+		t.policy = id.FromBytes(v.Targets.GetPolicy())
+		t.dueBasis = listing.DueBasisOf(config, id.FromBytes(v.Queue), t.policy)
 	}
 	for n, queues := range t.wait.counted {
 		t.entry.counted[n] = x.ids.numbers(queues)

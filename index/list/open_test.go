@@ -3,6 +3,7 @@
 package list
 
 import (
+	"maps"
 	"testing"
 	"time"
 
@@ -101,5 +102,25 @@ func BenchmarkOpen(b *testing.B) {
 				}
 			}
 		})
+	}
+}
+
+func TestANewTargetRefreshesOnlyTheConversationsOfItsQueue(t *testing.T) {
+	x := busyCentre(t, 200)
+	old := x.opts.Config()
+	queues := maps.Clone(old.Queues)
+	queues[nth(1, 3)] = &centre.Queue{ResolveMs: 60_000}
+	config := (&centre.Config{Version: old.Version + 1, Queues: queues, Agents: old.Agents}).Index()
+	x.opts.Config = func() *centre.Config { return config }
+	q := &listing.Query{Viewer: supervisor.Bytes(), Readable: true, Sla: listing.Sla_OVERDUE, Now: 120_000, Limit: 10}
+	refreshed := 0
+	for shard := range uint32(id.DefaultShards) {
+		q.Shards = append(q.Shards, shard)
+		x.shards[shard].markOutdatedDue(config)
+		refreshed += len(x.shards[shard].mu.stale)
+	}
+	page, err := x.Query(t.Context(), q)
+	if err != nil || page.Total != 2 || refreshed != 2 {
+		t.Errorf("%d are overdue and %d were refreshed, want 2: %v", page.GetTotal(), refreshed, err)
 	}
 }

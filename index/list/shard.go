@@ -4,13 +4,14 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"maps"
 	"sync"
 
 	"parley/cluster/journal"
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/listing"
 	"parley/engine/msg/conv"
 	"parley/index/store"
 )
@@ -212,13 +213,23 @@ func (s *shard) seqs() (map[id.ID]uint64, error) {
 func (s *shard) refresh(needsDue bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if config := s.index.opts.Config; needsDue && config != nil {
-		if version := config().Version; version != s.mu.dueVersion {
-			s.mu.dueVersion = version
-			maps.Copy(s.mu.stale, s.mu.tracked)
-		}
+	if needsDue && s.index.opts.Config != nil {
+		s.markOutdatedDue(s.index.opts.Config())
 	}
 	s.update()
+}
+
+// markOutdatedDue marks the conversations whose targets a new configuration may have moved. The caller holds the lock.
+func (s *shard) markOutdatedDue(config *centre.Config) {
+	if config.Version == s.mu.dueVersion {
+		return
+	}
+	s.mu.dueVersion = config.Version
+	for c, t := range s.mu.tracked {
+		if t.dueBasis != listing.DueBasisOf(config, s.index.ids.id(t.entry.queue), t.policy) {
+			s.mu.stale[c] = t
+		}
+	}
 }
 
 // update makes the entries of the conversations that have changed. The caller holds the lock.
