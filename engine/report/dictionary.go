@@ -1,6 +1,9 @@
 package report
 
-import "encoding/binary"
+import (
+	"encoding/binary"
+	"strings"
+)
 
 // The dimensions of a Dictionary.
 const (
@@ -19,6 +22,8 @@ type Dictionary [dimensions][]string
 type Encoder struct {
 	Dictionary Dictionary
 	codes      [dimensions]map[string]int64
+	// texts has the bytes of the values. A query reads all of a dimension, which takes a cache miss for each if they lie apart.
+	texts [dimensions]strings.Builder
 }
 
 // NewEncoder returns an Encoder that knows only the empty values.
@@ -36,7 +41,9 @@ func (e *Encoder) Code(dim int, value []byte) int64 {
 	code, known := e.codes[dim][string(value)]
 	if !known {
 		code = int64(len(e.Dictionary[dim]))
-		e.Dictionary[dim] = append(e.Dictionary[dim], string(value))
+		text := &e.texts[dim]
+		text.Write(value)
+		e.Dictionary[dim] = append(e.Dictionary[dim], text.String()[text.Len()-len(value):])
 		e.codes[dim][e.Dictionary[dim][code]] = code
 	}
 	return code

@@ -81,7 +81,9 @@ func newSelector(t *Table, d *Dictionary) *selector {
 	q := t.query
 	s := &selector{table: t, dictionary: d, cellByKeys: map[string]int32{}, unions: map[[2]int32]int32{}}
 	s.internCell("", []string{""}) // plainCell
-	s.seen = verdictsOn(d[dimQueue], func(code int64) int32 { return passIf(t.seen(s.queueOf(code))) })
+	if t.scope.Sees != nil {
+		s.seen = verdictsOn(d[dimQueue], func(code int64) int32 { return passIf(t.scope.Sees(s.queueOf(code))) })
+	}
 	s.queues = verdictsOn(d[dimQueue], s.decideQueue)
 	byClass := slices.Contains([]By{By_TOPIC, By_STYLE, By_INBOX, By_CHANNEL, By_PRIORITY, By_POLICY}, q.By)
 	if byClass || t.metric.policy || len(q.Inbox) > 0 {
