@@ -86,6 +86,7 @@ func (r *indexRunner) loop(ctx context.Context) {
 			waiting = append(waiting, done)
 		case <-due:
 		}
+		waiting = r.appendAsking(waiting)
 		r.idle.Store(false)
 		next := r.round(ctx)
 		started()
@@ -109,6 +110,18 @@ func (r *indexRunner) loop(ctx context.Context) {
 // upToDate reports whether the index includes everything that was applied before the call. The set is read first, because a round that has
 // emptied it has cleared idle before.
 func (r *indexRunner) upToDate() bool { return r.shards.empty() && r.idle.Load() }
+
+// appendAsking takes all callers of catchUp that wait, so that one round serves them.
+func (r *indexRunner) appendAsking(waiting []chan struct{}) []chan struct{} {
+	for {
+		select {
+		case done := <-r.asked:
+			waiting = append(waiting, done)
+		default:
+			return waiting
+		}
+	}
+}
 
 // catchUp waits until the index includes everything that was applied before the call, or until ctx ends.
 func (r *indexRunner) catchUp(ctx context.Context) {
