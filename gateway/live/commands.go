@@ -19,6 +19,8 @@ type policy struct {
 	byMention bool
 	// ignoresMinor is set if changes such as a message do not cause a read.
 	ignoresMinor bool
+	// onlyRated is set if only conversations with a rating count for the answer.
+	onlyRated bool
 }
 
 var (
@@ -61,8 +63,10 @@ func policyFor(r *request) policy {
 			p.maxAge = 15 * time.Second
 		}
 	case *protocol.Report:
+		p.byMention = b.By == "queue" && b.Metric == "satisfaction"
 		if strings.HasSuffix(b.Metric, "satisfaction") {
 			p.pause = 5 * time.Second
+			p.onlyRated = true
 		}
 		if r.window > 0 {
 			p.maxAge = 15 * time.Second

@@ -79,6 +79,7 @@ type dependencies struct {
 	list         *listing.Query // if it was the only query to an index
 	onlyRemovals bool
 	ignoresMinor bool
+	onlyRated    bool
 	onlyConfig   bool
 }
 
@@ -86,7 +87,7 @@ type dependencies struct {
 func dependenciesOf(q *query, who *reader, read *backend.ReadSet, answer []byte) dependencies {
 	cluster, viewer := q.registry.env.Backend, who.ID
 	c := cluster.Config()
-	d := dependencies{topics: map[topic]struct{}{}, onlyRemovals: q.onlyRemovals, ignoresMinor: q.ignoresMinor}
+	d := dependencies{topics: map[topic]struct{}{}, onlyRemovals: q.onlyRemovals, ignoresMinor: q.ignoresMinor, onlyRated: q.onlyRated}
 	if d.onlyConfig = len(read.Entities)+len(read.Queries) == 0; len(read.Queries) > 0 {
 		d.on(anyGap, nil)
 	}
@@ -97,9 +98,15 @@ func dependenciesOf(q *query, who *reader, read *backend.ReadSet, answer []byte)
 	if len(read.Queries) == 1 {
 		d.list, _ = read.Queries[0].(*listing.Query)
 	}
-	if d.list != nil {
+	switch report, _ := q.body.(*protocol.Report); {
+	case d.list != nil:
 		d.onList(who, c)
-	} else if len(read.Queries) > 0 {
+	case report != nil && report.Metric == "satisfaction" && report.Team != "":
+		team, _ := id.Parse(id.Team, report.Team) // an invalid one is refused, and has no members
+		members := c.Teams[team].GetMembers()
+		d.on(ofParticipant, members...)
+		d.on(ofOwner, members...)
+	case len(read.Queries) > 0:
 		d.on(anyConversation, nil)
 	}
 	switch _, ofColleagues := q.body.(*protocol.ShortConfig); {
@@ -204,7 +211,15 @@ func (d *dependencies) touchedBy(b batch) bool {
 // selectsAny reports whether the changes under one of the topics may change the answer.
 func (d *dependencies) selectsAny(t topic, changes []*listing.Change) bool {
 	return changes == nil || slices.ContainsFunc(changes, func(c *listing.Change) bool {
-		return (c.Removal || !d.onlyRemovals) && (!c.Minor || !d.ignoresMinor) && (d.list == nil || t.kind == oneEntity || maySelect(d.list, c))
+		switch {
+		case d.onlyRemovals && !c.Removal, d.ignoresMinor && c.Minor:
+			return false
+		case t.kind == oneEntity:
+			return true
+		case d.onlyRated:
+			return c.Score != 0 || c.Removal
+		}
+		return d.list == nil || maySelect(d.list, c)
 	})
 }
 
