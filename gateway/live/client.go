@@ -1,13 +1,10 @@
 package live
 
 import (
-	"encoding/json"
-	"strconv"
 	"sync"
 	"time"
 
 	"parley/engine/id"
-	"parley/gateway/frame"
 	"parley/gateway/protocol"
 	"parley/service"
 )
@@ -45,8 +42,9 @@ type reader struct {
 
 type subscription struct {
 	*request
-	client *Client
-	number uint32
+	client  *Client
+	number  uint32
+	version string // of the value that the client had before, until its first result
 
 	query       *query // nil while the caller may not send the request
 	firstRead   uint64 // of the query; earlier reads began before the subscription
@@ -80,7 +78,7 @@ func (c *Client) Subscribe(b *protocol.Subscribe) *protocol.Error {
 		r.mu.clients.add(c.agent, c)
 		c.updateCaller()
 	}
-	s := &subscription{request: request, client: c, number: b.Sub}
+	s := &subscription{request: request, client: c, number: b.Sub, version: b.Version}
 	c.subscriptions[s.number] = s
 	r.metrics.subscriptions.Inc()
 	s.join(r.env.Now())
@@ -177,34 +175,7 @@ func (s *subscription) leave() {
 }
 
 func (s *subscription) send(r *result) {
-	discards, sent := s.client.sink.SendValue(r.frameFor(s.number))
+	discards, sent := s.client.sink.SendValue(r.since(s.version).frameFor(s.number))
+	s.version = ""
 	s.discards, s.hasResult, s.discardable = discards, s.query != nil, !sent
-}
-
-// result is an encoded field of a protocol.ResultPush.
-type result struct {
-	field string // value, patch or error
-	json  []byte
-
-	frame    []byte // the last result of frameFor
-	frameSub uint32 // 0 is the number of no subscription
-}
-
-// frameFor returns a protocol.ResultPush. Consoles give their first subscriptions the same numbers, so most share one frame.
-func (r *result) frameFor(sub uint32) []byte {
-	if r.frameSub != sub {
-		r.frame, _ = frame.Of(func(b []byte) ([]byte, error) {
-			b = strconv.AppendUint(append(b, `{"ev":"result","body":{"sub":`...), uint64(sub), 10)
-			b = append(append(append(b, `,"`...), r.field...), `":`...)
-			return append(append(b, r.json...), "}}"...), nil
-		})
-		end := len(r.frame) - len("}}")
-		r.frameSub, r.json = sub, r.frame[end-len(r.json):end:end] // the text is kept only once
-	}
-	return r.frame
-}
-
-func refusal(err *protocol.Error) result {
-	encoded, _ := json.Marshal(err) // the types of the protocol can be encoded
-	return result{field: "error", json: encoded}
 }

@@ -3,74 +3,113 @@ package live
 import (
 	"bytes"
 	"fmt"
-	"hash/maphash"
-
-	"parley/internal/jsonscan"
 )
 
-// appendPatch appends the patch from one JSON value to another, as PROTOCOL.md describes it. ok is false if no patch can express the change:
-// a member has become null, or an array has got an array as a new element.
-func appendPatch(out, old, now []byte) (_ []byte, ok bool) {
-	switch {
-	case len(old) > 0 && old[0] == '{' && now[0] == '{':
-		return appendObjectPatch(out, old, now)
-	case len(old) > 0 && old[0] == '[' && now[0] == '[':
-		return appendArrayPatch(out, old, now)
+// patchBetween returns the patch from one object to another, as PROTOCOL.md describes it. It returns nil if no patch
+// can express the change: a member has become null, an array has got an array as a new element, or an object has
+// changed whose old members are unknown.
+func patchBetween(old, now *outline) []byte {
+	if old.hash == now.hash {
+		return emptyPatch
 	}
-	return append(out, now...), now[0] != 'n'
+	patch, ok := appendPatch(nil, old, now)
+	if !ok || old.kind != object {
+		return nil
+	}
+	return patch
 }
 
-func appendObjectPatch(out, old, now []byte) (_ []byte, ok bool) {
-	left := map[string][]byte{}
-	jsonscan.Members(old, func(name, value []byte) bool {
-		left[string(name)] = value
-		return true
-	})
+var emptyPatch = []byte("{}")
+
+func appendPatch(out []byte, old, now *outline) (_ []byte, ok bool) {
+	switch {
+	case old.kind == unknown:
+		return out, false
+	case old.kind == object && now.kind == object:
+		return appendObjectPatch(out, old, now)
+	case old.kind == array && now.kind == array:
+		return appendArrayPatch(out, old, now)
+	}
+	return append(out, now.json...), now.json[0] != 'n'
+}
+
+func appendObjectPatch(out []byte, old, now *outline) (_ []byte, ok bool) {
+	left := make(map[string]*outline, len(old.members))
+	for i := range old.members {
+		left[old.members[i].name] = &old.members[i].outline
+	}
 	out = append(out, '{')
-	ok = jsonscan.Members(now, func(name, value []byte) (ok bool) {
-		before := left[string(name)]
-		if delete(left, string(name)); bytes.Equal(before, value) {
-			return true
+	for i := range now.members {
+		m := &now.members[i]
+		before := left[m.name]
+		delete(left, m.name)
+		if before == nil {
+			before = &outline{}
+		} else if before.hash == m.hash {
+			continue
 		}
-		out, ok = appendPatch(fmt.Appendf(out, `"%s":`, name), before, value)
+		out, ok = appendPatch(fmt.Appendf(out, `"%s":`, m.name), before, &m.outline)
+		if !ok {
+			return out, false
+		}
 		out = append(out, ',')
-		return ok
-	})
+	}
 	for name := range left {
 		out = fmt.Appendf(out, `"%s":null,`, name)
 	}
-	return closeWith(out, '}'), ok
+	return closeWith(out, '}'), true
 }
 
-func appendArrayPatch(out, old, now []byte) (_ []byte, ok bool) {
-	var elements [][]byte
-	positions, seed := map[uint64]int{}, maphash.MakeSeed() // keys of type string would copy the array
-	jsonscan.Elements(old, func(element []byte) bool {
-		positions[maphash.Bytes(seed, element)], elements = len(elements), append(elements, element)
-		return true
-	})
+func appendArrayPatch(out []byte, old, now *outline) (_ []byte, ok bool) {
 	var start, count int
 	endRun := func() {
 		if count > 0 {
-			out, count = fmt.Appendf(out, "[%d,%d],", start, count), 0
+			out = fmt.Appendf(out, "[%d,%d],", start, count)
+			count = 0
 		}
 	}
+	find := runFinder(old, now)
 	out = append(out, '[')
-	ok = jsonscan.Elements(now, func(element []byte) bool {
-		at, kept := positions[maphash.Bytes(seed, element)]
-		if kept = kept && bytes.Equal(elements[at], element); !kept || at != start+count {
+	for n := 0; n < now.length; {
+		at, kept := find(n)
+		if kept == 0 || at != start+count {
 			endRun()
 			start = at
 		}
-		if kept {
-			count++
-			return true
+		if kept == 0 {
+			if now.elements[n][0] == '[' {
+				return out, false
+			}
+			out = append(append(out, now.elements[n]...), ',')
 		}
-		out = append(append(out, element...), ',')
-		return element[0] != '['
-	})
+		count += kept
+		n += max(kept, 1)
+	}
 	endRun()
-	return closeWith(out, ']'), ok
+	return closeWith(out, ']'), true
+}
+
+// runFinder returns a function that finds the run of the old array which begins at an element of the new one.
+// The count is 0 if there is none.
+func runFinder(old, now *outline) func(element int) (start, count int) {
+	fullRuns, rest := old.length/old.runLength, old.length%old.runLength
+	starts := make(map[uint64]int, fullRuns)
+	for n, hash := range old.runs[:fullRuns] {
+		starts[hash] = n * old.runLength
+	}
+	full, short := rollingHashes(now.runs, old.runLength), rollingHashes(now.runs, rest)
+	return func(element int) (start, count int) {
+		if element < len(full) {
+			start, found := starts[full[element]]
+			if found {
+				return start, old.runLength
+			}
+		}
+		if element < len(short) && short[element] == old.runs[fullRuns] {
+			return old.length - rest, rest
+		}
+		return 0, 0
+	}
 }
 
 // closeWith ends an array or an object whose elements were each written with a comma.

@@ -19,23 +19,37 @@ func jsonObject(depth int) *rapid.Generator[any] {
 	return rapid.MapOfN(rapid.SampledFrom([]string{"a", "b", `"`}), value, 0, 3).AsAny()
 }
 
+func outlineOfValue(value any) *outline {
+	data, _ := json.Marshal(value)
+	return new(outlineOf(data))
+}
+
+// checkPatch applies a patch as a client does, unless it is nil.
+func checkPatch(t rapid.TB, patch json.RawMessage, old, now any) {
+	t.Helper()
+	if patch == nil {
+		return
+	}
+	got := livetest.Patched(livetest.Decoded(old), livetest.Decoded(patch))
+	if !reflect.DeepEqual(got, livetest.Decoded(now)) {
+		t.Fatalf("%s does not turn %v into %v", patch, old, now)
+	}
+}
+
 func TestAPatchGivesTheNewValue(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		for range 20 {
 			old, now := jsonObject(2).Draw(t, "old"), jsonObject(2).Draw(t, "now")
-			from, _ := json.Marshal(old)
-			to, _ := json.Marshal(now)
-			patch, ok := appendPatch(nil, from, to)
-			if ok && !reflect.DeepEqual(livetest.Patched(livetest.Decoded(old), livetest.Decoded(json.RawMessage(patch))), livetest.Decoded(now)) {
-				t.Fatalf("%s does not turn %s into %s", patch, from, to)
-			}
+			checkPatch(t, patchBetween(outlineOfValue(old), outlineOfValue(now)), old, now)
 		}
 	})
 }
 
 func TestAPatchHasOnlyTheRowThatChanged(t *testing.T) {
-	patch, ok := appendPatch(nil, []byte(`{"rows":[{"n":1},{"n":2},{"n":3},{"n":4}],"total":4,"partial":true}`), []byte(`{"rows":[{"n":5},{"n":1},{"n":2},{"n":4}],"total":4}`))
-	if want := `{"rows":[{"n":5},[0,2],[3,1]],"partial":null}`; !ok || string(patch) != want {
+	old := outlineOf([]byte(`{"rows":[{"n":1},{"n":2},{"n":3},{"n":4}],"total":4,"partial":true}`))
+	now := outlineOf([]byte(`{"rows":[{"n":5},{"n":1},{"n":2},{"n":4}],"total":4}`))
+	patch := patchBetween(&old, &now)
+	if want := `{"rows":[{"n":5},[0,2],[3,1]],"partial":null}`; string(patch) != want {
 		t.Errorf("got %s, want %s", patch, want)
 	}
 }

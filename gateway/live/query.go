@@ -118,7 +118,24 @@ func (q *query) schedule(at time.Time) {
 func (q *query) enqueue() {
 	q.registry.mu.Lock()
 	defer q.registry.mu.Unlock()
+	if q.isRenewal() && q.registry.isHolding() {
+		q.registry.hold(q)
+		return
+	}
 	q.queue.add(q)
+}
+
+// isRenewal reports whether the query was never read, and only pages of one person wait for it that have a value.
+func (q *query) isRenewal() bool {
+	if q.reads > 0 || q.key.viewer.IsZero() {
+		return false
+	}
+	for s := range q.subscriptions {
+		if s.version == "" {
+			return false
+		}
+	}
+	return true
 }
 
 // run reads the query as one of its subscribers, and sends the result. It releases the lock during the read.
@@ -169,6 +186,18 @@ type outcome struct {
 	took         time.Duration
 }
 
+func (o *outcome) setValue(value []byte, previous *result) {
+	if bytes.Equal(previous.json, value) {
+		o.result, o.patch = *previous, emptyPatch
+		return
+	}
+	o.result = newValue(value)
+	if previous.field == "value" {
+		o.result.outline = o.result.outlined() // a value that has changed will probably change again
+		o.patch = patchBetween(previous.outlined(), o.result.outline)
+	}
+}
+
 // read runs the command. It is called without the lock.
 func (q *query) read(ctx context.Context, who *reader, previous result) (o outcome) {
 	r := q.registry
@@ -191,16 +220,11 @@ func (q *query) read(ctx context.Context, who *reader, previous result) (o outco
 		err = wire.Project(who.Reader(), config, err)
 		o.result, o.incomplete = refusal(err), service.Passing(err) != nil || err.Code == protocol.Internal
 	} else {
-		o.result.field = "value"
-		o.result.json, o.incomplete = encodeFields(wire.Project(who.Reader(), config, answer), q.fields)
+		value, partial := encodeFields(wire.Project(who.Reader(), config, answer), q.fields)
+		o.setValue(value, &previous)
+		o.incomplete = partial
 	}
-	if err == nil && bytes.Equal(previous.json, o.result.json) {
-		o.patch = []byte("{}")
-	} else if err == nil && previous.field == "value" {
-		if patch, ok := appendPatch(nil, previous.json, o.result.json); ok {
-			o.patch = patch
-		}
-	}
+	o.result.shared = q.key.viewer.IsZero()
 	o.incomplete = o.incomplete || read.Failed
 	o.dependencies = dependenciesOf(q, who, read, o.result.json)
 	return o
@@ -227,7 +251,7 @@ func (q *query) publish(o *outcome) {
 	}
 	changed := q.onlyRemovals || !bytes.Equal(q.result.json, o.result.json)
 	q.result = o.result
-	patch := result{field: "patch", json: o.patch}
+	patch := q.result.asPatch(o.patch)
 	for s := range q.subscriptions {
 		switch {
 		case s.firstRead > q.reads, s.hasResult && !changed:

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -27,6 +28,8 @@ type Registry struct {
 	readers dispatch.Pool // the goroutine of a timer would have to grow its stack for each read
 	metrics metrics
 
+	holdUntil atomic.Int64 // unix ns; see HoldRenewals
+
 	mu struct {
 		sync.Mutex
 		config     *centre.Config // by which subscriptions are assigned to queries
@@ -35,6 +38,7 @@ type Registry struct {
 		dependents multimap[topic, *query]
 		reading    map[*query]struct{}
 		readQueues map[readKind]*readQueue
+		held       heldRenewals
 		staggered  time.Time // the last result of stagger
 		following  bool      // followChanges runs
 	}

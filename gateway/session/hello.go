@@ -37,6 +37,9 @@ const (
 	helloRetry = time.Second
 )
 
+// manyHellos is the number of hellos under way from which clients count as queueing to return.
+const manyHellos = 16
+
 // hello processes the first frame. It may block, because the session reads no other frames until it has returned.
 func (s *Session) hello(data []byte, read time.Time) {
 	defer close(s.ready)
@@ -108,6 +111,9 @@ func (s *Session) welcome(r *protocol.Request, read time.Time) (refusal *protoco
 		return protocol.NewError(protocol.Busy).After(helloRetry)
 	}
 	defer func() { <-s.server.hellos }()
+	if len(s.server.hellos) >= manyHellos && (h.Role == "agent" || len(h.Resume) > 0) {
+		s.server.Live.HoldRenewals()
+	}
 	ctx, cancel := s.ctx()
 	defer cancel()
 	timer.Enter(stages.Service)

@@ -14,6 +14,7 @@ import (
 type Page struct {
 	mu      sync.Mutex
 	results map[uint32]any
+	last    protocol.ResultPush
 }
 
 // SendValue implements live.Sink.
@@ -36,6 +37,7 @@ func (p *Page) Receive(r protocol.ResultPush) {
 	if p.results == nil {
 		p.results = map[uint32]any{}
 	}
+	p.last = r
 	switch {
 	case r.Error != nil:
 		p.results[r.Sub] = r.Error.Code
@@ -44,6 +46,13 @@ func (p *Page) Receive(r protocol.ResultPush) {
 	default:
 		p.results[r.Sub] = Patched(p.results[r.Sub].(map[string]any), Decoded(r.Patch))
 	}
+}
+
+// Last returns the latest push.
+func (p *Page) Last() protocol.ResultPush {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.last
 }
 
 // Result returns the decoded value of a subscription, the code of its error, or nil.

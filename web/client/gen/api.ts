@@ -12730,6 +12730,8 @@ export interface components {
             sub: number;
             /** @description the whole answer */
             value?: unknown;
+            /** @description stands for the value after this push, in a later subscribe */
+            version?: string;
         };
         ResumeOutbound: {
             /** @description do not send the e-mails that were waiting in the backup: they fail with mail_withheld, and send_mail sends replies again */
