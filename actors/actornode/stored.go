@@ -31,14 +31,14 @@ func (n *Node) Stored(r id.Ref) (*Stored, error) {
 }
 
 // LocalView returns the view of an entity as this node's replica has it, or nil if the entity is not there. Its kind must have a function
-// View. Errors: those of the journal, also if this node has no replica of the shard.
+// View. The view has no sessions. Errors: those of the journal, also if this node has no replica of the shard.
 func (n *Node) LocalView(r id.Ref) (event.Message, error) {
 	shard, known := n.shardOf(r)
 	if !known {
 		return nil, nil
 	}
-	stored, err := n.journal.Load(shard, r, entityactor.HeadSeq)
-	if err != nil || stored.Version == 0 {
+	stored, err := n.journal.LoadState(shard, r, entityactor.HeadSeq)
+	if err != nil || len(stored.Rows)+len(stored.Events) == 0 {
 		return nil, err
 	}
 	kind := n.types[r.Kind]

@@ -27,6 +27,19 @@ func (s *Store) Load(shard uint16, e id.Ref, head func(rows []Row) uint64) (Load
 	return l, c.close(err)
 }
 
+// LoadState is Load for a view: it sets only Events, and Rows without those of sessions. It needs a third of the seeks.
+func (s *Store) LoadState(shard uint16, e id.Ref, head func(rows []Row) uint64) (l Loaded, err error) {
+	if known, err := s.exists(shard, e); err != nil || !known {
+		return l, err
+	}
+	c, err := s.scan(shard, entityKey(shard, SubRows, e), entityKey(shard, subEvents, e))
+	if err != nil {
+		return l, err
+	}
+	l.Rows, l.Events, err = c.rowsAndEvents(e, head, SubRows)
+	return l, c.close(err)
+}
+
 // exists reports whether the entity exists. It saves seven reads for an entity that is being created.
 func (s *Store) exists(shard uint16, e id.Ref) (bool, error) {
 	if g, err := s.held(shard); err != nil || g.isNew(e) {
@@ -59,18 +72,24 @@ func (c *scan) state(e id.Ref, head func([]Row) uint64) (l Loaded, err error) {
 	if err = c.it.Error(); err != nil {
 		return l, err
 	}
-	for _, sub := range [...]Sub{SubRows, SubSessions} {
+	l.Rows, l.Events, err = c.rowsAndEvents(e, head, SubRows, SubSessions)
+	return l, err
+}
+
+// rowsAndEvents reads some kinds of rows of an entity, and the events that they do not include.
+func (c *scan) rowsAndEvents(e id.Ref, head func([]Row) uint64, subs ...Sub) (rows []Row, events []Event, err error) {
+	for _, sub := range subs {
 		key := entityKey(c.shard, sub, e)
 		if err = c.each(key, key, func(rest, v []byte) (bool, error) {
 			value, err := readPlain("a row of "+e.String(), v)
-			l.Rows = append(l.Rows, Row{Sub: sub, Rest: append([]byte(nil), rest...), Value: value})
+			rows = append(rows, Row{Sub: sub, Rest: append([]byte(nil), rest...), Value: value})
 			return true, err
 		}); err != nil {
-			return l, err
+			return rows, nil, err
 		}
 	}
-	l.Events, err = c.events(e, head(l.Rows)+1, 0)
-	return l, err
+	events, err = c.events(e, head(rows)+1, 0)
+	return rows, events, err
 }
 
 // messages reads the unfinished effects of an entity, and the answers that it has given.
