@@ -6,6 +6,7 @@ import (
 	"html/template"
 	"io"
 	"log/slog"
+	"net"
 	"net/http"
 	"net/netip"
 	"time"
@@ -218,6 +219,11 @@ func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	defer g.api.AnswerPanic(w, r)
 	g.proxies.resolve(r)
 	g.mux.ServeHTTP(w, r)
+}
+
+// Shed answers the first bytes of a connection in an overload, as session.Server.Shed describes.
+func (g *Gateway) Shed(request []byte) (answer []byte, next func(net.Conn)) {
+	return g.sessions.Shed(request, g)
 }
 
 // Drain refuses new sessions and tells every client when to come back. Call it before the listener closes.

@@ -75,6 +75,10 @@ func TestConversationsFollowASignedInCustomer(t *testing.T) {
 				t.Errorf("%s: %v", what, f.Error)
 			}
 		}
+		forged := protocol.Hello{Inbox: inbox, Secret: laptop, Identity: token + "A"}
+		if _, f := h.hello(forged); f.Error == nil || f.Error.Code != protocol.Busy {
+			t.Errorf("a forged token shows that its customer has a conversation: %v", f.Error)
+		}
 		calm()
 		for what, other := range map[string]protocol.Hello{
 			"identity_joined":  {Inbox: inbox, Secret: former},

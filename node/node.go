@@ -24,7 +24,6 @@ import (
 	"parley/engine/markup"
 	"parley/gateway"
 	"parley/gateway/protocol"
-	"parley/gateway/session"
 	"parley/gateway/webpush"
 	"parley/integration/bot"
 	"parley/integration/mail"
@@ -218,7 +217,8 @@ func (n *Node) serveClients() {
 		ReadHeaderTimeout: time.Duration(n.conf.Limits.Hello), ReadTimeout: readWithin, IdleTimeout: idleWithin, MaxHeaderBytes: 16 << 10,
 		ErrorLog: slog.NewLogLogger(n.log.Handler(), slog.LevelDebug),
 	}
-	shed := func(request []byte) []byte { return session.ShedVisitor(request, n.admission.ExpectVisit) }
+	// The gateway does not exist yet, but only work that it has refused makes the node overloaded.
+	shed := func(request []byte) ([]byte, func(net.Conn)) { return n.gateway.Shed(request) }
 	go func() {
 		if err := n.server.Serve(listen.Paced(n.opts.Clients, n.admission, shed)); !errors.Is(err, http.ErrServerClosed) {
 			n.log.Error("the server for clients has stopped", "err", err)

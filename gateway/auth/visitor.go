@@ -103,29 +103,32 @@ func (a *Auth) SignIn(ctx context.Context, browser service.Caller, former id.ID,
 	return c, err
 }
 
-// Claimed returns the contacts whose conversations a customer gets if the hello is accepted. It reads no entity, so it authenticates nobody.
-func (a *Auth) Claimed(h *protocol.Hello) (contacts []id.ID) {
+// ClaimsAny reports whether a condition holds for one of the contacts whose conversations a customer gets if the hello
+// is accepted. It reads no entity, so it authenticates nobody.
+func (a *Auth) ClaimsAny(h *protocol.Hello, holds func(contact id.ID) bool) bool {
+	ofBrowser := func(secret string) bool {
+		browser, err := a.Browser(h.Inbox, secret)
+		return err == nil && holds(browser.ID)
+	}
 	if customer, _, signedIn := strings.Cut(h.Secret, "."); signedIn {
-		if c, err := id.Parse(id.Contact, customer); err == nil {
-			return []id.ID{c}
-		}
-		return nil
+		c, err := id.Parse(id.Contact, customer)
+		return err == nil && holds(c)
 	}
-	browser, err := a.Browser(h.Inbox, h.Secret)
-	switch {
-	case err != nil:
-		return nil
-	case h.Identity == "":
-		return []id.ID{browser.ID}
+	if h.Identity == "" {
+		return ofBrowser(h.Secret)
 	}
+	if h.Former != "" && ofBrowser(h.Former) {
+		return true
+	}
+	inbox, err := id.Parse(id.Inbox, h.Inbox)
+	subject := identitytoken.UncheckedSubject(h.Identity)
+	if err != nil || !holds(contact.BySiteID(a.Backend.Derive, inbox, subject)) {
+		return false
+	}
+	// The check of the token costs more than a refusal, so it comes last. Without it, anybody could ask about a customer.
 	config := a.Backend.Config()
-	if who, why := identitytoken.Read(config.Inbox(browser.Inbox), config.Identities[browser.Inbox], h.Identity, a.Now()); why == "" {
-		contacts = append(contacts, contact.BySiteID(a.Backend.Derive, browser.Inbox, who.Subject))
-	}
-	if former, err := a.Browser(h.Inbox, h.Former); err == nil {
-		contacts = append(contacts, former.ID)
-	}
-	return contacts
+	who, why := identitytoken.Read(config.Inbox(inbox), config.Identities[inbox], h.Identity, a.Now())
+	return why == "" && who.Subject == subject
 }
 
 // join hands what an anonymous visitor has over to the customer as whom they have signed in. A visitor who has never written has nothing.

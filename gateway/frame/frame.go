@@ -109,3 +109,27 @@ func Payload(f []byte) []byte {
 		return f[2:]
 	}
 }
+
+// ClientText returns the unmasked payload if data is exactly one text frame of a client, of less than 64 KiB.
+// Otherwise it returns nil.
+func ClientText(data []byte) []byte {
+	const masked, maskBytes = 0x80, 4
+	if len(data) < 2+maskBytes || data[0] != textFrame || data[1]&masked == 0 {
+		return nil
+	}
+	size, rest := int(data[1]&^masked), data[2:]
+	switch size {
+	case 126:
+		size, rest = int(binary.BigEndian.Uint16(rest)), rest[2:]
+	case 127:
+		return nil
+	}
+	if len(rest) != maskBytes+size {
+		return nil
+	}
+	payload := make([]byte, size)
+	for i, b := range rest[maskBytes:] {
+		payload[i] = b ^ rest[i%maskBytes]
+	}
+	return payload
+}

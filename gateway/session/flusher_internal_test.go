@@ -17,7 +17,7 @@ func TestFlushedFramesArriveWhole(t *testing.T) {
 	}
 	all := newFlushers(1)
 	defer all.close()
-	o := &out{conn: conn, raw: (&socket{Conn: conn}).raw(), flusher: all.of[0], limit: 8 << 20, now: time.Now, m: newMetrics(nil), over: func(int) {}}
+	o := &out{conn: conn, raw: rawConn(conn), flusher: all.of[0], limit: 8 << 20, now: time.Now, m: newMetrics(nil), over: func(int) {}}
 	random := rand.NewChaCha8([32]byte{})
 	dice := rand.New(random)
 	for round := range 20 {

@@ -69,8 +69,8 @@ type Auth interface {
 	//
 	// Errors: identity_invalid, identity_used, identity_joined, and those of the backend.
 	SignIn(ctx context.Context, browser service.Caller, former id.ID, token string) (service.Caller, *protocol.Error)
-	// Claimed returns the contacts that the hello of a customer names, without authenticating it. It does not block.
-	Claimed(h *protocol.Hello) []id.ID
+	// ClaimsAny reports whether a condition holds for a contact that the hello of a customer names. It asks no entity.
+	ClaimsAny(h *protocol.Hello, holds func(contact id.ID) bool) bool
 	// Token authenticates an agent by a session token. It may block.
 	//
 	// Errors: not_signed_in, and those of the backend as translated by Fault.

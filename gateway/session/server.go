@@ -48,6 +48,7 @@ type Server struct {
 	handshakes  handshakes
 	visitors    visitors
 	refusals    atomic.Int64 // connections that limits have refused since the last log line
+	screened    atomic.Int64 // connections whose hellos screen awaits or checks
 	refusalLog  rate.Sometimes
 	outages     rate.Sometimes
 	hellos      chan struct{} // one element for each client that is being signed in
@@ -173,7 +174,7 @@ func (s *Server) prepare(n *Session, socket *socket) {
 	n.lane = uint32(maphash.Bytes(s.seed, n.id[:]))
 	n.seen.Store(now.UnixMilli())
 	n.state.follows, n.state.notified, n.state.started = map[id.ID]*followed{}, map[id.Ref]bool{}, map[id.ID]bool{}
-	n.out.conn, n.out.raw, n.out.limit, n.out.now, n.out.m = socket.Conn, socket.raw(), s.Limits.OutBuffer, s.Env.Now, s.metrics
+	n.out.conn, n.out.raw, n.out.limit, n.out.now, n.out.m = socket.Conn, rawConn(socket.Conn), s.Limits.OutBuffer, s.Env.Now, s.metrics
 	n.out.flusher = s.flushers.of[int(n.lane)%len(s.flushers.of)]
 	n.out.fill, n.out.resend = fill, n.resendPushes
 	n.out.over = func(code int) {

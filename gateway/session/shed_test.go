@@ -1,78 +1,157 @@
 package session_test
 
 import (
+	"bufio"
+	"context"
 	"net"
 	"net/http"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/gorilla/websocket"
 
+	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/gateway/session"
-	"parley/node/listen"
+	"parley/service/admission"
 )
 
-func shedAll(request []byte) []byte {
-	return session.ShedVisitor(request, func() *protocol.Error { return protocol.NewError(protocol.Busy).After(2 * time.Second) })
+// rush takes all slots, has a request refused, and uses up the visit that is always expected.
+func (r *rig) rush() {
+	gatewaytest.Overload(&r.server.Env.Admission)
+	_, _ = r.server.Env.Admission.Acquire(r.t.Context(), admission.Visit)
+	_ = r.server.Env.Admission.ExpectVisit()
+}
+
+// connectScreened connects as through the listener of an overloaded node.
+func (r *rig) connectScreened(header http.Header) *client {
+	near, far := net.Pipe()
+	go func() {
+		request := make([]byte, 1024)
+		n, _ := far.Read(request)
+		answer, next := r.server.Shed(request[:n], r.server)
+		_, _ = far.Write(answer) // the client reports an error
+		next(far)
+	}()
+	dialer := websocket.Dialer{
+		Subprotocols:   []string{protocol.Subprotocol},
+		NetDialContext: func(context.Context, string, string) (net.Conn, error) { return near, nil },
+	}
+	ws, _, err := dialer.Dial("ws://parley.test/ws", header)
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	return &client{t: r.t, rig: r, ws: ws}
+}
+
+func customerHello(n byte) protocol.Hello {
+	return protocol.Hello{Role: "customer", Inbox: inbox, Secret: gatewaytest.Secret(n)}
 }
 
 func TestOnlyTheWholeHandshakeOfAVisitorIsShed(t *testing.T) {
-	const request = "GET /ws?visitor=7 HTTP/1.1\r\nHost: a\r\nsec-websocket-key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-Websocket-Protocol:parley.v1\r\n\r\n"
-	if answer := string(shedAll([]byte(request))); !strings.Contains(answer, ": s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n") { // the example of RFC 6455
-		t.Errorf("the answer is %q", answer)
-	}
-	if session.ShedVisitor([]byte(request), func() *protocol.Error { return nil }) != nil {
-		t.Error("an expected visitor is shed")
-	}
-	var others []string
-	for _, change := range [][2]string{{"?visitor=7", ""}, {"=7", "="}, {"=7", "=0"}, {"=7", "=7x"}, {"=7", "=-7"}, {"1.1", "1.0"}, {"-key", ""}, {".v1", ".v2"}} {
-		others = append(others, strings.Replace(request, change[0], change[1], 1))
-	}
-	for n := range len(request) {
-		others = append(others, request[:n])
-	}
-	for _, other := range others {
-		if shedAll([]byte(other)) != nil {
-			t.Errorf("%q is shed", other)
+	const request = "GET /ws?visitor=7 HTTP/1.1\r\nHost: a\r\nsec-websocket-key: dGhlIHNhbXBsZSBub25jZQ==\r\n" +
+		"Sec-Websocket-Protocol:parley.v1\r\n\r\n"
+	bubble(t, func(t *testing.T, r *rig) {
+		shed := func(request string) string {
+			answer, next := r.server.Shed([]byte(request), r.server)
+			if next != nil {
+				t.Errorf("%q is screened", request)
+			}
+			return string(answer)
 		}
-	}
+		if shed(request) != "" {
+			t.Error("an expected visitor is shed")
+		}
+		r.rush()
+		answer := shed(request)
+		response, err := http.ReadResponse(bufio.NewReader(strings.NewReader(answer)), nil)
+		if err != nil || response.Header.Get("Sec-WebSocket-Accept") != "s3pPLMBiTxaQ9kYGzzhZRbK+xOo=" { // of RFC 6455
+			t.Errorf("the answer is %q: %v", answer, err)
+		}
+		if !strings.Contains(answer, `{"re":7,"error":{"code":"busy"`) {
+			t.Errorf("%q does not refuse the hello", answer)
+		}
+		var others []string
+		for _, change := range [][2]string{
+			{"?visitor=", ""}, {"=7", "="}, {"=7", "=0"}, {"=7", "=7x"}, {"=7", "=-7"},
+			{"1.1", "1.0"}, {"-key", ""}, {".v1", ".v2"},
+		} {
+			others = append(others, strings.Replace(request, change[0], change[1], 1))
+		}
+		for n := range len(request) {
+			others = append(others, request[:n])
+		}
+		for _, other := range others {
+			if shed(other) != "" {
+				t.Errorf("%q is shed", other)
+			}
+		}
+	}, withAdmission)
 }
 
-type overloaded struct{}
+func TestScreeningRefusesOnlyCustomersWithoutAnOpenConversation(t *testing.T) {
+	bubble(t, func(t *testing.T, r *rig) {
+		c, _ := r.customer(1)
+		running, _ := c.start("Hello")
+		former, _ := r.customer(2)
+		ended, _ := former.start("Hello")
+		must[protocol.Empty](former, "end", protocol.OfConv{Conv: ended.Conv})
+		token := r.backend.Token(gatewaytest.Ana, 1, time.Hour)
+		pass(time.Second)
+		r.rush()
 
-func (overloaded) Overloaded() bool             { return true }
-func (overloaded) ObserveBacklog(time.Duration) {}
+		began := time.Now()
+		for name, n := range map[string]byte{"a former customer": 2, "a visitor": 3} {
+			refused := r.connectScreened(nil)
+			g := refused.call("hello", customerHello(n))
+			_, err := refused.read()
+			if !isBusy(g) || !websocket.IsCloseError(err, protocol.CloseDraining) {
+				t.Errorf("%s gets %s, and then %v", name, g.raw, err)
+			}
+		}
+		if time.Since(began) > 0 {
+			t.Error("they have waited for a slot, as sessions do")
+		}
 
-func TestTheListenerShedsVisitorsAndPassesOthersOn(t *testing.T) {
-	if runtime.GOOS != "linux" {
-		t.Skip("listeners shed only on Linux")
-	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	server := http.Server{Handler: http.NotFoundHandler()}
-	defer server.Close()
-	go func() { _ = server.Serve(listen.Paced(l, overloaded{}, shedAll)) }()
-	dialer, url := websocket.Dialer{Subprotocols: []string{protocol.Subprotocol}}, "ws://"+l.Addr().String()+"/ws"
-	for range 3 {
-		if _, answer, err := dialer.Dial(url, nil); answer == nil || answer.StatusCode != http.StatusNotFound {
-			t.Fatalf("the request has not reached the handler whole: %v", err)
+		reloaded := r.connectScreened(nil)
+		must[protocol.HelloOK](reloaded, "hello", customerHello(1))
+		must[protocol.HelloOK](r.connectScreened(nil), "hello", protocol.Hello{Role: "agent", Token: token})
+
+		claim := customerHello(3)
+		claim.Resume = []protocol.Cursor{{Conv: running.Conv}}
+		if g := r.connectScreened(nil).call("hello", claim); !isBusy(g) {
+			t.Errorf("a visitor who claims a conversation gets %s", g.raw)
 		}
-		ws, _, err := dialer.Dial(url+"?visitor=7", nil)
-		if err != nil {
-			t.Fatal(err)
+		pass(2 * time.Second) // beyond the deadline of the screening
+		must[protocol.SendOK](reloaded, "send", protocol.Send{Conv: running.Conv, Text: "Still here"})
+	}, withAdmission)
+}
+
+func TestAScreenedConnectionIsServedLikeAnyOther(t *testing.T) {
+	bubble(t, func(t *testing.T, r *rig) {
+		slow := r.connectScreened(nil)
+		pass(2 * time.Second)
+		must[protocol.HelloOK](slow, "hello", customerHello(1))
+
+		long := customerHello(2) // more than one read takes
+		for range 100 {
+			long.Resume = append(long.Resume, protocol.Cursor{Conv: "cnv_" + strings.Repeat("1", 32)})
 		}
-		defer ws.Close()
-		var g got
-		if err := ws.ReadJSON(&g); err != nil || g.Re != 7 || !isBusy(g) {
-			t.Errorf("the visitor gets %+v, %v", g, err)
+		ok := must[protocol.HelloOK](r.connectScreened(nil), "hello", long)
+		if len(ok.Resumed) != len(long.Resume) {
+			t.Errorf("%d cursors have arrived", len(ok.Resumed))
 		}
-		if err := ws.ReadJSON(&g); !websocket.IsCloseError(err, protocol.CloseDraining) {
-			t.Errorf("the connection ends with %v", err)
+
+		_, err := r.connectScreened(nil).read()
+		if !websocket.IsCloseError(err, protocol.CloseNoHello) {
+			t.Errorf("a silent connection ends with %v", err)
 		}
-	}
+
+		foreign := r.connectScreened(http.Header{"Origin": {"https://other.example"}})
+		foreign.send(`{"id":1,"cmd":"ping"}`)
+		g, err := foreign.read()
+		if err == nil {
+			t.Errorf("a page of another site gets %s", g.raw)
+		}
+	}, withAdmission)
 }

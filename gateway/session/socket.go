@@ -2,6 +2,7 @@ package session
 
 import (
 	"bufio"
+	"bytes"
 	"net"
 	"net/http"
 	"syscall"
@@ -13,6 +14,21 @@ import (
 type socket struct {
 	net.Conn
 	out *out // nil during the handshake
+
+	// These are set for a screenedConn.
+	answered bool // the client has the answer to its handshake
+	unread   []byte
+}
+
+// Read implements net.Conn.
+func (s *socket) Read(p []byte) (int, error) {
+	if len(s.unread) == 0 {
+		s.unread = nil
+		return s.Conn.Read(p)
+	}
+	n := copy(p, s.unread)
+	s.unread = s.unread[n:]
+	return n, nil
 }
 
 // SetWriteDeadline does nothing after the handshake. The library sets a deadline for each control frame and never removes it,
@@ -24,18 +40,19 @@ func (s *socket) SetWriteDeadline(t time.Time) error {
 	return nil
 }
 
-// Write sends one complete control frame.
+// Write sends the answer to the handshake, and later one complete control frame.
 func (s *socket) Write(p []byte) (int, error) {
-	if s.out == nil {
+	if s.out != nil {
+		s.out.control(bytes.Clone(p))
+	} else if !s.answered {
 		return s.Conn.Write(p)
 	}
-	s.out.control(append([]byte(nil), p...))
 	return len(p), nil
 }
 
-// raw returns the raw connection for writes that do not block, or nil if there is none (TLS, a pipe).
-func (s *socket) raw() syscall.RawConn {
-	if c, ok := s.Conn.(*net.TCPConn); ok {
+// rawConn returns the raw connection for writes that do not block, or nil if there is none (TLS, a pipe).
+func rawConn(conn net.Conn) syscall.RawConn {
+	if c, ok := conn.(*net.TCPConn); ok {
 		if raw, err := c.SyscallConn(); err == nil {
 			return raw
 		}
@@ -56,5 +73,8 @@ func (h *hijacker) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 		return nil, nil, err
 	}
 	h.socket = &socket{Conn: c}
+	if screened, ok := c.(*screenedConn); ok {
+		h.socket = &socket{Conn: screened.Conn, answered: true, unread: bytes.Clone(screened.unread)}
+	}
 	return h.socket, rw, nil
 }

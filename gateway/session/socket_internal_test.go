@@ -14,7 +14,7 @@ func TestDeadlinesOfTheLibraryEndWithTheHandshake(t *testing.T) {
 	if err := s.SetWriteDeadline(time.Now().Add(-time.Second)); err != nil {
 		t.Fatal(err)
 	}
-	if n, err := tryWrite(s.raw(), []byte("frame")); n != 5 || err != nil {
+	if n, err := tryWrite(rawConn(s.Conn), []byte("frame")); n != 5 || err != nil {
 		t.Errorf("a later frame: %d bytes written, %v", n, err)
 	}
 }

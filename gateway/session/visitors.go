@@ -31,19 +31,20 @@ func (s *Server) admitCustomer(h *protocol.Hello) (admission.Slot, *protocol.Err
 // returns reports whether a hello is that of a customer with an open conversation. It asks no actor and no other node, because these are
 // overloaded. A node without a replica of the contact has to believe the client's cursors, and is unsure if there are none.
 func (s *Server) returns(h *protocol.Hello) (returns, unsure bool) {
-	for _, customer := range s.Auth.Claimed(h) {
+	returns = s.Auth.ClaimsAny(h, func(customer id.ID) bool {
 		view, err := s.Env.Backend.LocalView(id.Ref{Kind: id.Contact, ID: customer})
 		card, _ := view.(*ctc.View)
 		if into := card.GetJoined(); len(into) > 0 && h.Identity != "" { // the customer was imported
 			view, err = s.Env.Backend.LocalView(id.Ref{Kind: id.Contact, ID: id.FromBytes(into)})
 			card, _ = view.(*ctc.View)
 		}
-		if err != nil && len(h.Resume) > 0 || slices.ContainsFunc(card.GetConversations(), func(l *ctc.Line) bool { return !l.Ended }) {
-			return true, false
+		if err != nil {
+			unsure = true
+			return len(h.Resume) > 0
 		}
-		unsure = unsure || err != nil
-	}
-	return false, unsure
+		return slices.ContainsFunc(card.GetConversations(), func(l *ctc.Line) bool { return !l.Ended })
+	})
+	return returns, unsure && !returns
 }
 
 // evictedFor is the time after which a visitor who had to make room may connect again. Clients add up to half of it at random.

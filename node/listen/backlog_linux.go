@@ -34,18 +34,31 @@ func deferAccept(l *net.TCPListener, on bool) {
 	withSocket(l, func(fd int) { _ = unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_DEFER_ACCEPT, seconds) }) // without it fewer are shed
 }
 
-// answerAtOnce sends the answer to the bytes that have arrived, if there is one, and otherwise leaves them unread. It does not block.
-func answerAtOnce(conn *net.TCPConn, buffer []byte, answerTo func([]byte) []byte) (answered bool) {
+// answerAtOnce reports whether shed has answered the bytes that have arrived, and otherwise leaves them unread.
+// It does not block.
+func answerAtOnce(conn *net.TCPConn, buffer []byte, shed Shed) bool {
+	var answer []byte
+	var next func(net.Conn)
 	withSocket(conn, func(fd int) {
 		n, _, err := unix.Recvfrom(fd, buffer, unix.MSG_PEEK)
 		if err != nil {
 			return
 		}
-		answer := answerTo(buffer[:n])
-		if answered = answer != nil; answered {
-			_, _ = unix.Read(fd, buffer)                               // closing with unread bytes would reset the connection
-			_ = unix.Send(fd, answer, unix.MSG_MORE|unix.MSG_NOSIGNAL) // in one packet with the FIN; an error means that the client has left
+		answer, next = shed(buffer[:n])
+		if answer == nil {
+			return
 		}
+		flags := unix.MSG_NOSIGNAL
+		if next == nil {
+			flags |= unix.MSG_MORE // in one packet with the FIN
+		}
+		_, _ = unix.Read(fd, buffer[:n]) // closing with unread bytes would reset the connection
+		_ = unix.Send(fd, answer, flags) // an error means that the client has left
 	})
-	return answered
+	if next != nil {
+		next(conn)
+	} else if answer != nil {
+		_ = conn.Close()
+	}
+	return answer != nil
 }

@@ -11,4 +11,4 @@ func backlogTime(*net.TCPConn) time.Duration { return 0 }
 
 func deferAccept(*net.TCPListener, bool) {}
 
-func answerAtOnce(*net.TCPConn, []byte, func([]byte) []byte) bool { return false }
+func answerAtOnce(*net.TCPConn, []byte, Shed) bool { return false }

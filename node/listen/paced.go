@@ -22,12 +22,15 @@ type Load interface {
 	ObserveBacklog(time.Duration)
 }
 
+// Shed takes what has arrived on a new connection, and must not block. If it returns an answer, that is sent, and the
+// listener does not return the connection. It passes it to next, or closes it if that is nil.
+type Shed func(request []byte) (answer []byte, next func(net.Conn))
+
 // Paced returns a listener for one accepting goroutine that leaves a flood of connections in the backlog of the kernel. Accepting is much
 // cheaper than serving, so net/http would start thousands of goroutines, and each step of a message would wait behind them.
 //
-// In an overload on Linux, shed sees what has arrived on a new connection. If it returns an answer, the connection ends with it and is not
-// returned. That takes less than half of the CPU time of a handler.
-func Paced(l net.Listener, load Load, shed func(request []byte) (answer []byte)) net.Listener {
+// In an overload on Linux, shed sees each new connection first. That takes less than half of the CPU time of a handler.
+func Paced(l net.Listener, load Load, shed Shed) net.Listener {
 	tcp, ok := l.(*net.TCPListener)
 	if !ok {
 		return l
@@ -38,7 +41,7 @@ func Paced(l net.Listener, load Load, shed func(request []byte) (answer []byte))
 type paced struct {
 	*net.TCPListener
 	load          Load
-	shed          func([]byte) []byte
+	shed          Shed
 	accepted      int
 	spent, budget int // between two pauses, in shed connections
 	shedding      bool
@@ -62,7 +65,6 @@ func (l *paced) Accept() (net.Conn, error) {
 			return conn, nil
 		}
 		l.spent++
-		_ = conn.Close()
 	}
 }
 

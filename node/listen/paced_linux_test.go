@@ -1,6 +1,7 @@
 package listen_test
 
 import (
+	"io"
 	"net"
 	"testing"
 	"time"
@@ -43,5 +44,53 @@ func TestPacedReportsTheWaitInTheBacklog(t *testing.T) {
 	}
 	if len(reported) != 1 || reported[0] < wait/2 { // the kernel counts in ticks of up to 10 ms
 		t.Errorf("reported %v after a wait of %v", reported, wait)
+	}
+}
+
+type overloaded struct{}
+
+func (overloaded) Overloaded() bool             { return true }
+func (overloaded) ObserveBacklog(time.Duration) {}
+
+func TestPacedShedsAndPassesOthersOn(t *testing.T) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	echo := func(conn net.Conn) {
+		defer conn.Close()
+		_, _ = io.Copy(conn, conn) // the client checks the result
+	}
+	paced := listen.Paced(l, overloaded{}, func(request []byte) ([]byte, func(net.Conn)) {
+		switch string(request) {
+		case "refuse":
+			return []byte("refused"), nil
+		case "screen":
+			return []byte("screened"), func(conn net.Conn) {
+				_, _ = io.WriteString(conn, " and passed on")
+				echo(conn)
+			}
+		}
+		return nil, nil
+	})
+	go func() {
+		for conn, err := paced.Accept(); err == nil; conn, err = paced.Accept() {
+			echo(conn)
+		}
+	}()
+	// From the first connection on, the kernel waits for the request.
+	for _, c := range [][2]string{{"a", "a"}, {"refuse", "refused"}, {"screen", "screened and passed on"}, {"b", "b"}} {
+		conn, err := net.Dial("tcp", l.Addr().String())
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer conn.Close()
+		_, _ = io.WriteString(conn, c[0])
+		_ = conn.(*net.TCPConn).CloseWrite()
+		got, err := io.ReadAll(conn)
+		if err != nil || string(got) != c[1] {
+			t.Errorf("%s gets %q, %v", c[0], got, err)
+		}
 	}
 }

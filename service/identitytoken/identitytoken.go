@@ -20,6 +20,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/contact"
 	"parley/engine/id"
+	"parley/internal/jsonscan"
 )
 
 // Limits of signed tokens. A site makes a new one for each page, so a stolen one is soon useless.
@@ -77,6 +78,15 @@ func Read(inbox *centre.Inbox, key *centre.IdentityKey, token string, now time.T
 		email = ""
 	}
 	return Customer{Subject: c.Subject, Name: name, Email: email, Until: c.ExpiresAt.Add(clockSlack)}, ""
+}
+
+// UncheckedSubject returns the subject that a token names, or "". Anybody may have written it.
+func UncheckedSubject(token string) string {
+	_, rest, _ := strings.Cut(token, ".")
+	payload, _, _ := strings.Cut(rest, ".")
+	data, _ := base.DecodeString(payload) // Read refuses such a token
+	subject, _ := jsonscan.String(jsonscan.Member(data, "sub"))
+	return subject
 }
 
 var base = base64.RawURLEncoding.Strict()
