@@ -216,7 +216,10 @@ function Signed({
       if (state.error.code === 'sign_in_again' || state.error.code === 'not_signed_in') leave(why);
     });
     const again = () => live.connection.probe();
-    const visible = () => document.visibilityState === 'visible' && again();
+    const visible = () => {
+      live.followVisibility();
+      if (document.visibilityState === 'visible') again();
+    };
     // The tab that was used last makes the sounds, because browsers allow only that.
     const wake = () => {
       live.leader.touched();

@@ -15,24 +15,41 @@ const NO_READS = new Set(['ping', 'viewing', 'marks']);
 /** It is shorter than the time for which a page waits for the answer to a ping. */
 const STEP_MS = 4_000;
 
+/** Lets time pass on the fake clock of a page. */
+async function pass({ page, line }, ms) {
+  for (let passed = 0; passed < ms; passed += STEP_MS) {
+    await page.clock.fastForward(STEP_MS);
+    await until(line.settled, 'the answers');
+  }
+}
+
+const setVisibility = (page, value) =>
+  page.evaluate((state) => {
+    Object.defineProperty(document, 'visibilityState', { value: state, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+  }, value);
+
+/** Opens a page with a fake clock, and hides it for long enough to pause. */
+async function openHidden(one, path, loaded) {
+  await one.page.goto(one.url + path);
+  await one.page.locator(loaded).first().waitFor();
+  await one.page.waitForLoadState('networkidle');
+  await setVisibility(one.page, 'hidden');
+  await pass(one, 36_000);
+}
+
 /** Opens a page with a fake clock, and returns the commands that it sends in 70 idle seconds and on getting the focus. */
 async function sentWhileIdle({ page, line, url }, path, loaded) {
-  const pass = async (ms) => {
-    for (let passed = 0; passed < ms; passed += STEP_MS) {
-      await page.clock.fastForward(STEP_MS);
-      await until(line.settled, 'the answers');
-    }
-  };
   await page.goto(url + path);
   await page.locator(loaded).first().waitFor();
   await page.waitForLoadState('networkidle');
-  await pass(2 * STEP_MS);
+  await pass({ page, line }, 2 * STEP_MS);
   const from = line.said.length;
   await page.evaluate(() => {
     document.dispatchEvent(new Event('visibilitychange'));
     window.dispatchEvent(new Event('focus'));
   });
-  await pass(70_000);
+  await pass({ page, line }, 70_000);
   return line.said.slice(from).filter(({ cmd }) => !NO_READS.has(cmd));
 }
 
@@ -84,6 +101,43 @@ test('ci: an open page gets a new label, time zone, canned response and view, al
   await page.getByRole('option', { name: /two years/ }).waitFor();
   await Lindiwe.call('put_view', { name: 'Open ones', query: 'status=open', shared: true });
   await page.getByRole('link', { name: 'Open ones' }).waitFor();
+  await one.leave();
+});
+
+test('ci: a hidden tab follows only its conversations, and catches up when it is shown', async () => {
+  const one = await place.open('/me', { past: true });
+  const { page, line, centre } = one;
+  const { Lindiwe } = centre.agents;
+  await page.clock.install();
+  await openHidden(one, talk('anna')(one), 'text=Wrong size of hiking boots');
+  await until(() => line.sent('unwatch').some(({ view }) => view === 'queues'), 'the pause');
+  const from = line.said.length;
+  line.cut();
+  const renewed = () => line.said.slice(from).filter(({ cmd }) => cmd === 'subscribe' || cmd === 'watch');
+  await until(() => renewed().length > 0 && line.settled(), 'the new connection');
+  for (const { body } of renewed()) assert.ok(body.body?.parked || body.only_removals, JSON.stringify(body));
+
+  await Lindiwe.call('put_view', { name: 'Open ones', query: 'status=open', shared: true });
+  await Lindiwe.call('note', { conv: one.anna, text: 'Offer her a voucher' });
+  await page.locator('.log').getByText('Offer her a voucher').waitFor();
+  await setVisibility(page, 'visible');
+  await page.getByRole('link', { name: 'Open ones' }).waitFor();
+  assert.ok(renewed().some(({ body }) => body.view === 'queues'));
+  for (const { cmd, body } of renewed()) assert.ok(cmd === 'watch' || body.version, JSON.stringify(body));
+  await one.leave();
+});
+
+test('a hidden wall keeps what its alerts need', async () => {
+  const one = await place.open('/me', { self: 'Lindiwe', before: noon });
+  const { page, line } = one;
+  await page.clock.install();
+  await openHidden(one, '/wall?sound=1', '.agc');
+  assert.deepEqual(line.sent('unwatch'), []);
+  await openHidden(one, '/wall', '.agc');
+  await until(() => line.sent('unwatch').length > 0, 'the pause');
+  await setVisibility(page, 'visible');
+  await page.locator('.agc').first().waitFor();
+  assert.deepEqual(line.sent('unwatch'), [{ view: 'agents' }]);
   await one.leave();
 });
 

@@ -47,6 +47,7 @@ import { ofEvent, ofMe } from '../offers/offerActions';
 import { type OfferAction, type OfferCard, reduceOffers } from '../offers/offerCards';
 import { Subjects } from '../offers/subjects';
 import { newer } from '../shell/version';
+import { Background } from './background';
 import { clearWithCause, isMine } from './causes';
 import { renameCentre, renameRow } from './centre';
 import { Conversations } from './conversations';
@@ -89,6 +90,7 @@ export class Live {
   readonly prefs: PrefStore;
   readonly keymap: Keymap;
   readonly store = new Store();
+  readonly background = new Background();
   readonly bell = new Bell();
   readonly desktop = new Desktop();
   readonly leader: Leader;
@@ -212,6 +214,17 @@ export class Live {
     this.bell.ring(false);
     this.leader.stop();
     this.connection.stop();
+  }
+
+  /** Pauses what a hidden tab does not need, or continues it. Offers and conversations always go on. */
+  followVisibility(): void {
+    const need = this.background.update(globalThis.document?.visibilityState === 'hidden', performance.now());
+    const paused = need !== 'everything';
+    if (paused) this.subscriptions.pause();
+    else this.subscriptions.resume();
+    const { sound, desktop } = this.prefs.value;
+    this.#watches.setPaused('queues', need === 'nothing' && !sound.queue && !desktop.queue);
+    this.#watches.setPaused('agents', paused);
   }
 
   // The agent's actions; each promise settles with the server's answer.
@@ -410,7 +423,7 @@ export class Live {
         complete ||= !value.partial;
         loading = loading.then(() => load(value.rows, announce));
       },
-      { fields: ['rows'], pollMs: 20_000 },
+      { fields: ['rows'], pollMs: 20_000, whileHidden: true },
     );
   }
 
@@ -688,6 +701,7 @@ export class Live {
       for (const [conv, { until }] of this.store.state[name]) if (until < now) this.store.put(name, conv, undefined);
     }
     this.#show(now);
+    this.followVisibility();
     for (const [conv, all] of this.store.state.viewers)
       if (all.some((v) => v.until < now))
         this.store.put(

@@ -15,7 +15,7 @@ async function connected() {
   };
   const push = (body: object) => world.peer.say({ ev: 'result', body: { sub: 1, ...body } });
   const reconnect = async () => (world.peer.drop(), await world.pass(1_000), world.connect());
-  return { world, peer, subscribe, push, reconnect };
+  return { world, peer, subscriptions, subscribe, push, reconnect };
 }
 
 test('equal requests share a subscription, which ends with the last of them', async () => {
@@ -78,4 +78,49 @@ test('a node without subscriptions is polled until the next connection', async (
   await world.pass(2 * POLL_MS);
   expect(results).toEqual([{ value: { total: 1 } }, { value: { total: 2 } }]);
   expect([next.of('subscribe').length, next.of('list').length]).toEqual([1, 0]);
+});
+
+test('a renewal names the version of the value, and a refresh does not', async () => {
+  const { subscribe, push, reconnect } = await connected();
+  const { results, refresh } = subscribe();
+  push({ version: 'a', value: { total: 1, more: true } });
+  push({ version: 'b', patch: { total: 2 } });
+  const peer = await reconnect();
+  push({ version: 'c', patch: { total: 3 } });
+  refresh();
+  expect(peer.of('subscribe').map((f) => f.body.version)).toEqual(['b', undefined]);
+  expect(results.at(-1)).toEqual({ value: { total: 3, more: true } });
+});
+
+test('a node of 0.4.0 gets the renewal without a version, and its value has none', async () => {
+  const { subscribe, push, reconnect } = await connected();
+  const { results } = subscribe();
+  push({ version: 'a', value: { total: 1 } });
+  const old = await reconnect();
+  old.refuse(old.of('subscribe')[0]!, 'unknown_field');
+  await settle();
+  push({ value: { total: 2 } });
+  const next = await reconnect();
+  expect([...old.of('subscribe'), ...next.of('subscribe')].map((f) => f.body.version)).toEqual([
+    'a',
+    undefined,
+    undefined,
+  ]);
+  expect(results).toEqual([{ value: { total: 1 } }, { value: { total: 2 } }]);
+});
+
+test('a paused subscription ignores late patches, and is renewed only when the tab is shown', async () => {
+  const { subscriptions, subscribe, push, reconnect } = await connected();
+  const { results } = subscribe();
+  subscribe({ parked: true }, { whileHidden: true });
+  push({ version: 'a', value: { total: 1 } });
+  push({ sub: 2, version: 'parked', value: { total: 0 } });
+  subscriptions.pause();
+  push({ version: 'b', patch: { total: 2 } });
+  const peer = await reconnect();
+  expect(peer.of('subscribe')).toHaveLength(1);
+  subscriptions.resume();
+  expect(peer.of('subscribe').map((f) => f.body.version)).toEqual(['parked', 'a']);
+  push({ sub: 3, version: 'c', patch: { total: 3 } });
+  expect(results).toEqual([{ value: { total: 1 } }, { value: { total: 3 } }]);
 });

@@ -21,6 +21,8 @@ export interface SubscribeOptions<Field = string> {
   pauseMs?: number;
   /** How often a visible page repeats the read at a node without subscriptions. */
   pollMs?: number;
+  /** It goes on in a hidden tab, because its changes notify the agent. */
+  whileHidden?: boolean;
 }
 
 /** The chosen fields of a command's answer. */
@@ -35,14 +37,19 @@ export interface Subscription {
   refresh: () => void;
 }
 
-type Request = Omit<BodyOf<'subscribe'>, 'sub'>;
+type Request = Omit<BodyOf<'subscribe'>, 'sub' | 'version'>;
 type Listener = (result: Result<never>) => void;
 
 interface Entry {
   sub: number;
   request: Request;
   pollMs: number;
+  whileHidden: boolean;
+  /** It is not subscribed until the tab is shown again. */
+  paused: boolean;
   result: Result<unknown>;
+  /** Of result.value, if the server has given it one. */
+  version?: string;
   listeners: Set<Listener>;
   /** Cancels the next attempt, and ignores the answer to the current one. */
   cancel: () => void;
@@ -57,7 +64,7 @@ const PENDING: Result<never> = {};
 
 /** Returns a text that is the same for equal requests. */
 export function requestKey(cmd: CommandName, body: unknown, options: SubscribeOptions<PropertyKey> = {}): string {
-  const { fields, windowMs, onlyRemovals, pauseMs, pollMs } = options;
+  const { fields, windowMs, onlyRemovals, pauseMs, pollMs, whileHidden } = options;
   return JSON.stringify({
     cmd,
     body,
@@ -66,6 +73,7 @@ export function requestKey(cmd: CommandName, body: unknown, options: SubscribeOp
     only_removals: onlyRemovals,
     pause_ms: pauseMs,
     pollMs,
+    whileHidden,
   });
 }
 
@@ -82,7 +90,7 @@ export class Subscriptions {
     this.#connection = connection;
     connection.on('hello', () => {
       this.#polling = false;
-      for (const entry of this.#entries.values()) void this.#send(entry);
+      for (const entry of this.#entries.values()) void this.#send(entry, entry.version);
     });
     connection.on('push', ({ ev, body }) => ev === 'result' && this.#receive(body));
   }
@@ -125,12 +133,41 @@ export class Subscriptions {
     for (const entry of this.#entries.values()) if (this.#polling && entry.request.cmd === cmd) void this.#send(entry);
   }
 
+  /**
+   * Ends the subscriptions that a hidden tab does not need, and keeps their values. Those that look only for removals
+   * go on, because they cost nothing until then.
+   */
+  pause(): void {
+    for (const entry of this.#entries.values()) {
+      if (entry.whileHidden || entry.request.only_removals || !entry.result.value || entry.paused) continue;
+      this.#unsubscribe(entry);
+      entry.paused = true;
+      // A patch that is under way must not change the value after its version was sent.
+      entry.sub = this.#nextSub++;
+    }
+  }
+
+  /** Requests what has changed since `pause`. */
+  resume(): void {
+    for (const entry of this.#entries.values()) {
+      if (!entry.paused) continue;
+      entry.paused = false;
+      void this.#send(entry, entry.version);
+    }
+  }
+
   #add(key: string): Entry {
-    const { pollMs, ...request } = JSON.parse(key) as Request & { pollMs?: number };
+    const {
+      pollMs,
+      whileHidden = false,
+      ...request
+    } = JSON.parse(key) as Request & Pick<SubscribeOptions, 'pollMs' | 'whileHidden'>;
     const entry: Entry = {
       sub: this.#nextSub++,
       request,
       pollMs: pollMs ?? (SLOW_COMMANDS.has(request.cmd) ? SLOW_POLL_MS : POLL_MS),
+      whileHidden,
+      paused: false,
       result: PENDING,
       listeners: new Set(),
       cancel: () => {},
@@ -144,24 +181,30 @@ export class Subscriptions {
     const entry = this.#entries.get(key);
     if (!entry || entry.listeners.size > 0) return;
     this.#entries.delete(key);
+    if (!entry.paused) this.#unsubscribe(entry);
+  }
+
+  #unsubscribe(entry: Entry): void {
     entry.cancel();
     if (this.#connection.online && !this.#polling)
       this.#connection.call('unsubscribe', { sub: entry.sub }).catch(() => {});
   }
 
-  async #send(entry: Entry, tries = 0): Promise<void> {
+  /** A version may be sent only while the connection lacks the subscription, whose patches would outdate it. */
+  async #send(entry: Entry, version?: string, tries = 0): Promise<void> {
     const connection = this.#connection;
     const { sub, request } = entry;
     entry.cancel();
-    if (!connection.online) return;
+    if (!connection.online || entry.paused) return;
     let cancelled = false;
     entry.cancel = () => (cancelled = true);
     const repeat = (ms: number, failures: number) =>
-      void (entry.cancel = connection.env.after(ms, () => void this.#send(entry, failures)));
+      void (entry.cancel = connection.env.after(ms, () => void this.#send(entry, undefined, failures)));
     const polling = this.#polling;
     const result: Result<unknown> = {};
     try {
-      if (!polling) return void (await connection.request('subscribe', { sub, ...request }));
+      if (!polling)
+        return void (await connection.request('subscribe', { sub, ...request, ...(version && { version }) }));
       result.value = await readOnce(connection, request);
     } catch (error) {
       result.error = error as Refusal;
@@ -178,21 +221,24 @@ export class Subscriptions {
     } else if (result.error?.code === 'unknown_command') {
       this.#polling = true;
       return this.#send(entry);
+    } else if (result.error?.code === 'unknown_field' && version) {
+      return this.#send(entry); // release 0.4.0
     }
     this.#publish(entry, result);
   }
 
-  #receive({ sub, value, patch, error }: Extract<Push, { ev: 'result' }>['body']): void {
+  #receive({ sub, version, value, patch, error }: Extract<Push, { ev: 'result' }>['body']): void {
     const entry = [...this.#entries.values()].find((e) => e.sub === sub);
     if (!entry) return;
     const old = entry.result.value;
     const refusal = error && new Refusal(error);
     if (refusal) this.#publish(entry, { error: refusal, ...(refusal.do === 'retry' && { value: old }) });
-    else if (value ?? old) this.#publish(entry, { value: value ?? applyPatch(old, patch ?? {}) });
+    else if (value ?? old) this.#publish(entry, { value: value ?? applyPatch(old, patch ?? {}) }, version);
   }
 
-  #publish(entry: Entry, result: Result<unknown>): void {
+  #publish(entry: Entry, result: Result<unknown>, version?: string): void {
     entry.result = result;
+    entry.version = version;
     // A listener that is added meanwhile gets the result from `listen`.
     for (const listener of Array.from(entry.listeners))
       if (entry.listeners.has(listener)) listener(result as Result<never>);

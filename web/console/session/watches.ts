@@ -14,6 +14,7 @@ export class Watches {
   readonly #selective: () => boolean;
   #wanted = new Set<Watch>();
   #sent = new Map<View, string>();
+  #paused = new Set<View>();
 
   /** selective: whether the node can send only some agents. One of an older release refuses the fields for that. */
   constructor(send: (cmd: 'watch' | 'unwatch', body: Watch) => Promise<unknown>, selective: () => boolean) {
@@ -36,6 +37,14 @@ export class Watches {
     };
   }
 
+  /** Stops watching a view although the page wants it, or begins again. */
+  setPaused(view: View, paused: boolean): void {
+    if (paused === this.#paused.has(view)) return;
+    if (paused) this.#paused.add(view);
+    else this.#paused.delete(view);
+    this.#update(view);
+  }
+
   /** Subscribes again on a new connection. */
   resume(): void {
     const views = [...this.#sent.keys()];
@@ -45,7 +54,7 @@ export class Watches {
 
   #update(view: View): void {
     const wanted = [...this.#wanted].filter((w) => w.view === view);
-    if (wanted.length === 0) {
+    if (wanted.length === 0 || this.#paused.has(view)) {
       if (this.#sent.delete(view)) this.#send('unwatch', { view }).catch(() => {});
       return;
     }

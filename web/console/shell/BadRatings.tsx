@@ -15,7 +15,8 @@ export function BadRatings() {
   const live = useLive();
   const wall = useLocation().pathname === '/wall';
   const on = usePrefs().badRatings && !wall;
-  const rows = useRows(on ? { score: 'bad', limit: 50 } : null, { windowMs: CHANGES_MS }).value?.rows;
+  const options = { windowMs: CHANGES_MS, whileHidden: true };
+  const rows = useRows(on ? { score: 'bad', limit: 50 } : null, options).value?.rows;
   /** Ratings that were there before, or that the supervisor was told of. */
   const known = useRef<Set<string>>(null);
   useEffect(() => {

@@ -97,7 +97,10 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
   useEffect(() => {
     document.documentElement.dataset.density = prefs.density;
   }, [prefs.density]);
-  const hasThresholds = useLiveState((s) => opens('/wall') && s.queues?.some((q) => q.thresholds));
+  const getsAlerts = useLiveState(() => opens('/wall'));
+  const hasThresholds = useLiveState((s) => getsAlerts && s.queues?.some((q) => q.thresholds));
+  // A colleague may set the first threshold while this tab is hidden.
+  useEffect(() => (getsAlerts ? live.background.hold('queues') : undefined), [live, getsAlerts]);
   const declining = useLiveState((s) => s.declining);
   useEffect(() => followViews(live), [live]);
   const paused = useLiveState((s) => s.me?.paused);

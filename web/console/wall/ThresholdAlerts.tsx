@@ -16,7 +16,9 @@ export function ThresholdAlerts() {
   const queues = useLiveState((s) => s.queues) ?? [];
   const online = useLiveState((s) => s.net.kind === 'online');
   const wall = useLocation().pathname === '/wall';
-  const today = useTodaysFigures(queues.some(needsTodaysFigures));
+  const needsReports = queues.some(needsTodaysFigures);
+  const today = useTodaysFigures(needsReports);
+  useEffect(() => (needsReports ? live.background.hold('everything') : undefined), [live, needsReports]);
   const now = useNow(1_000);
   const lastSeen = useRef(new Map<string, number>());
   const since = useRef(new Map<string, number>());

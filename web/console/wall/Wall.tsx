@@ -69,6 +69,7 @@ export function Wall() {
   const tip = useTip();
   const agentsLink = useAcceptingLink();
   const sound = search.has('sound');
+  useEffect(() => (sound ? live.background.hold('everything') : undefined), [live, sound]);
   const save = useEffectEvent(() => {
     const agents = statesOf(summary?.export, live.store.state.agents);
     saveWall(live, state!, { inbox: chosen?.name, inboxes: rows, agents });

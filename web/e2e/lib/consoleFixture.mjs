@@ -167,7 +167,8 @@ async function wire(context, hold = {}) {
       awaited.delete(frame.ev === 'result' ? `sub ${frame.body.sub}` : frame.re);
       const amendValue = frame.ev === 'result' && !frame.body.error && line.amend.get(subscribed.get(frame.body.sub));
       if (amendValue && !frame.body.value) return;
-      if (amendValue) text = JSON.stringify({ ...frame, body: { ...frame.body, value: amendValue(frame.body.value) } });
+      if (amendValue)
+        text = JSON.stringify({ ...frame, body: { sub: frame.body.sub, value: amendValue(frame.body.value) } });
       if (!('re' in frame)) return late ? late.push(() => page.send(text)) : page.send(text);
       const amend = frame.ok && line.amend.get(line.unanswered.get(frame.re));
       line.unanswered.delete(frame.re);
