@@ -56,6 +56,8 @@ type CentreSize struct {
 	ResumeCores       float64 `json:"resume_cores,omitempty"`
 	ResumeClientCores float64 `json:"resume_client_cores,omitempty"`
 
+	ResumeBytes           float64 `json:"resume_bytes,omitempty"`            // that an agent's console receives until it is back
+	AgentResumeSeconds    float64 `json:"agent_resume_seconds,omitempty"`    // from the kill, until 99 % have their work and offers
 	CustomerResumeSeconds float64 `json:"customer_resume_seconds,omitempty"` // from the kill, of the last one with an agent
 
 	Lost       int64  `json:"lost"`
@@ -115,6 +117,7 @@ func (r *CentreReport) Write(w io.Writer) {
 		{"measured for, s", s.Seconds, l.Seconds, 1},
 		{"from the kill until all consoles are back, s", s.ResumeSeconds, l.ResumeSeconds, 1},
 		{"  until the node has started again", s.RestartSeconds, l.RestartSeconds, 1},
+		{"  until 99 % of the agents can answer", s.AgentResumeSeconds, l.AgentResumeSeconds, 1},
 		{"  cores of the nodes meanwhile", s.ResumeCores, l.ResumeCores, 1},
 		{"  cores of the simulated people", s.ResumeClientCores, l.ResumeClientCores, 1},
 		{"until all served customers are back, s", s.CustomerResumeSeconds, l.CustomerResumeSeconds, 1},
@@ -126,6 +129,7 @@ func (r *CentreReport) Write(w io.Writer) {
 		{"peak memory of a node, MB", s.PeakRSS, l.PeakRSS, 1e6},
 		{"hello, ms of CPU", s.HelloCPU, l.HelloCPU, 1000},
 		{"sign-in of an agent, KB", s.SignInBytes, l.SignInBytes, 1024},
+		{"  after the kill", s.ResumeBytes, l.ResumeBytes, 1024},
 		{"sign-in of a wall, KB", s.WallSignInBytes, l.WallSignInBytes, 1024},
 		{"a deactivation, KB for each watcher", s.DeactivationBytes, l.DeactivationBytes, 1024},
 	} {

@@ -279,9 +279,11 @@ func (r *centreRun) cpu() time.Duration { return readUsages(r.PIDs).sum().cpu }
 // kill kills the last node, and measures the time until its consoles are back.
 func (r *centreRun) kill(ctx context.Context) error {
 	last, rep := len(r.PIDs)-1, &r.report
+	var lost consoles
 	for _, c := range r.everybody() {
 		if c.conn.Gateway() == r.Gateways()[last] {
 			c.lost()
+			lost = append(lost, c)
 		}
 	}
 	r.Progress("killing a gateway", 0, 0)
@@ -299,6 +301,22 @@ func (r *centreRun) kill(ctx context.Context) error {
 	}
 	rep.ResumeSeconds = time.Since(r.killed).Seconds()
 	rep.ResumeCores, rep.ResumeClientCores = (r.cpu()-others).Seconds()/rep.ResumeSeconds, (OwnCPU()-own).Seconds()/rep.ResumeSeconds
+	return r.measureReturn(ctx, slices.DeleteFunc(lost, func(c *console) bool { return c.supervises }))
+}
+
+// measureReturn reports on the agents of the killed node, whose consoles are back.
+func (r *centreRun) measureReturn(ctx context.Context, agents consoles) error {
+	err := agents.await(ctx, "the work of an agent", (*console).works)
+	if err != nil || len(agents) == 0 {
+		return err
+	}
+	var waits []float64
+	for _, c := range agents {
+		waits = append(waits, time.UnixMilli(c.workingSince.Load()).Sub(r.killed).Seconds())
+		r.report.ResumeBytes += float64(c.returnBytes.Load()) / float64(len(agents))
+	}
+	slices.Sort(waits)
+	r.report.AgentResumeSeconds = waits[len(waits)*99/100]
 	return nil
 }
 

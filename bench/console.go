@@ -25,8 +25,10 @@ type console struct {
 	team         string // of the members of that queue
 	viewingEvery time.Duration
 
-	agentBytes        atomic.Int64 // of the pushes of agents
-	bytes, helloBytes atomic.Int64
+	agentBytes               atomic.Int64 // of the pushes of agents
+	bytes, helloBytes        atomic.Int64
+	workingSince             atomic.Int64 // when this connection got the agent's work and offers, unix ms; 0 = not yet
+	lostAtBytes, returnBytes atomic.Int64 // bytes when the connection was lost, and from then until all was shown
 
 	// page is locked until the requests of a change are answered, so the reader of the connection must not lock it.
 	page struct {
@@ -40,8 +42,15 @@ type console struct {
 	}
 	mu struct {
 		sync.Mutex
-		awaited map[string]bool // the views and the numbers of subscriptions that load waits for; nil until load runs on this connection
+		awaited map[string]bool      // the views and the numbers of subscriptions that load waits for; nil until load runs on this connection
+		values  map[string]heldValue // by the number of the subscription
 	}
+}
+
+// heldValue is what a simulated console keeps of the value of a subscription.
+type heldValue struct {
+	version string
+	partial bool
 }
 
 type request struct {
@@ -52,6 +61,7 @@ type request struct {
 // open says hello.
 func (c *console) open(ctx context.Context, r *centreRun, token string) (err error) {
 	d := r.registry
+	c.mu.values = map[string]heldValue{}
 	o := d.options(d.agentsAt(), object{"role": "agent", "token": token, "short": true}, nil)
 	o.Received = func(f client.Frame, size int) { c.received(f, size, d.tally) }
 	o.Noted = func(n client.Note) {
@@ -100,25 +110,42 @@ func (c *console) received(f client.Frame, size int, all *counters) {
 	case "queues":
 		c.arrived(f.Ev)
 	case "result":
-		sub := string(jsonscan.Member(f.Body, "sub"))
-		var result struct {
-			Value, Patch struct{ Partial json.RawMessage }
-			Error        *client.Error
-		}
-		// Few results have these words, and the others need not be decoded.
-		if bytes.Contains(f.Body, []byte(`"error"`)) || bytes.Contains(f.Body, []byte(`"partial"`)) {
-			_ = json.Unmarshal(f.Body, &result) // the client has checked the syntax
-		}
-		switch {
-		case result.Error != nil:
-			if !result.Error.Retry() {
-				all.note(&all.failed, "subscription %s of the page %q: %v", sub, c.kind(), result.Error)
-				c.arrived(sub)
-			}
-		case !c.awaits(sub), string(result.Value.Partial) == "true", string(result.Patch.Partial) == "true":
-		case result.Patch.Partial != nil, bytes.HasPrefix(f.Body, []byte(`{"sub":`+sub+`,"value":`)): // any other patch leaves the value partial
-			c.arrived(sub)
-		}
+		c.receivedResult(f.Body, all)
+	case "me":
+		c.workingSince.CompareAndSwap(0, time.Now().UnixMilli())
+	}
+}
+
+func (c *console) receivedResult(body []byte, all *counters) {
+	sub := string(jsonscan.Member(body, "sub"))
+	// The fields come in this order, so the value need not be scanned.
+	rest, hasVersion := bytes.CutPrefix(body[len(`{"sub":,`)+len(sub):], []byte(`"version":"`))
+	var version []byte
+	if hasVersion {
+		version, rest, _ = bytes.Cut(rest, []byte(`",`))
+	}
+	var result struct {
+		Value, Patch struct{ Partial json.RawMessage }
+		Error        *client.Error
+	}
+	// Few results have these words, and the others need not be decoded.
+	if bytes.HasPrefix(rest, []byte(`"error"`)) || bytes.Contains(rest, []byte(`"partial"`)) {
+		_ = json.Unmarshal(body, &result) // the client has checked the syntax
+	}
+	c.mu.Lock()
+	value := c.mu.values[sub]
+	value.version = string(version)
+	if result.Patch.Partial != nil || bytes.HasPrefix(rest, []byte(`"value"`)) {
+		value.partial = string(result.Value.Partial) == "true" || string(result.Patch.Partial) == "true"
+	}
+	c.mu.values[sub] = value
+	c.mu.Unlock()
+	switch {
+	case result.Error == nil && !value.partial:
+		c.arrived(sub)
+	case result.Error != nil && !result.Error.Retry():
+		all.note(&all.failed, "subscription %s of the page %q: %v", sub, c.kind(), result.Error)
+		c.arrived(sub)
 	}
 }
 
@@ -176,9 +203,13 @@ func (c *console) load(ctx context.Context) {
 	c.page.Lock()
 	defer c.page.Unlock()
 	subs, awaited := slices.Concat(c.page.shell, c.page.pane), map[string]bool{"queues": true}
-	for _, s := range subs {
-		awaited[strconv.Itoa(int(s.Sub))] = true
+	c.mu.Lock()
+	for i, s := range subs {
+		sub := strconv.Itoa(int(s.Sub))
+		awaited[sub] = true
+		subs[i].Version = c.mu.values[sub].version
 	}
+	c.mu.Unlock()
 	requests := append(subscribe(subs), request{"watch", protocol.Watch{View: "queues"}})
 	if c.page.opened {
 		requests = append(requests, request{"open", object{"conv": c.page.conv}})
@@ -197,17 +228,16 @@ func (c *console) lost() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.mu.awaited = nil
-}
-
-func (c *console) awaits(what string) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.mu.awaited[what]
+	c.workingSince.Store(0)
+	c.lostAtBytes.Store(c.bytes.Load())
 }
 
 func (c *console) arrived(what string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if c.mu.awaited[what] {
+		c.returnBytes.Store(c.bytes.Load() - c.lostAtBytes.Load())
+	}
 	delete(c.mu.awaited, what)
 }
 
@@ -217,6 +247,9 @@ func (c *console) shown() bool {
 	defer c.mu.Unlock()
 	return c.mu.awaited != nil && len(c.mu.awaited) == 0
 }
+
+// works reports whether the agent has the conversations and offers on the present connection.
+func (c *console) works() bool { return c.workingSince.Load() != 0 }
 
 // consoles is a group of them.
 type consoles []*console

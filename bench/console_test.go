@@ -14,10 +14,13 @@ func TestConsoleIsShownWithACompleteValue(t *testing.T) {
 		`"error":{"code":"busy"}`:            false,
 		partial + `"patch":{"total":2}`:      false,
 		partial + `"patch":{"partial":null}`: true,
+		`"version":"a","patch":{}`:           true,
+		partial + `"version":"a","value":{}`: true,
 		partial + `"value":{}`:               true,
 	} {
 		var c console
 		c.mu.awaited = map[string]bool{"7": true}
+		c.mu.values = map[string]heldValue{}
 		for result := range strings.FieldsSeq(results) {
 			c.received(client.Frame{Ev: "result", Body: []byte(`{"sub":7,` + result + `}`)}, 1, &counters{})
 		}

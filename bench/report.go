@@ -181,6 +181,10 @@ func (r *Report) Write(w io.Writer) {
 	r.Freed.write(w, "freed to offer")
 	r.Webhook.write(w)
 	r.Fdatasync.write(w, "fdatasync 256 B")
+	if r.SlowSyncPercent > 0 {
+		fmt.Fprintf(w, "  disk stalls     syncs of over 50 ms took at least %.1f %% of the run, and messages waited for them\n",
+			r.SlowSyncPercent)
+	}
 	if r.AckOfSync > 0 {
 		fmt.Fprintf(w, "  ack             %.1f times an fdatasync at p50\n", r.AckOfSync)
 	}

@@ -22,6 +22,8 @@ type Settings struct {
 	Nodes    int     `json:"nodes,omitempty"`
 	URL      string  `json:"url,omitempty"`
 	Profile  string  `json:"profile,omitempty"`
+
+	Customers CustomerKind `json:"customers,omitempty"`
 }
 
 // heading returns the name of a scenario with the flags that are set.
@@ -33,6 +35,7 @@ func (s Settings) heading(scenario string) string {
 	}{
 		{"rate", s.Rate}, {"speed", s.Speed}, {"lines", s.Lines}, {"corpus", s.Corpus}, {"watchers", s.Watchers}, {"invited", s.Invited},
 		{"open", s.Open}, {"queues", s.Queues}, {"skills", s.Skills}, {"rules", s.Rules}, {"nodes", s.Nodes}, {"url", s.URL}, {"profile", s.Profile},
+		{"customers", s.Customers},
 	} {
 		if value := fmt.Sprint(flag.value); value != "" && value != "0" {
 			words = append(words, "--"+flag.name, value)

@@ -34,13 +34,21 @@ const (
 // as long as the rush, because a new server is faster until its databases begin to flush and compact.
 func (s Surge) MeasureCapacity(ctx context.Context) (float64, error) {
 	s.Progress("measuring the capacity", 0, 0)
-	var accepted atomic.Int64
+	kind := s.Settings.Customers
+	if kind == Former { // nobody knows yet how many would have to be created
+		kind = Unannounced
+	}
+	people, err := s.newPopulation(ctx, kind, 0)
+	if err != nil {
+		return 0, explain(ctx, err)
+	}
+	var arrived, accepted atomic.Int64
 	var all errgroup.Group
-	gateways, begin := s.Gateways(), time.Now()
-	for i := range AtOnce {
+	begin := time.Now()
+	for range AtOnce {
 		all.Go(func() error {
 			for ctx.Err() == nil && (accepted.Load() == 0 || time.Since(begin) < s.Duration) {
-				_, err := newNewcomer(gateways[i%len(gateways)], s.Inbox).start()
+				_, err := people.customer(int(arrived.Add(1))).start()
 				if err == nil {
 					accepted.Add(1)
 				} else if !temporary(err) || time.Since(begin) > s.Duration+s.Patience {
@@ -50,7 +58,7 @@ func (s Surge) MeasureCapacity(ctx context.Context) (float64, error) {
 			return ctx.Err()
 		})
 	}
-	err := all.Wait()
+	err = all.Wait()
 	return float64(accepted.Load()) / time.Since(begin).Seconds(), explain(ctx, err)
 }
 
@@ -83,6 +91,10 @@ type runningChat struct {
 // Run runs the scenario. A report with faults is no error; an error means that nothing could be measured.
 func (s Surge) Run(ctx context.Context) (*SurgeReport, error) {
 	r := &surgeRun{Surge: s, quiet: newLatencies(), loaded: newLatencies(), reloads: newLatencies()}
+	people, err := s.newPopulation(ctx, s.Settings.Customers, 1+int(s.Load*s.Capacity*s.Duration.Seconds()))
+	if err != nil {
+		return nil, explain(ctx, err)
+	}
 	gateways := s.Gateways()
 	var chats []runningChat
 	for g, url := range gateways[:min(len(gateways), s.Conversations)] {
@@ -101,7 +113,7 @@ func (s Surge) Run(ctx context.Context) (*SurgeReport, error) {
 			s.Progress("beginning conversations", len(chats), s.Conversations)
 		}
 	}
-	report, err := r.measure(ctx, chats)
+	report, err := r.measure(ctx, chats, people)
 	return report, explain(ctx, errors.Join(err, ctx.Err()))
 }
 
@@ -117,7 +129,7 @@ func (r *surgeRun) openChat(ctx context.Context, server Protocol, number int) (c
 	return runningChat{send, delivered}, err
 }
 
-func (r *surgeRun) measure(ctx context.Context, chats []runningChat) (*SurgeReport, error) {
+func (r *surgeRun) measure(ctx context.Context, chats []runningChat, people *population) (*SurgeReport, error) {
 	r.begin = time.Now()
 	r.rush = r.begin.Add(r.Duration / 4)
 	r.calm = r.rush.Add(r.Duration)
@@ -131,7 +143,7 @@ func (r *surgeRun) measure(ctx context.Context, chats []runningChat) (*SurgeRepo
 			r.checkDeliveries(ctx, chat, r.talk(ctx, chat, surgeMessageEvery*time.Duration(i)/time.Duration(len(chats))))
 		})
 	}
-	all.Go(func() { crowd.run(ctx, r.Gateways(), r.Inbox, r.rush, r.Load*r.Capacity) })
+	all.Go(func() { crowd.run(ctx, people, r.rush, r.Load*r.Capacity) })
 	reloads := int(r.Duration / time.Second)
 	for i := range reloads {
 		all.Go(func() { r.reload(ctx, i) })

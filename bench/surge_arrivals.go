@@ -27,7 +27,7 @@ type arrivals struct {
 }
 
 // run returns when all attempts have ended.
-func (a *arrivals) run(ctx context.Context, gateways []string, inbox string, begin time.Time, rate float64) {
+func (a *arrivals) run(ctx context.Context, people *population, begin time.Time, rate float64) {
 	defer a.workers.Close()
 	defer a.pending.Wait()
 	for i := 0; ctx.Err() == nil; i++ {
@@ -46,7 +46,7 @@ func (a *arrivals) run(ctx context.Context, gateways []string, inbox string, beg
 		a.workers.Go(dispatch.Func(func() {
 			defer a.pending.Done()
 			a.lateness.add(time.Since(due))
-			a.attempt(ctx, newNewcomer(gateways[i%len(gateways)], inbox))
+			a.attempt(ctx, people.customer(i))
 			a.result.add(time.Since(due))
 		}))
 	}

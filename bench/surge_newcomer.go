@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"net"
-	"strings"
 	"sync"
 	"time"
 
@@ -21,14 +20,14 @@ const answerWithin = 15 * time.Second
 
 // newcomer is a customer who connects, starts a conversation and leaves. It writes its handshake and frames itself: with net/http and the
 // WebSocket library an attempt costs more than its refusal costs the server, so one core could not overload another.
-type newcomer struct{ address, inbox, secret, key string }
-
-// newNewcomer takes the URL of a server that the benchmark has started.
-func newNewcomer(gateway, inbox string) newcomer {
-	return newcomer{strings.TrimPrefix(gateway, "http://"), inbox, client.NewSecret(), uuid.Must(uuid.NewV7()).String()}
+type newcomer struct {
+	address, path string
+	hello         string // the body
+	key           string // of the start
+	ends          bool   // the conversation before leaving
 }
 
-const upgradeRequest = "GET /ws?visitor=1 HTTP/1.1\r\nHost: %s\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n" +
+const upgradeRequest = "GET %s HTTP/1.1\r\nHost: %s\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n" +
 	"Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Protocol: " + client.Subprotocol + "\r\n\r\n"
 
 // newcomerReaders have room for the largest frame that a new customer gets.
@@ -49,14 +48,19 @@ func (n newcomer) start() (conv string, err error) {
 	if err := n.upgrade(conn, in); err != nil {
 		return "", err
 	}
-	if _, err := exchange(conn, in, `{"id":1,"cmd":"hello","body":{"role":"customer","inbox":"`+n.inbox+`","secret":"`+n.secret+`"}}`); err != nil {
+	if _, err := exchange(conn, in, `{"id":1,"cmd":"hello","body":`+n.hello+`}`); err != nil {
 		return "", err
 	}
-	return exchange(conn, in, `{"id":2,"cmd":"start","key":"`+n.key+`","body":{"text":"Is your service down?"}}`)
+	conv, err = exchange(conn, in, `{"id":2,"cmd":"start","key":"`+n.key+`","body":{"text":"Is your service down?"}}`)
+	if err == nil && n.ends {
+		key := uuid.Must(uuid.NewV7()).String()
+		_, err = exchange(conn, in, `{"id":3,"cmd":"end","key":"`+key+`","body":{"conv":"`+conv+`"}}`)
+	}
+	return conv, err
 }
 
 func (n newcomer) upgrade(conn net.Conn, in *bufio.Reader) error {
-	if _, err := fmt.Fprintf(conn, upgradeRequest, n.address); err != nil {
+	if _, err := fmt.Fprintf(conn, upgradeRequest, n.path, n.address); err != nil {
 		return err
 	}
 	line, err := in.ReadSlice('\n')

@@ -11,11 +11,12 @@ import (
 )
 
 type benchSurgeCmd struct {
-	Conversations int           `default:"50" help:"Conversations that run before, during and after the rush."`
-	Load          float64       `default:"3" help:"How many times more customers arrive than the server can take."`
-	Capacity      float64       `help:"New customers a second that the server can take. Default: it is measured first, on another server." placeholder:"N"`
-	Duration      time.Duration `default:"20s" help:"How long the rush lasts."`
-	Server        string        `hidden:"" help:"Measure the server of another build."`
+	Conversations int                `default:"50" help:"Conversations that run before, during and after the rush."`
+	Load          float64            `default:"3" help:"How many times more customers arrive than the server can take."`
+	Capacity      float64            `help:"New customers a second that the server can take. Default: it is measured first, on another server." placeholder:"N"`
+	Duration      time.Duration      `default:"20s" help:"How long the rush lasts."`
+	Customers     bench.CustomerKind `default:"announced" enum:"announced,unannounced,signed-in,former" help:"Who arrives: ${enum}."`
+	Server        string             `hidden:"" help:"Measure the server of another build."`
 	nodesFlag
 	reportFlags
 }
@@ -45,6 +46,9 @@ func (c *benchSurgeCmd) Run(ctx context.Context, s streams) error {
 		Conversations: c.Conversations, Duration: c.Duration, Patience: time.Minute, Commit: benchCommit(),
 		Settings: bench.Settings{Profile: c.Profile}, Progress: bench.ProgressOn(s.Err),
 	}}
+	if c.Customers != bench.Announced {
+		run.Settings.Customers = c.Customers
+	}
 	r, err := c.cluster(runner.Runner{Server: c.Server, Profile: c.Profile, Stderr: s.Err}, "surge", &run.Settings)
 	if err != nil {
 		return err
