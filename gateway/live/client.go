@@ -27,6 +27,7 @@ type Client struct {
 	registry *Registry
 	agent    id.ID
 	sink     Sink
+	created  time.Time
 
 	// The lock of the registry guards these.
 	caller        *reader // nil if the agent is deactivated; replaced whenever the agent's permissions may have changed
@@ -55,7 +56,7 @@ type subscription struct {
 
 // NewClient returns a client without subscriptions. It must be closed.
 func (r *Registry) NewClient(agent id.ID, sink Sink) *Client {
-	return &Client{registry: r, agent: agent, sink: sink, subscriptions: map[uint32]*subscription{}}
+	return &Client{registry: r, agent: agent, sink: sink, created: r.env.Now(), subscriptions: map[uint32]*subscription{}}
 }
 
 // Subscribe adds or replaces a subscription. It does not block.

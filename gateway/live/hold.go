@@ -5,6 +5,9 @@ import "time"
 const (
 	holdFor = 250 * time.Millisecond // after a call of HoldRenewals
 	maxHold = 10 * time.Second       // of one renewal
+	// renewWithin is how long after its first subscription a client counts as reconnecting. A later renewal is that of a tab
+	// which was hidden, and whose values may be hours old.
+	renewWithin = 5 * time.Second
 )
 
 // heldRenewals has the first reads for pages that still show a value from their last connection.
@@ -37,7 +40,7 @@ func (r *Registry) release() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	held := &r.mu.held
-	if r.isHolding() && r.env.Now().Sub(held.since) < maxHold {
+	if r.ctx.Err() == nil && r.isHolding() && r.env.Now().Sub(held.since) < maxHold {
 		time.AfterFunc(holdFor, r.release)
 		return
 	}

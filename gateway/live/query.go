@@ -125,13 +125,14 @@ func (q *query) enqueue() {
 	q.queue.add(q)
 }
 
-// isRenewal reports whether the query was never read, and only pages of one person wait for it that have a value.
+// isRenewal reports whether the query was never read, and only pages of one person wait for it that have just
+// reconnected with a value.
 func (q *query) isRenewal() bool {
 	if q.reads > 0 || q.key.viewer.IsZero() {
 		return false
 	}
 	for s := range q.subscriptions {
-		if s.version == "" {
+		if s.version == "" || q.registry.env.Now().Sub(s.client.created) > renewWithin {
 			return false
 		}
 	}

@@ -45,7 +45,7 @@ func (h queryHook) Query(ctx context.Context, q actors.Query) []event.Message {
 	return h.Backend.Query(ctx, q)
 }
 
-func run(t *testing.T, beforeQuery func(actors.RequestKind) bool, test func(*testing.T, *rig)) {
+func inRig(t *testing.T, beforeQuery func(actors.RequestKind) bool, test func(*testing.T, *rig)) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		n := gatewaytest.Start(t, gatewaytest.Options{Lists: true})
@@ -91,7 +91,7 @@ func total(body string, args ...any) protocol.Subscribe {
 }
 
 func TestEqualSubscriptionsShareOneRead(t *testing.T) {
-	run(t, nil, func(t *testing.T, r *rig) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
 		other := &centre.Agent{Id: id.ID{1: 9}.Bytes(), Name: "Sam", Login: "sam", Role: centre.Role_SUPERVISOR}
 		r.node.Put(other)
 		var pages []*livetest.Page
@@ -112,7 +112,7 @@ func TestEqualSubscriptionsShareOneRead(t *testing.T) {
 }
 
 func TestOnlyConcernedSubscriptionsAreRead(t *testing.T) {
-	run(t, nil, func(t *testing.T, r *rig) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
 		r.open(gatewaytest.Ana, total(`{"owner":%q,"parked":true}`, id.Format(id.Agent, gatewaytest.Ana)))
 		r.open(gatewaytest.Bo, total(`{"owner":%q}`, id.Format(id.Agent, gatewaytest.Bo)))
 		r.open(gatewaytest.Sofia, total(`{"kind":"ticket"}`))
@@ -134,7 +134,7 @@ func TestOnlyConcernedSubscriptionsAreRead(t *testing.T) {
 }
 
 func TestPermissionsApplyAtOnce(t *testing.T) {
-	run(t, nil, func(t *testing.T, r *rig) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
 		r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
 		time.Sleep(time.Second)
 		list := r.open(gatewaytest.Sofia, total(`{}`))
@@ -153,7 +153,7 @@ func TestPermissionsApplyAtOnce(t *testing.T) {
 }
 
 func TestResultsLoseErasedText(t *testing.T) {
-	run(t, nil, func(t *testing.T, r *rig) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
 		c := r.node.Begin(id.ID{1: 7}, "Cora", "My diagnosis")
 		time.Sleep(15 * time.Second)
 		page := r.open(gatewaytest.Sofia, protocol.Subscribe{Cmd: "search", Body: []byte(`{"query":"diagnosis"}`), OnlyRemovals: true, Fields: []string{"hits"}})
@@ -184,7 +184,7 @@ func TestARemovalDuringAReadShortensThePause(t *testing.T) {
 		}
 		return true
 	}
-	run(t, slow, func(t *testing.T, r *rig) {
+	inRig(t, slow, func(t *testing.T, r *rig) {
 		c := r.node.Begin(id.ID{1: 7}, "Cora", "My diagnosis")
 		r.open(gatewaytest.Sofia, protocol.Subscribe{Cmd: "list", PauseMS: 60_000})
 		time.Sleep(100 * time.Millisecond)
@@ -198,7 +198,7 @@ func TestARemovalDuringAReadShortensThePause(t *testing.T) {
 
 func TestALeaderWithoutAChangeLog(t *testing.T) {
 	older := func(kind actors.RequestKind) bool { return kind != index.Changes.Handler(nil).Kind }
-	run(t, older, func(t *testing.T, r *rig) {
+	inRig(t, older, func(t *testing.T, r *rig) {
 		page := r.open(gatewaytest.Sofia, total(`{}`))
 		time.Sleep(time.Second)
 		r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
@@ -209,7 +209,7 @@ func TestALeaderWithoutAChangeLog(t *testing.T) {
 
 func TestASlowListIsReadLessOften(t *testing.T) {
 	slow, _ := slowLists(5 * time.Second)
-	run(t, slow, func(t *testing.T, r *rig) {
+	inRig(t, slow, func(t *testing.T, r *rig) {
 		c := r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
 		r.open(gatewaytest.Sofia, total(`{}`))
 		for range 50 {
@@ -257,7 +257,7 @@ func (r *rig) hasBegun(reads int) {
 
 func TestSlowReadsDoNotHoldUpOtherCommands(t *testing.T) {
 	slow, _ := slowLists(4 * time.Second)
-	run(t, slow, func(t *testing.T, r *rig) {
+	inRig(t, slow, func(t *testing.T, r *rig) {
 		for n := range 2 * readsAtOnce {
 			r.open(gatewaytest.Ana, parked(n))
 		}
@@ -271,7 +271,7 @@ func TestSlowReadsDoNotHoldUpOtherCommands(t *testing.T) {
 
 func TestSlowListsDoNotStopOthers(t *testing.T) {
 	slow, _ := slowLists(4 * time.Second)
-	run(t, slow, func(t *testing.T, r *rig) {
+	inRig(t, slow, func(t *testing.T, r *rig) {
 		for n := range 3 * readsAtOnce {
 			r.open(gatewaytest.Sofia, total(`{"since":%d}`, n))
 		}
@@ -286,7 +286,7 @@ func TestSlowListsDoNotStopOthers(t *testing.T) {
 
 func TestThousandsSubscribeAtOnce(t *testing.T) {
 	slow, mostAtOnce := slowLists(100 * time.Millisecond)
-	run(t, slow, func(t *testing.T, r *rig) {
+	inRig(t, slow, func(t *testing.T, r *rig) {
 		var pages []*livetest.Page
 		for n := range 5000 {
 			pages = append(pages, r.open(gatewaytest.Ana, parked(n)))
@@ -302,7 +302,7 @@ func TestThousandsSubscribeAtOnce(t *testing.T) {
 }
 
 func TestInvalidSubscriptions(t *testing.T) {
-	run(t, nil, func(t *testing.T, r *rig) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
 		client := r.NewClient(gatewaytest.Ana, &livetest.Page{})
 		for body, field := range map[string]string{
 			`{"cmd":"list"}`:                               "sub",

@@ -26,7 +26,7 @@ func (r *rig) visit(agent id.ID, page *livetest.Page, b protocol.Subscribe) prot
 }
 
 func TestAPageThatReturnsGetsWhatAFreshOneHas(t *testing.T) {
-	run(t, nil, func(t *testing.T, r *rig) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
 		for n := range byte(40) {
 			r.node.Begin(id.ID{1: 7, 2: n}, "Cora", "Hello")
 		}
@@ -59,7 +59,7 @@ func TestAPageThatReturnsGetsWhatAFreshOneHas(t *testing.T) {
 }
 
 func TestRenewalsWaitWhileClientsReturn(t *testing.T) {
-	run(t, nil, func(t *testing.T, r *rig) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
 		holdDuring := func(d time.Duration) {
 			for range d / (holdFor / 2) {
 				r.HoldRenewals()
@@ -76,10 +76,19 @@ func TestRenewalsWaitWhileClientsReturn(t *testing.T) {
 		time.Sleep(2 * holdFor)
 		r.shows(renewed, "map[total:0]")
 
+		shown := &livetest.Page{}
+		hidden := r.NewClient(gatewaytest.Sofia, shown)
 		renewal.Body = []byte(`{"mine":true}`)
 		r.HoldRenewals()
 		renewed = r.open(gatewaytest.Ana, renewal)
 		holdDuring(maxHold + time.Second)
 		r.shows(renewed, "map[total:0]")
+
+		renewal.Sub = 1
+		if err := hidden.Subscribe(&renewal); err != nil {
+			t.Fatal(err)
+		}
+		holdDuring(time.Second)
+		r.shows(shown, "map[total:0]")
 	})
 }

@@ -16,7 +16,7 @@ import (
 )
 
 func TestTheRatingsOfATeamAreReadOnlyWhenTheyMayHaveChanged(t *testing.T) {
-	run(t, nil, func(t *testing.T, r *rig) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
 		team, customer := id.ID{1: 5}, id.ID{1: 7}
 		setMember := func(agent id.ID) {
 			put := &cfg.Command_PutTeam{PutTeam: &centre.Team{Id: team.Bytes(), Name: "Days", Members: [][]byte{agent.Bytes()}}}
