@@ -3,6 +3,7 @@ package session
 import (
 	"bufio"
 	"bytes"
+	"encoding/json"
 	"net"
 	"net/http"
 	"sync"
@@ -20,8 +21,18 @@ const (
 	screenWait = time.Second
 )
 
-// helloBuffers have room for a hello with a site's token.
+// helloBuffers have room for a hello with a usual token of a site. A longer one is left to the session.
 var helloBuffers = sync.Pool{New: func() any { return new([2048]byte) }}
+
+// mayScreen reports whether a handshake may be answered before the handler has checked it. Otherwise a client
+// would miss the status that tells it to stop, or to go to another node.
+func (s *Server) mayScreen(request []byte) bool {
+	s.mu.Lock()
+	draining := s.mu.draining
+	s.mu.Unlock()
+	origin, host := headerValue(request, "Origin"), headerValue(request, "Host")
+	return !draining && s.screened.Load() < maxScreened && s.allowedOrigin(origin, host)
+}
 
 // screen reads the hello of a connection whose handshake was answered, and refuses a customer without an open
 // conversation if the node has no room. It passes all others to the handler, which makes the checks of an upgrade.
@@ -32,7 +43,7 @@ func (s *Server) screen(conn net.Conn, request []byte, handler http.Handler) {
 		_ = conn.SetReadDeadline(s.Env.Now().Add(screenWait))
 		n, _ := conn.Read(buffer[:]) // the session meets a lasting error again
 		s.greeters.Go(dispatch.Func(func() {
-			defer s.screened.Add(-1)
+			s.screened.Add(-1)
 			defer helloBuffers.Put(buffer)
 			if !s.refuseOrUpgrade(&screenedConn{Conn: conn, unread: buffer[:n]}, request, handler) {
 				_ = conn.Close()
@@ -66,6 +77,9 @@ func (s *Server) refuseOrUpgrade(conn *screenedConn, request []byte, handler htt
 	_ = conn.SetReadDeadline(time.Time{})
 	w := &upgradedWriter{conn: conn, in: in}
 	handler.ServeHTTP(w, r.WithContext(s.ctx))
+	if !w.hijacked && hello != 0 && w.refusal != nil {
+		_, _ = conn.Write(appendRefusal(nil, hello, w.refusal))
+	}
 	return w.hijacked
 }
 
@@ -78,17 +92,13 @@ func (s *Server) refusalOf(data []byte) (hello uint64, refusal *protocol.Error) 
 		return 0, nil
 	}
 	if h.Role != "customer" || len(h.Resume) > 0 {
-		return 0, nil
+		return r.ID, nil
 	}
 	returns, unsure := s.returns(&h)
-	if returns {
-		return 0, nil
+	if returns || unsure {
+		return r.ID, nil
 	}
-	refusal = s.Env.Admission.ExpectVisit()
-	if refusal != nil && unsure {
-		s.turnedAway()
-	}
-	return r.ID, refusal
+	return r.ID, s.Env.Admission.ExpectVisit()
 }
 
 // screenedConn is a connection whose handshake was answered, with the bytes that were read from it since.
@@ -97,12 +107,13 @@ type screenedConn struct {
 	unread []byte
 }
 
-// upgradedWriter is the http.ResponseWriter of a screenedConn. It is too late for a status, so a client whose upgrade
-// is refused only loses its connection.
+// upgradedWriter is the http.ResponseWriter of a screenedConn. It is too late for a status, so a refusal of the
+// upgrade becomes the answer to the hello.
 type upgradedWriter struct {
 	conn     *screenedConn
 	in       *bufio.Reader // that the request was read from
 	hijacked bool
+	refusal  *protocol.Error
 }
 
 // Header implements http.ResponseWriter.
@@ -112,7 +123,7 @@ func (*upgradedWriter) Header() http.Header { return http.Header{} }
 func (*upgradedWriter) WriteHeader(int) {}
 
 // Write implements http.ResponseWriter.
-func (*upgradedWriter) Write(p []byte) (int, error) { return len(p), nil }
+func (w *upgradedWriter) Write(p []byte) (int, error) { return len(p), json.Unmarshal(p, &w.refusal) }
 
 // Hijack implements http.Hijacker. The library uses its own buffers, so these are only for its checks.
 func (w *upgradedWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {

@@ -48,7 +48,7 @@ type Server struct {
 	handshakes  handshakes
 	visitors    visitors
 	refusals    atomic.Int64 // connections that limits have refused since the last log line
-	screened    atomic.Int64 // connections whose hellos screen awaits or checks
+	screened    atomic.Int64 // connections whose hellos screen awaits
 	refusalLog  rate.Sometimes
 	outages     rate.Sometimes
 	hellos      chan struct{} // one element for each client that is being signed in

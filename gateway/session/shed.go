@@ -29,7 +29,7 @@ func (s *Server) Shed(request []byte, handler http.Handler) (answer []byte, next
 	if key == "" {
 		return nil, nil
 	}
-	if len(query) == 0 && s.screened.Load() < maxScreened {
+	if len(query) == 0 && s.mayScreen(request) {
 		kept := bytes.Clone(request)
 		return acceptHandshake(key), func(conn net.Conn) { s.screen(conn, kept, handler) }
 	}

@@ -12,19 +12,22 @@ import (
 	"github.com/gorilla/websocket"
 
 	"parley/gateway/gatewaytest"
+	"parley/gateway/hub"
 	"parley/gateway/protocol"
+	"parley/gateway/session"
 	"parley/service/admission"
 )
 
 // rush takes all slots, has a request refused, and uses up the visit that is always expected.
-func (r *rig) rush() {
-	gatewaytest.Overload(&r.server.Env.Admission)
+func (r *rig) rush() (calm func()) {
+	calm = gatewaytest.Overload(&r.server.Env.Admission)
 	_, _ = r.server.Env.Admission.Acquire(r.t.Context(), admission.Visit)
 	_ = r.server.Env.Admission.ExpectVisit()
+	return calm
 }
 
 // connectScreened connects as through the listener of an overloaded node.
-func (r *rig) connectScreened(header http.Header) *client {
+func (r *rig) connectScreened() *client {
 	near, far := net.Pipe()
 	go func() {
 		request := make([]byte, 1024)
@@ -37,7 +40,7 @@ func (r *rig) connectScreened(header http.Header) *client {
 		Subprotocols:   []string{protocol.Subprotocol},
 		NetDialContext: func(context.Context, string, string) (net.Conn, error) { return near, nil },
 	}
-	ws, _, err := dialer.Dial("ws://parley.test/ws", header)
+	ws, _, err := dialer.Dial("ws://parley.test/ws", nil)
 	if err != nil {
 		r.t.Fatal(err)
 	}
@@ -102,7 +105,7 @@ func TestScreeningRefusesOnlyCustomersWithoutAnOpenConversation(t *testing.T) {
 
 		began := time.Now()
 		for name, n := range map[string]byte{"a former customer": 2, "a visitor": 3} {
-			refused := r.connectScreened(nil)
+			refused := r.connectScreened()
 			g := refused.call("hello", customerHello(n))
 			_, err := refused.read()
 			if !isBusy(g) || !websocket.IsCloseError(err, protocol.CloseDraining) {
@@ -113,13 +116,13 @@ func TestScreeningRefusesOnlyCustomersWithoutAnOpenConversation(t *testing.T) {
 			t.Error("they have waited for a slot, as sessions do")
 		}
 
-		reloaded := r.connectScreened(nil)
+		reloaded := r.connectScreened()
 		must[protocol.HelloOK](reloaded, "hello", customerHello(1))
-		must[protocol.HelloOK](r.connectScreened(nil), "hello", protocol.Hello{Role: "agent", Token: token})
+		must[protocol.HelloOK](r.connectScreened(), "hello", protocol.Hello{Role: "agent", Token: token})
 
 		claim := customerHello(3)
 		claim.Resume = []protocol.Cursor{{Conv: running.Conv}}
-		if g := r.connectScreened(nil).call("hello", claim); !isBusy(g) {
+		if g := r.connectScreened().call("hello", claim); !isBusy(g) {
 			t.Errorf("a visitor who claims a conversation gets %s", g.raw)
 		}
 		pass(2 * time.Second) // beyond the deadline of the screening
@@ -129,7 +132,7 @@ func TestScreeningRefusesOnlyCustomersWithoutAnOpenConversation(t *testing.T) {
 
 func TestAScreenedConnectionIsServedLikeAnyOther(t *testing.T) {
 	bubble(t, func(t *testing.T, r *rig) {
-		slow := r.connectScreened(nil)
+		slow := r.connectScreened()
 		pass(2 * time.Second)
 		must[protocol.HelloOK](slow, "hello", customerHello(1))
 
@@ -137,21 +140,44 @@ func TestAScreenedConnectionIsServedLikeAnyOther(t *testing.T) {
 		for range 100 {
 			long.Resume = append(long.Resume, protocol.Cursor{Conv: "cnv_" + strings.Repeat("1", 32)})
 		}
-		ok := must[protocol.HelloOK](r.connectScreened(nil), "hello", long)
+		ok := must[protocol.HelloOK](r.connectScreened(), "hello", long)
 		if len(ok.Resumed) != len(long.Resume) {
 			t.Errorf("%d cursors have arrived", len(ok.Resumed))
 		}
 
-		_, err := r.connectScreened(nil).read()
+		_, err := r.connectScreened().read()
 		if !websocket.IsCloseError(err, protocol.CloseNoHello) {
 			t.Errorf("a silent connection ends with %v", err)
 		}
-
-		foreign := r.connectScreened(http.Header{"Origin": {"https://other.example"}})
-		foreign.send(`{"id":1,"cmd":"ping"}`)
-		g, err := foreign.read()
-		if err == nil {
-			t.Errorf("a page of another site gets %s", g.raw)
-		}
 	}, withAdmission)
+}
+
+func TestScreeningKeepsTheReasonsForRefusedUpgrades(t *testing.T) {
+	const request = "GET /ws HTTP/1.1\r\nHost: a\r\nSec-WebSocket-Key: AAAA\r\nSec-WebSocket-Protocol: parley.v1\r\n"
+	bubble(t, func(t *testing.T, r *rig) {
+		screens := func(origin string) bool {
+			answer, _ := r.server.Shed([]byte(request+"Origin: "+origin+"\r\n\r\n"), r.server)
+			return answer != nil
+		}
+		if !screens("http://a") || screens("https://other.example") {
+			t.Error("the origin does not decide")
+		}
+		late := r.connectScreened()
+		r.server.Drain()
+		if screens("http://a") {
+			t.Error("a draining node screens")
+		}
+		if g := late.call("hello", customerHello(1)); g.Error == nil || g.Error.Code != protocol.Draining {
+			t.Errorf("a client whose upgrade is refused gets %s", g.raw)
+		}
+		_, _ = late.read() // the close frame
+	}, withAdmission)
+}
+
+func TestANodeWithoutTheReplicaScreensNobodyOut(t *testing.T) {
+	bubble(t, func(t *testing.T, r *rig) {
+		calm := r.rush()
+		time.AfterFunc(10*time.Millisecond, calm)
+		must[protocol.HelloOK](r.connectScreened(), "hello", customerHello(1))
+	}, withAdmission, func(o *session.Options, _ *hub.Options) { o.Env.Backend = withoutReplicas{o.Env.Backend} })
 }

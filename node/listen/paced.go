@@ -59,13 +59,23 @@ func (l *paced) Accept() (net.Conn, error) {
 			l.shedding = !l.shedding
 			deferAccept(l.TCPListener, l.shedding)
 		}
-		if !l.shedding || !answerAtOnce(conn, l.request[:], l.shed) {
+		if !l.shedding || !answerAtOnce(conn, l.request[:], l.countedShed) {
 			_ = conn.SetKeepAliveConfig(net.KeepAliveConfig{Enable: true}) // Both leaves it off; package net ignores this error too
 			l.spent += servingCost
 			return conn, nil
 		}
+	}
+}
+
+// countedShed calls shed. A connection that it keeps counts as served, because it gets a goroutine.
+func (l *paced) countedShed(request []byte) (answer []byte, next func(net.Conn)) {
+	answer, next = l.shed(request)
+	if next != nil {
+		l.spent += servingCost
+	} else if answer != nil {
 		l.spent++
 	}
+	return answer, next
 }
 
 func (l *paced) next() (*net.TCPConn, error) {
