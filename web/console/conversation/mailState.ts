@@ -102,7 +102,7 @@ function attempt({ subscriptions, connection }: Live, conv: string): Promise<Out
         if (failed !== undefined || (next !== undefined && next > connection.now() + DUE_MS)) end('sendNowFailed');
         else if (next === undefined) end('sendNowDone');
       },
-      { fields: ['row'], pollMs: 500 },
+      { fields: ['row'], pollMs: 500, whileHidden: true },
     );
   });
 }
