@@ -117,7 +117,7 @@ func (r *CentreReport) Write(w io.Writer) {
 		{"measured for, s", s.Seconds, l.Seconds, 1},
 		{"from the kill until all consoles are back, s", s.ResumeSeconds, l.ResumeSeconds, 1},
 		{"  until the node has started again", s.RestartSeconds, l.RestartSeconds, 1},
-		{"  until 99 % of the agents can answer", s.AgentResumeSeconds, l.AgentResumeSeconds, 1},
+		{"  until 99 % of the agents have their work", s.AgentResumeSeconds, l.AgentResumeSeconds, 1},
 		{"  cores of the nodes meanwhile", s.ResumeCores, l.ResumeCores, 1},
 		{"  cores of the simulated people", s.ResumeClientCores, l.ResumeClientCores, 1},
 		{"until all served customers are back, s", s.CustomerResumeSeconds, l.CustomerResumeSeconds, 1},

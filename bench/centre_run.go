@@ -283,6 +283,7 @@ func (r *centreRun) kill(ctx context.Context) error {
 	for _, c := range r.everybody() {
 		if c.conn.Gateway() == r.Gateways()[last] {
 			c.lost()
+			c.lostAtBytes.Store(c.bytes.Load())
 			lost = append(lost, c)
 		}
 	}

@@ -28,7 +28,7 @@ type console struct {
 	agentBytes               atomic.Int64 // of the pushes of agents
 	bytes, helloBytes        atomic.Int64
 	workingSince             atomic.Int64 // when this connection got the agent's work and offers, unix ms; 0 = not yet
-	lostAtBytes, returnBytes atomic.Int64 // bytes when the connection was lost, and from then until all was shown
+	lostAtBytes, returnBytes atomic.Int64 // bytes at the kill, and from then until all was shown
 
 	// page is locked until the requests of a change are answered, so the reader of the connection must not lock it.
 	page struct {
@@ -184,7 +184,11 @@ func subscribe(subs []protocol.Subscribe) (requests []request) {
 // unsubscribe returns the requests that end subscriptions, whose values are no longer awaited.
 func (c *console) unsubscribe(subs []protocol.Subscribe) (requests []request) {
 	for _, s := range subs {
-		c.arrived(strconv.Itoa(int(s.Sub)))
+		sub := strconv.Itoa(int(s.Sub))
+		c.arrived(sub)
+		c.mu.Lock()
+		delete(c.mu.values, sub)
+		c.mu.Unlock()
 		requests = append(requests, request{"unsubscribe", protocol.Unsubscribe{Sub: s.Sub}})
 	}
 	return requests
@@ -229,7 +233,6 @@ func (c *console) lost() {
 	defer c.mu.Unlock()
 	c.mu.awaited = nil
 	c.workingSince.Store(0)
-	c.lostAtBytes.Store(c.bytes.Load())
 }
 
 func (c *console) arrived(what string) {
