@@ -1,0 +1,1 @@
+import{hi as e}from"./first-BZ4E3dY4.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
