@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
-	"strconv"
 	"strings"
 	"sync"
 	"unicode/utf8"
@@ -113,40 +112,15 @@ func fieldsOf(t reflect.Type, into map[string]member, indirect bool) {
 	}
 }
 
-// scanner makes the checks of Decode. It does not check numbers and literals, which encoding/json does.
+// scanner makes the checks of Decode. It leaves unusual numbers and literals to encoding/json.
 type scanner struct {
 	data []byte
 	pos  int
 	// direct is the struct to decode into, as long as the scanner has set all fields itself. That is so for a request and for the
 	// body of most messages, and saves the two passes of encoding/json.
 	direct reflect.Value
-	// unchecked is the end of the last number, literal or short escape. The scanner checks all other syntax.
+	// unchecked is the end of the last such value or short escape. The scanner checks all other syntax.
 	unchecked int
-}
-
-// assign sets a field of the outermost struct if its value is a string without escapes, a plain number or a raw message.
-// Any other value leaves the whole struct to encoding/json.
-func (s *scanner) assign(m member, raw []byte) {
-	if m.index >= 0 {
-		switch to := s.direct.Field(m.index).Addr().Interface().(type) {
-		case *string:
-			if raw[0] == '"' && bytes.IndexByte(raw, '\\') < 0 {
-				*to = string(raw[1 : len(raw)-1])
-				return
-			}
-		case *uint64:
-			if n, err := strconv.ParseUint(string(raw), 10, 64); err == nil && raw[0] != '0' {
-				*to = n
-				return
-			}
-		case *json.RawMessage:
-			if s.unchecked <= s.pos-len(raw) || json.Valid(raw) {
-				*to = bytes.Clone(raw)
-				return
-			}
-		}
-	}
-	s.direct = reflect.Value{}
 }
 
 func (s *scanner) space() {
@@ -195,7 +169,9 @@ func (s *scanner) value(t *shape, depth int) error {
 	if s.pos == start {
 		return s.broken("unexpected character")
 	}
-	s.unchecked = s.pos
+	if !isSimpleLiteral(s.data[start:s.pos]) {
+		s.unchecked = s.pos
+	}
 	return nil
 }
 

@@ -89,25 +89,44 @@ func TestDecodeAgreesWithTheStandard(t *testing.T) {
 
 // Decode sets simple fields itself. What it accepts, encoding/json accepts with the same result.
 func TestDecodeAgreesWithEncodingJSON(t *testing.T) {
-	values := rapid.SampledFrom([]string{
-		`"a"`, `""`, `"ä 😀"`, `"a\nb"`, `"\x"`, `7`, `0`, `07`, `+7`, `-7`, `1_0`, `7.0`, `7e1`, `18446744073709551615`, `18446744073709551616`,
-		`null`, `true`, `nul`, `{}`, `{"a": [1, "b"] }`, `{"a":tru}`, `["\x"]`,
-	})
-	spaces := rapid.SampledFrom([]string{"", " ", "\n\t"})
-	rapid.Check(t, func(t *rapid.T) {
-		for range 50 {
-			var fields []string
-			for _, name := range rapid.SliceOfDistinct(rapid.SampledFrom([]string{"id", "cmd", "key", "body"}), rapid.ID).Draw(t, "names") {
-				fields = append(fields, `"`+name+`":`+spaces.Draw(t, "before")+values.Draw(t, "value")+spaces.Draw(t, "after"))
-			}
-			frame := []byte(spaces.Draw(t, "first") + "{" + strings.Join(fields, ",") + "}")
-			var got, want protocol.Request
-			err, refused := protocol.Decode(frame, &got), json.Unmarshal(frame, &want)
-			if (err == nil) != (refused == nil) || err == nil && !reflect.DeepEqual(got, want) {
-				t.Fatalf("%s: %+v, %v; want %+v, %v", frame, got, err, want, refused)
-			}
+	type fields struct {
+		Text    string            `json:"text"`
+		Flag    bool              `json:"flag"`
+		Seq     uint64            `json:"seq"`
+		Sub     uint32            `json:"sub"`
+		At      int64             `json:"at"`
+		Count   int               `json:"count"`
+		Ended   *bool             `json:"ended"`
+		Limit   *int              `json:"limit"`
+		Names   []string          `json:"names"`
+		Cursors []protocol.Cursor `json:"cursors"`
+		Body    json.RawMessage   `json:"body"`
+	}
+	values := []string{
+		`"a"`, `""`, `"ä 😀"`, `"a\nb"`, `"\x"`, `7`, `0`, `00`, `07`, `+7`, `-7`, `-0`, `1_0`, `7.0`, `7e1`,
+		`4294967295`, `4294967296`, `9223372036854775808`, `18446744073709551615`, `18446744073709551616`,
+		`null`, `true`, `false`, `nul`, `{}`, `{"a": [1, "b"] }`, `{"a":tru}`, `{"a":07}`, `["\x"]`, `[]`, `[null]`,
+		`[ "a" , "b" ]`, `["a",1]`, `[{"conv":"a","seq":7},{}]`, `[{"seq":07}]`, `[{"seq":"7"}]`,
+	}
+	compare := func(frame string) {
+		var got, want fields
+		err, refused := protocol.Decode([]byte(frame), &got), json.Unmarshal([]byte(frame), &want)
+		isUnknown := errors.Is(err, protocol.ErrField)
+		if !isUnknown && (err == nil) != (refused == nil) || err == nil && !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: %+v, %v; want %+v, %v", frame, got, err, want, refused)
 		}
-	})
+	}
+	for field := range reflect.TypeFor[fields]().Fields() {
+		name := field.Tag.Get("json")
+		other := `"text":"a\nb"` // encoding/json decodes it, and all fields again
+		if name == "text" {
+			other = `"at":-1`
+		}
+		for _, value := range values {
+			compare(`{"` + name + `":` + value + `}`)
+			compare(` {"` + name + "\":\n\t" + value + ` ,` + other + `}`)
+		}
+	}
 }
 
 func FuzzDecode(f *testing.F) {
