@@ -51,14 +51,57 @@ func (s *Session) DoKey(ctx context.Context, cmd, key string, body, ok any) erro
 // DoVia is DoKey that also returns the gateway that answered, or that of the last attempt: the session may have connected to
 // another one meanwhile.
 func (s *Session) DoVia(ctx context.Context, cmd, key string, body, ok any) (gateway string, err error) {
+	gateway, err = s.repeat(ctx, func(conn *Conn, late <-chan time.Time) error {
+		return conn.do(ctx, late, cmd, key, body, ok)
+	})
+	if err != nil {
+		return gateway, fmt.Errorf("%s: %w", cmd, err)
+	}
+	return gateway, nil
+}
+
+// Command is a command without a key, such as a read or subscribe.
+type Command struct {
+	Name string
+	Body any
+}
+
+// DoAll sends commands in their order without waiting in between, and repeats them as Do does until all are answered.
+// It drops the answers. Errors: as for Do; after one, the later commands may or may not have been executed.
+func (s *Session) DoAll(ctx context.Context, commands ...Command) error {
+	_, err := s.repeat(ctx, func(conn *Conn, late <-chan time.Time) error {
+		calls := make([]call, len(commands))
+		for i, c := range commands {
+			calls[i] = conn.begin(c.Name, "", c.Body)
+			defer conn.forget(calls[i])
+		}
+		for _, sent := range calls {
+			if _, err := conn.await(ctx, late, sent); err != nil {
+				return err
+			}
+			commands = commands[1:]
+		}
+		return nil
+	})
+	if err != nil && len(commands) > 0 {
+		return fmt.Errorf("%s: %w", commands[0].Name, err)
+	}
+	return err
+}
+
+// repeat calls attempt until it succeeds, or fails with an error that a repetition would not change.
+// The attempt has to give up when late delivers a time.
+func (s *Session) repeat(
+	ctx context.Context, attempt func(conn *Conn, late <-chan time.Time) error,
+) (gateway string, err error) {
 	for refusals := 0; ; {
 		conn, err := s.connected(ctx)
 		if err != nil {
-			return gateway, fmt.Errorf("%s: %w", cmd, err)
+			return gateway, err
 		}
 		gateway = conn.base
 		late := time.NewTimer(s.o.Answer)
-		err = conn.do(ctx, late.C, cmd, key, body, ok)
+		err = attempt(conn, late.C)
 		late.Stop()
 		var refusal *Error
 		switch {

@@ -92,19 +92,27 @@ type Conn struct {
 // Dial connects to the base URL (http://host:port) and says hello with body; hello's answer is decoded into ok unless nil.
 // events gets every event and push from the reader's goroutine and must not block for long.
 func Dial(ctx context.Context, base string, hello any, ok any, events func(Frame)) (*Conn, error) {
-	return dial(ctx, base, hello, ok, SessionOptions{Events: events})
+	c, g, err := dial(ctx, base, hello, SessionOptions{Events: events})
+	if err != nil || ok == nil {
+		return c, err
+	}
+	if err := json.Unmarshal(g.raw, ok); err != nil {
+		c.Close()
+		return nil, fmt.Errorf("hello: %w", err)
+	}
+	return c, nil
 }
 
 // dial is Dial with the options Events, Received, Sent and DialContext.
-func dial(ctx context.Context, base string, hello any, ok any, o SessionOptions) (*Conn, error) {
+func dial(ctx context.Context, base string, hello any, o SessionOptions) (*Conn, *greeting, error) {
 	d := websocket.Dialer{Subprotocols: []string{Subprotocol}, HandshakeTimeout: 10 * time.Second, ReadBufferSize: 4096, WriteBufferPool: &writeBuffers,
 		NetDialContext: o.DialContext}
 	ws, resp, err := d.DialContext(ctx, "ws"+strings.TrimPrefix(base, "http")+"/ws", http.Header{"Origin": {base}})
 	if err != nil {
 		if resp != nil {
-			return nil, unreachedError{fmt.Errorf("connect to %s: %s: %w", base, resp.Status, err)}
+			return nil, nil, unreachedError{fmt.Errorf("connect to %s: %s: %w", base, resp.Status, err)}
 		}
-		return nil, unreachedError{fmt.Errorf("connect to %s: %w", base, err)}
+		return nil, nil, unreachedError{fmt.Errorf("connect to %s: %w", base, err)}
 	}
 	c := &Conn{ws: ws, base: base, events: o.Events, sent: o.Sent, done: make(chan struct{})}
 	c.mu.waiting = make(map[uint64]chan Frame)
@@ -116,22 +124,17 @@ func dial(ctx context.Context, base string, hello any, ok any, o SessionOptions)
 	})
 	go c.read(o.Received)
 	sent := time.Now()
-	var greeting struct {
-		Now int64 `json:"now"`
-	}
+	var g greeting
 	raw, err := c.roundTrip(ctx, nil, "hello", "", hello)
 	if err == nil {
-		err = json.Unmarshal(raw, &greeting)
-	}
-	if err == nil && ok != nil {
-		err = json.Unmarshal(raw, ok)
+		g, err = decodeGreeting(raw)
 	}
 	if err != nil {
 		c.Close()
-		return nil, fmt.Errorf("hello: %w", err)
+		return nil, nil, fmt.Errorf("hello: %w", err)
 	}
-	c.offset.Store(greeting.Now - sent.Add(time.Since(sent)/2).UnixMilli())
-	return c, nil
+	c.offset.Store(g.now - sent.Add(time.Since(sent)/2).UnixMilli())
+	return c, &g, nil
 }
 
 // NewSecret makes the secret by which a customer is identified.
@@ -161,19 +164,19 @@ func (c *Conn) Do(ctx context.Context, cmd string, body, ok any) error {
 
 // DoKey is Do under a given key, which may be repeated; an empty key sends none.
 func (c *Conn) DoKey(ctx context.Context, cmd, key string, body, ok any) error {
-	return c.do(ctx, nil, cmd, key, body, ok)
-}
-
-// do is DoKey that returns context.DeadlineExceeded when late delivers a time. A timer is cheaper than a context with a deadline.
-func (c *Conn) do(ctx context.Context, late <-chan time.Time, cmd, key string, body, ok any) error {
-	raw, err := c.roundTrip(ctx, late, cmd, key, body)
-	if err == nil && ok != nil {
-		err = json.Unmarshal(raw, ok)
-	}
-	if err != nil {
+	if err := c.do(ctx, nil, cmd, key, body, ok); err != nil {
 		return fmt.Errorf("%s: %w", cmd, err)
 	}
 	return nil
+}
+
+// do sends a command, and returns context.DeadlineExceeded when late delivers a time. A timer is cheaper than a context with a deadline.
+func (c *Conn) do(ctx context.Context, late <-chan time.Time, cmd, key string, body, ok any) error {
+	raw, err := c.roundTrip(ctx, late, cmd, key, body)
+	if err != nil || ok == nil {
+		return err
+	}
+	return json.Unmarshal(raw, ok)
 }
 
 // Tell sends a volatile command, which is not answered.
@@ -206,25 +209,43 @@ func (c *Conn) Close() error {
 }
 
 func (c *Conn) roundTrip(ctx context.Context, late <-chan time.Time, cmd, key string, body any) (json.RawMessage, error) {
-	id := c.next.Add(1)
-	answer := make(chan Frame, 1)
+	return c.await(ctx, late, c.begin(cmd, key, body))
+}
+
+// call is a request that waits for its answer.
+type call struct {
+	id     uint64
+	answer chan Frame
+	err    error // why it was not sent
+}
+
+// begin sends a request, for which await or forget must be called.
+func (c *Conn) begin(cmd, key string, body any) call {
+	sent := call{id: c.next.Add(1), answer: make(chan Frame, 1)}
 	c.mu.Lock()
-	c.mu.waiting[id] = answer
+	c.mu.waiting[sent.id] = sent.answer
 	c.mu.Unlock()
-	defer func() {
-		c.mu.Lock()
-		delete(c.mu.waiting, id)
-		c.mu.Unlock()
-	}()
-	if err := c.send(request{ID: id, Cmd: cmd, Key: key, Body: body}); err != nil {
-		return nil, err
+	sent.err = c.send(request{ID: sent.id, Cmd: cmd, Key: key, Body: body})
+	return sent
+}
+
+func (c *Conn) forget(sent call) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.mu.waiting, sent.id)
+}
+
+func (c *Conn) await(ctx context.Context, late <-chan time.Time, sent call) (json.RawMessage, error) {
+	defer c.forget(sent)
+	if sent.err != nil {
+		return nil, sent.err
 	}
 	var f Frame
 	select {
-	case f = <-answer:
+	case f = <-sent.answer:
 	case <-c.done:
 		select {
-		case f = <-answer: // the answer arrived before the connection ended
+		case f = <-sent.answer: // the answer arrived before the connection ended
 		default:
 			return nil, fmt.Errorf("%w: %w", ErrClosed, c.err)
 		}

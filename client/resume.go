@@ -10,28 +10,24 @@ import (
 
 // welcome processes the answer to hello: the other gateways, what is resumed, and conversations of a customer that were started
 // without the session's knowledge, by a start whose answer was lost.
-func (s *Session) welcome(conn *Conn, base string, raw json.RawMessage) error {
-	var ok protocol.HelloOK
-	if err := json.Unmarshal(raw, &ok); err != nil {
-		return err
-	}
+func (s *Session) welcome(conn *Conn, base string, g *greeting) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.mu.gateways = []string{base}
-	for _, more := range append(httpOf(ok.Gateways), s.o.Gateways...) {
+	for _, more := range append(httpOf(g.gateways), s.o.Gateways...) {
 		s.mu.gateways = appendNew(s.mu.gateways, more)
 	}
 	s.mu.offset = conn.offset.Load()
 	s.mu.fills = map[string][]Frame{}
-	s.mu.restored = s.mu.epoch != "" && ok.Epoch != "" && s.mu.epoch != ok.Epoch
-	s.mu.epoch = cmp.Or(ok.Epoch, s.mu.epoch) // a node of an older release has none
-	for _, r := range ok.Resumed {
+	s.mu.restored = s.mu.epoch != "" && g.epoch != "" && s.mu.epoch != g.epoch
+	s.mu.epoch = cmp.Or(g.epoch, s.mu.epoch) // a node of an older release has none
+	for _, r := range g.resumed {
 		if r.TooOld || s.mu.restored {
 			delete(s.mu.cursors, r.Conv)
 			defer s.o.Noted(Note{What: TooOld, Gateway: base, Conv: r.Conv})
 		}
 	}
-	for _, c := range ok.Conversations {
+	for _, c := range g.conversations {
 		if _, known := s.mu.cursors[c.Conv]; known || c.Status == "closed" {
 			continue
 		}
@@ -40,7 +36,6 @@ func (s *Session) welcome(conn *Conn, base string, raw json.RawMessage) error {
 	}
 	s.mu.conn = conn
 	close(s.mu.up)
-	return nil
 }
 
 // event delivers a frame, or keeps it until the earlier events of its conversation are delivered.

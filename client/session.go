@@ -100,12 +100,12 @@ func Open(ctx context.Context, o SessionOptions, ok any) (*Session, error) {
 	s.mu.gateways = slices.Clone(o.Gateways)
 	s.mu.up = make(chan struct{})
 	s.mu.cursors = map[string]uint64{}
-	conn, raw, err := s.dial()
+	conn, g, err := s.dial()
 	for tries, late := 0, time.Now().Add(2*longestWait); isBusy(err); tries++ {
 		if wait := retryDelay(err, tries); wait >= time.Until(late) || !backoff.Sleep(ctx, wait) {
 			break
 		}
-		conn, raw, err = s.dial()
+		conn, g, err = s.dial()
 	}
 	if err != nil {
 		s.cancel()
@@ -113,7 +113,7 @@ func Open(ctx context.Context, o SessionOptions, ok any) (*Session, error) {
 	}
 	go s.stay(conn)
 	if ok != nil {
-		if err := json.Unmarshal(raw, ok); err != nil {
+		if err := json.Unmarshal(g.raw, ok); err != nil {
 			return nil, errors.Join(fmt.Errorf("hello: %w", err), s.Close())
 		}
 	}
@@ -293,7 +293,7 @@ func (s *Session) pause(tries int, longest time.Duration, failure error) bool {
 }
 
 // dial makes one connection and signs in. Events are delivered only after the answer to hello was processed.
-func (s *Session) dial() (*Conn, json.RawMessage, error) {
+func (s *Session) dial() (*Conn, *greeting, error) {
 	ctx, cancel := context.WithTimeout(s.ctx, s.o.Answer)
 	defer cancel()
 	body := make(map[string]any, len(s.o.Hello)+1)
@@ -310,7 +310,6 @@ func (s *Session) dial() (*Conn, json.RawMessage, error) {
 	body["resume"] = cursors
 	known, welcomed := make(chan struct{}), false
 	defer close(known)
-	var raw json.RawMessage
 	o := s.o
 	o.Events = func(f Frame) {
 		if f.Ev == "bye" {
@@ -326,16 +325,13 @@ func (s *Session) dial() (*Conn, json.RawMessage, error) {
 			s.event(f)
 		}
 	}
-	conn, err := dial(ctx, base, body, &raw, o)
+	conn, g, err := dial(ctx, base, body, o)
 	if err != nil {
 		return nil, nil, err
 	}
-	if err := s.welcome(conn, base, raw); err != nil {
-		_ = conn.Close()
-		return nil, nil, fmt.Errorf("hello: %w", err)
-	}
+	s.welcome(conn, base, g)
 	welcomed = true
-	return conn, raw, nil
+	return conn, g, nil
 }
 
 func (s *Session) down(conn *Conn) {

@@ -196,3 +196,39 @@ func TestARestoredCentreHasOtherEventsUnderTheSameNumbers(t *testing.T) {
 		}
 	}
 }
+
+// DoAll sends before any answer has come, and repeats only the commands from the first one without a final answer.
+func TestDoAllRepeatsWhatIsNotAnswered(t *testing.T) {
+	sent := make(chan string, 8)
+	url := gateway(t, func(n int, ws *websocket.Conn) {
+		answer(t, ws)
+		requests := make([]protocol.Request, 3-n)
+		for i := range requests {
+			if err := ws.ReadJSON(&requests[i]); err != nil {
+				t.Error(err)
+			}
+			sent <- requests[i].Cmd
+		}
+		_ = ws.WriteJSON(client.Frame{Re: requests[0].ID})
+		if n > 0 {
+			_ = ws.WriteJSON(client.Frame{Re: requests[1].ID, Error: &client.Error{Code: protocol.Forbidden}})
+			stay(ws)
+		}
+	})
+	s, err := client.Open(t.Context(), client.SessionOptions{Gateways: []string{url}, Events: func(client.Frame) {}}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	err = s.DoAll(t.Context(), client.Command{Name: "a"}, client.Command{Name: "b"}, client.Command{Name: "c"})
+	if err == nil || !strings.HasPrefix(err.Error(), "c: forbidden") {
+		t.Errorf("got %v, want the refusal of c", err)
+	}
+	var got string
+	for len(sent) > 0 {
+		got += <-sent
+	}
+	if got != "abcbc" {
+		t.Errorf("sent %s, want abcbc", got)
+	}
+}
