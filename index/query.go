@@ -4,6 +4,7 @@ package index
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"parley/actors"
@@ -76,7 +77,11 @@ func (t *Query[Q, A]) Handler(read func(context.Context, Q) (A, error)) actors.Q
 			return q, q.GetShards(), ok
 		},
 		Answer: func(ctx context.Context, q event.Message, shards []uint32) (event.Message, error) {
-			return read(ctx, q.(Q).CloneFor(shards))
+			request := q.(Q)
+			if !slices.Equal(request.GetShards(), shards) {
+				request = request.CloneFor(shards)
+			}
+			return read(ctx, request)
 		},
 	}
 }

@@ -918,16 +918,19 @@ func (x *Durations) GetHandling() int64 {
 
 // Page is a part of a list, in its order.
 type Page struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Rows          []*Row                 `protobuf:"bytes,1,rep,name=rows,proto3" json:"rows,omitempty"`
-	More          bool                   `protobuf:"varint,2,opt,name=more,proto3" json:"more,omitempty"`            // there are conversations behind the last row
-	Total         uint64                 `protobuf:"varint,3,opt,name=total,proto3" json:"total,omitempty"`          // conversations that the query selects, on all pages
-	Shards        []uint32               `protobuf:"varint,4,rep,packed,name=shards,proto3" json:"shards,omitempty"` // that were read
-	Version       uint32                 `protobuf:"varint,280,opt,name=version,proto3" json:"version,omitempty"`    // of the query's fields that the node knows: FieldsVersion
-	Mine          uint64                 `protobuf:"varint,281,opt,name=mine,proto3" json:"mine,omitempty"`          // what total would be with mine alone, with unassigned alone, and with neither
-	Unassigned    uint64                 `protobuf:"varint,282,opt,name=unassigned,proto3" json:"unassigned,omitempty"`
-	All           uint64                 `protobuf:"varint,283,opt,name=all,proto3" json:"all,omitempty"`
-	Backlog       []*Backlog             `protobuf:"bytes,1400,rep,name=backlog,proto3" json:"backlog,omitempty"` // after Merge sorted by queue and inbox
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Rows       []*Row                 `protobuf:"bytes,1,rep,name=rows,proto3" json:"rows,omitempty"`
+	More       bool                   `protobuf:"varint,2,opt,name=more,proto3" json:"more,omitempty"`            // there are conversations behind the last row
+	Total      uint64                 `protobuf:"varint,3,opt,name=total,proto3" json:"total,omitempty"`          // conversations that the query selects, on all pages
+	Shards     []uint32               `protobuf:"varint,4,rep,packed,name=shards,proto3" json:"shards,omitempty"` // that were read
+	Version    uint32                 `protobuf:"varint,280,opt,name=version,proto3" json:"version,omitempty"`    // of the query's fields that the node knows: FieldsVersion
+	Mine       uint64                 `protobuf:"varint,281,opt,name=mine,proto3" json:"mine,omitempty"`          // what total would be with mine alone, with unassigned alone, and with neither
+	Unassigned uint64                 `protobuf:"varint,282,opt,name=unassigned,proto3" json:"unassigned,omitempty"`
+	All        uint64                 `protobuf:"varint,283,opt,name=all,proto3" json:"all,omitempty"`
+	Backlog    []*Backlog             `protobuf:"bytes,1400,rep,name=backlog,proto3" json:"backlog,omitempty"` // after Merge sorted by queue and inbox
+	// Set if the viewer sees all that the query selects by queues and teams, and nothing only for having taken part.
+	// It is not set if the query can select ended conversations, by older nodes, and after Merge.
+	WithinScope   bool `protobuf:"varint,1401,opt,name=within_scope,json=withinScope,proto3" json:"within_scope,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1023,6 +1026,13 @@ func (x *Page) GetBacklog() []*Backlog {
 		return x.Backlog
 	}
 	return nil
+}
+
+func (x *Page) GetWithinScope() bool {
+	if x != nil {
+		return x.WithinScope
+	}
+	return false
 }
 
 // Backlog counts the conversations of one queue and one inbox that a query selects and that have not ended.
@@ -1223,7 +1233,7 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
 	"_abandonedB\x11\n" +
 	"\x0f_first_responseB\v\n" +
-	"\t_handling\"\x89\x02\n" +
+	"\t_handling\"\xad\x02\n" +
 	"\x04Page\x12'\n" +
 	"\x04rows\x18\x01 \x03(\v2\x13.parley.listing.RowR\x04rows\x12\x12\n" +
 	"\x04more\x18\x02 \x01(\bR\x04more\x12\x14\n" +
@@ -1236,7 +1246,9 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"unassigned\x12\x11\n" +
 	"\x03all\x18\x9b\x02 \x01(\x04R\x03all\x122\n" +
 	"\abacklog\x18\xf8\n" +
-	" \x03(\v2\x17.parley.listing.BacklogR\abacklog\"\xd8\x01\n" +
+	" \x03(\v2\x17.parley.listing.BacklogR\abacklog\x12\"\n" +
+	"\fwithin_scope\x18\xf9\n" +
+	" \x01(\bR\vwithinScope\"\xd8\x01\n" +
 	"\aBacklog\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +

@@ -762,6 +762,18 @@ func (m *Page) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.WithinScope {
+		i--
+		if m.WithinScope {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x57
+		i--
+		dAtA[i] = 0xc8
+	}
 	if len(m.Backlog) > 0 {
 		for iNdEx := len(m.Backlog) - 1; iNdEx >= 0; iNdEx-- {
 			size, err := m.Backlog[iNdEx].MarshalToSizedBufferVT(dAtA[:i])
@@ -1252,6 +1264,9 @@ func (m *Page) SizeVT() (n int) {
 			l = e.SizeVT()
 			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
+	}
+	if m.WithinScope {
+		n += 3
 	}
 	n += len(m.unknownFields)
 	return n
@@ -3379,6 +3394,26 @@ func (m *Page) UnmarshalVT(dAtA []byte) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 1401:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field WithinScope", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.WithinScope = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

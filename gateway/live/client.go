@@ -1,6 +1,7 @@
 package live
 
 import (
+	"bytes"
 	"sync"
 	"time"
 
@@ -38,7 +39,7 @@ type Client struct {
 // reader is an agent with the permissions of one time.
 type reader struct {
 	service.Caller
-	scope func() []topic // see scopeOf
+	scope func() scope
 }
 
 type subscription struct {
@@ -47,11 +48,12 @@ type subscription struct {
 	number  uint32
 	version string // of the value that the client had before, until its first result
 
-	query       *query // nil while the caller may not send the request
-	firstRead   uint64 // of the query; earlier reads began before the subscription
-	hasResult   bool   // it was sent the query's present result
-	discardable bool   // its last push was one that the sink may discard
-	discards    uint32 // see Sink
+	query       *query   // nil while the caller may not send the request
+	firstRead   uint64   // of the query; earlier reads began before the subscription
+	hasResult   bool     // it was sent the query's present result, or held
+	held        *outline // of the value that it has from another query, until the next read of this one; nil: none
+	discardable bool     // its last push was one that the sink may discard
+	discards    uint32   // see Sink
 }
 
 // NewClient returns a client without subscriptions. It must be closed.
@@ -130,7 +132,8 @@ func (c *Client) updateCaller() {
 	config := c.registry.mu.config
 	c.caller = nil
 	if a := config.Agent(c.agent); a != nil && !a.Deactivated {
-		c.caller = &reader{service.PersonOf(a, config), sync.OnceValue(func() []topic { return scopeOf(c.agent, c.registry.env.Backend.Config()) })}
+		scope := sync.OnceValue(func() scope { return scopeOf(c.agent, c.registry.env.Backend.Config()) })
+		c.caller = &reader{service.PersonOf(a, config), scope}
 	}
 }
 
@@ -151,10 +154,13 @@ func (s *subscription) join(at time.Time) {
 		key.viewer = who.ID
 	}
 	if s.query == nil || s.query.key != key {
-		s.leave()
-		s.query = r.queryFor(key, s.request, who)
-		s.request, s.firstRead = s.query.request, s.query.reads+1
-		s.query.subscriptions[s] = struct{}{}
+		old, next := s.query, r.queryFor(key, s.request, who)
+		if old == nil || !old.isGroup() || old.key.role != key.role || old.key.reader != key.reader {
+			s.leave()
+		} else if next.reads == 0 {
+			next.result = old.result // so that a partial read does not replace it at once
+		}
+		s.moveTo(next)
 	} else if key.viewer.IsZero() {
 		return // the result does not depend on the caller
 	}
@@ -172,11 +178,45 @@ func (s *subscription) leave() {
 			q.close()
 		}
 	}
-	s.query, s.hasResult = nil, false
+	s.query, s.hasResult, s.held = nil, false, nil
+}
+
+// moveTo assigns the subscription to another query. A value that it has is patched by the next read of that query.
+func (s *subscription) moveTo(q *query) {
+	held := s.held
+	if held == nil && s.hasResult && s.query.result.field == "value" {
+		held = s.query.result.outlined()
+	}
+	hasValue := s.hasResult && held != nil
+	s.leave()
+	s.query, s.request, s.firstRead = q, q.request, q.reads+1
+	s.hasResult, s.held = hasValue, held
+	q.subscriptions[s] = struct{}{}
+}
+
+// catchUp sends the difference between the held value and a result.
+func (s *subscription) catchUp(r *result) {
+	old := s.held
+	s.held = nil
+	if r.field != "value" {
+		s.send(r)
+		return
+	}
+	switch patch := patchBetween(old, r.outlined()); {
+	case patch == nil:
+		s.send(r)
+	case !bytes.Equal(patch, emptyPatch):
+		s.sendPatch(r.asPatch(patch))
+	}
+}
+
+func (s *subscription) sendPatch(patch *result) {
+	s.discardable = true
+	s.client.sink.SendPatch(patch.frameFor(s.number), s.discards)
 }
 
 func (s *subscription) send(r *result) {
 	discards, sent := s.client.sink.SendValue(r.since(s.version).frameFor(s.number))
-	s.version = ""
+	s.version, s.held = "", nil
 	s.discards, s.hasResult, s.discardable = discards, s.query != nil, !sent
 }

@@ -87,7 +87,7 @@ func isShared(r *request, who *service.Caller, c *centre.Config) bool {
 	seesAll := who.CustomRole == nil && c.SeesAll(c.Agent(who.ID))
 	switch b := r.body.(type) {
 	case *protocol.List:
-		return seesAll && !b.Mine && len(r.fields) > 0 && !slices.Contains(r.fields, "counts")
+		return seesAll && !namesViewer(r, b)
 	case *protocol.Report:
 		return seesAll
 	case *protocol.ShortConfig:
@@ -96,4 +96,9 @@ func isShared(r *request, who *service.Caller, c *centre.Config) bool {
 		return true
 	}
 	return false
+}
+
+// namesViewer reports whether a list selects or counts the viewer's own conversations.
+func namesViewer(r *request, b *protocol.List) bool {
+	return b.Mine || len(r.fields) == 0 || slices.Contains(r.fields, "counts")
 }

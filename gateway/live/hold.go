@@ -33,6 +33,7 @@ func (r *Registry) hold(q *query) {
 		time.AfterFunc(holdFor, r.release)
 	}
 	held.queries = append(held.queries, q)
+	q.queue.gauge.Inc()
 }
 
 // release queues the held reads, or is called again later.
@@ -45,6 +46,7 @@ func (r *Registry) release() {
 		return
 	}
 	for _, q := range held.queries {
+		q.queue.gauge.Dec()
 		if q.reads == 0 { // otherwise a new page has needed it
 			q.queue.add(q)
 		}

@@ -23,8 +23,10 @@ const (
 	pausePerDuration   = 5
 	pausePerSubscriber = time.Millisecond
 	maxPause           = time.Minute
-	// Pauses end together, because reads that follow each other find their code and data in the processor's cache.
-	pauseTick = 50 * time.Millisecond
+	// Pauses end together at a tick, because reads that follow each other find their code and data in the processor's
+	// cache, and wait for their index only once.
+	ticksPerPause = 10
+	maxTick       = 500 * time.Millisecond
 
 	// A read that has failed for a passing reason, or was partial, is repeated after a delay that doubles.
 	firstRetry    = 500 * time.Millisecond
@@ -37,7 +39,8 @@ type queryKey struct {
 	request string
 	role    service.Role
 	reader  centre.Reader
-	viewer  id.ID // zero: see isShared
+	viewer  id.ID     // zero if the query is shared: see isShared, and group.go
+	access  accessKey // of a group; otherwise zero
 }
 
 // query is the read that equal subscriptions share. The lock of the registry guards it.
@@ -170,11 +173,18 @@ func (q *query) run() {
 	case ctx.Err() != nil:
 	case client.caller != who || client.closed: // the result may not be the one that the subscribers' permissions allow
 		q.schedule(r.env.Now())
+	case q.isGroup() && o.personal:
+		q.outdated = true
+		q.schedule(r.env.Now())
+		client.leaveGroups(r.env.Now(), func(group *query) bool { return group == q })
 	default:
 		q.setDependencies(o.dependencies)
 		q.outdated = q.outdated || slices.ContainsFunc(missed, o.dependencies.touchedBy)
 		q.publish(&o)
 		q.planNext(&o, missed)
+		if o.access != (accessKey{}) && !q.outdated && !q.isGroup() {
+			q.joinGroup(o.access)
+		}
 	}
 }
 
@@ -185,6 +195,9 @@ type outcome struct {
 	incomplete   bool   // a repeat may give a better result
 	dependencies dependencies
 	took         time.Duration
+
+	personal bool      // others with the same access may have another result
+	access   accessKey // of the group that has the same result; zero: there is none
 }
 
 func (o *outcome) setValue(value []byte, previous *result) {
@@ -228,6 +241,10 @@ func (q *query) read(ctx context.Context, who *reader, previous result) (o outco
 	o.result.shared = q.key.viewer.IsZero()
 	o.incomplete = o.incomplete || read.Failed
 	o.dependencies = dependenciesOf(q, who, read, o.result.json)
+	o.personal = isPersonal(read)
+	if err == nil && !o.incomplete && !o.personal && !q.key.viewer.IsZero() && mayGroup(q.request) {
+		o.access = who.scope().access
+	}
 	return o
 }
 
@@ -255,10 +272,12 @@ func (q *query) publish(o *outcome) {
 	patch := q.result.asPatch(o.patch)
 	for s := range q.subscriptions {
 		switch {
-		case s.firstRead > q.reads, s.hasResult && !changed:
+		case s.firstRead > q.reads:
+		case s.hasResult && s.held != nil:
+			s.catchUp(&q.result)
+		case s.hasResult && !changed:
 		case s.hasResult && o.patch != nil:
-			s.discardable = true
-			s.client.sink.SendPatch(patch.frameFor(s.number), s.discards)
+			s.sendPatch(patch)
 		default:
 			s.send(&q.result)
 		}
@@ -270,7 +289,7 @@ func (q *query) planNext(o *outcome, missed []batch) {
 	pause := min(maxPause, max(q.pause, pausePerDuration*o.took, time.Duration(len(q.subscriptions))*pausePerSubscriber))
 	q.ownPause = max(0, q.minPause-pause)
 	pause += q.ownPause
-	q.notBefore = nextTick(now.Add(pause))
+	q.notBefore = q.lastTick(now.Add(pause))
 	for i := 0; i < len(missed) && q.ownPause > 0; i++ {
 		for t := range q.dependencies.topics {
 			q.skipOwnPause(t, missed[i][t])
@@ -286,7 +305,7 @@ func (q *query) planNext(o *outcome, missed []batch) {
 	case q.outdated:
 		q.schedule(q.notBefore)
 	case q.maxAge > 0:
-		q.schedule(nextTick(now.Add(max(pause, q.maxAge))))
+		q.schedule(q.lastTick(now.Add(max(pause, q.maxAge))))
 	}
 }
 
@@ -302,4 +321,7 @@ func (q *query) skipOwnPause(t topic, changes []*listing.Change) bool {
 	return true
 }
 
-func nextTick(t time.Time) time.Time { return t.Add(pauseTick - 1).Truncate(pauseTick) }
+// lastTick returns the last tick up to a time, so that ticks make no page less current.
+func (p policy) lastTick(t time.Time) time.Time {
+	return t.Truncate(min(maxTick, p.pause/ticksPerPause))
+}

@@ -30,7 +30,7 @@ type readQueue struct {
 	readKind
 	registry *Registry
 	waiting  fifo.Queue[*query]
-	gauge    prometheus.Gauge // of waiting; the queues of a command share it
+	gauge    prometheus.Gauge // of waiting and held queries; the queues of a command share it
 	running  int              // reads that began in this period and have not ended
 	period   uint64           // how often the timer has fired
 	timer    *time.Timer      // ends the period; nil while no query waits

@@ -71,6 +71,7 @@ func (r *Registry) invalidate(b batch) {
 	}
 	at := r.env.Now()
 	for t, changes := range b {
+		at = r.splitGroups(t, changes, at)
 		for q := range r.mu.dependents[t] {
 			shortened := q.skipOwnPause(t, changes)
 			if shortened || !q.outdated && q.dependencies.selectsAny(t, changes) {
@@ -116,7 +117,9 @@ func newMetrics(r prometheus.Registerer) metrics {
 		reads: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "parley_gateway_subscription_reads_total", Help: "Reads for subscriptions. Equal subscriptions share them."}, []string{"command"}),
 		waiting: prometheus.NewGaugeVec(prometheus.GaugeOpts{
-			Name: "parley_gateway_subscription_reads_waiting", Help: "Reads for subscriptions that are due and wait for others to end."}, []string{"command"}),
+			Name: "parley_gateway_subscription_reads_waiting",
+			Help: "Reads for subscriptions that are due, and wait for other reads or for the hellos of returning clients.",
+		}, []string{"command"}),
 	}
 	if r != nil {
 		r.MustRegister(m.subscriptions, m.reads, m.waiting)

@@ -2,10 +2,10 @@ package live
 
 import (
 	"encoding/json"
-	"fmt"
 	"maps"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -59,7 +59,10 @@ func parseRequest(table *service.Table, b *protocol.Subscribe) (*request, *proto
 	if err != nil {
 		return nil, service.Unreadable(err)
 	}
-	r.text = fmt.Sprintf("%s %s %v %d %d %t", c.Name, body, r.fields, r.window, r.minPause, r.onlyRemovals)
+	r.text = strings.Join([]string{
+		c.Name, string(body), strings.Join(r.fields, ","),
+		strconv.FormatInt(b.WindowMS, 10), strconv.FormatInt(b.PauseMS, 10), strconv.FormatBool(b.OnlyRemovals),
+	}, " ")
 	return r, nil
 }
 

@@ -149,31 +149,12 @@ func (d *dependencies) onList(who *reader, c *centre.Config) {
 	case seesAll || c.Settings.GetOpenConversations():
 		d.on(anyConversation, nil)
 	default:
-		for _, t := range who.scope() {
+		d.on(ofParticipant, who.ID[:])
+		d.on(ofOwner, who.ID[:])
+		for _, t := range who.scope().topics {
 			d.topics[t] = struct{}{}
 		}
 	}
-}
-
-// scopeOf returns the topics of the conversations that a viewer sees.
-func scopeOf(viewer id.ID, c *centre.Config) []topic {
-	scope := []topic{{kind: ofParticipant, id: viewer}, {kind: ofOwner, id: viewer}}
-	for queue := range c.Queues {
-		if c.Sees(viewer, queue) {
-			scope = append(scope, topic{kind: ofQueue, id: queue})
-		}
-	}
-	if a := c.Agent(viewer); !a.Leads() && c.CustomRoleOf(a) == nil {
-		return scope
-	}
-	for _, t := range c.Teams {
-		if c.SeesTeam(viewer, t) {
-			for _, member := range t.Members {
-				scope = append(scope, topic{kind: ofOwner, id: id.FromBytes(member)})
-			}
-		}
-	}
-	return scope
 }
 
 // onMentions adds the objects of the configuration whose ids are in a JSON text.

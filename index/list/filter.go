@@ -151,8 +151,11 @@ func (f *filter) relation(e *entry) (readable, mine bool) {
 	if mine = took; !e.ended() {
 		mine = slices.Contains(e.present, f.self) || e.owner != 0 && e.owner == f.self
 	}
-	return f.deletedFor == 0 && (mine || took) || f.sees(e) || f.members[e.owner], mine // of deleted conversations only queue and team count
+	return f.deletedFor == 0 && (mine || took) || f.inScope(e), mine // of deleted conversations only queue and team count
 }
+
+// inScope reports whether the viewer may read a conversation because of its queue or its owner's team.
+func (f *filter) inScope(e *entry) bool { return f.sees(e) || f.members[e.owner] }
 
 func (f *filter) matchesStatus(s conv.Status) bool {
 	return (f.status == 0 || f.status == s) && (f.ended == nil || *f.ended == hasEnded(s)) && (!f.parked || listing.IsParked(s))

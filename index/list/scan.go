@@ -28,6 +28,8 @@ type scan struct {
 
 	backlog map[[2]uint32]*listing.Backlog // by queue and inbox; nil if the query does not ask for it
 
+	beyondScope bool // the viewer sees a selected conversation only for having taken part
+
 	read, steps int // postings; these and the seeks
 	tested      int // tracked conversations
 }
@@ -173,6 +175,7 @@ func (s *scan) take(shard uint16, t *tracked) {
 			return
 		}
 	}
+	s.beyondScope = s.beyondScope || !s.inScope(e)
 	unassigned := !e.ended() && e.owner == 0 && e.status != conv.Status_BOT
 	s.all++
 	s.mine += uint64(bit(mine))

@@ -66,6 +66,9 @@ func (s *scopes) use(config *centre.Config) {
 	}
 	s.mu.config = config
 	if old != nil {
+		if config.Version < old.Version { // of a query that began earlier; the other direction compares all agents
+			old, config = config, old
+		}
 		d := centre.Diff(old, config) // Serving covers a queue that gets its first member or loses its last one
 		if !d.Settings && !d.Roles && !d.Serving && len(d.Teams)+len(d.Inboxes) == 0 && len(old.Queues) == len(config.Queues) &&
 			maps.Equal(old.APIKeys, config.APIKeys) {

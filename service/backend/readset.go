@@ -16,6 +16,7 @@ type ReadSet struct {
 	mu       sync.Mutex
 	Entities []id.Ref
 	Queries  []event.Message // requests to the indexes, such as a *listing.Query
+	Answers  []event.Message // of the nodes to these
 	Failed   bool            // an entity could not be reached, and the command may have left it out
 }
 
@@ -55,10 +56,12 @@ func (r Recording) History(ctx context.Context, h actors.History) ([]event.Event
 
 // Query implements Backend.
 func (r Recording) Query(ctx context.Context, q actors.Query) []event.Message {
+	answers := r.Backend.Query(ctx, q)
 	if s, ok := ctx.Value(readSetKey{}).(*ReadSet); ok {
 		s.mu.Lock()
+		defer s.mu.Unlock()
 		s.Queries = append(s.Queries, q.For(nil))
-		s.mu.Unlock()
+		s.Answers = append(s.Answers, answers...)
 	}
-	return r.Backend.Query(ctx, q)
+	return answers
 }
