@@ -17,6 +17,7 @@ import (
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
 	"parley/internal/backoff"
+	"parley/internal/dispatch"
 	"parley/service"
 	"parley/service/backend"
 	"parley/service/tracing"
@@ -379,6 +380,6 @@ func (s *Session) agent(ctx context.Context, re uint64, h *protocol.Hello) *prot
 	}
 	s.connect(caller.Own())
 	s.listen(caller.Own(), nil)
-	go s.findParked(parkedRetry)
+	s.server.workers.Go(dispatch.Func(func() { s.findParked(parkedRetry) }))
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"parley/actors/stages"
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	"parley/internal/dispatch"
 	"parley/service"
 	"parley/service/tracing"
 )
@@ -170,7 +171,7 @@ func (s *Session) runBlocking(c *service.Command, run func(context.Context), don
 		done(nil, protocol.NewError(protocol.Busy).After(meEvery))
 		return false
 	}
-	go func() {
+	s.server.workers.Go(dispatch.Func(func() {
 		defer running.Add(-1)
 		defer s.answerPanic(c.Name, done)
 		parent := s.server.ctx
@@ -180,7 +181,7 @@ func (s *Session) runBlocking(c *service.Command, run func(context.Context), don
 		ctx, cancel := context.WithTimeout(parent, cmp.Or(c.Within, readWait))
 		defer cancel()
 		run(ctx)
-	}()
+	}))
 	return true
 }
 

@@ -38,12 +38,15 @@ func (s *Server) mayScreen(request []byte) bool {
 // conversation if the node has no room. It passes all others to the handler, which makes the checks of an upgrade.
 func (s *Server) screen(conn net.Conn, request []byte, handler http.Handler) {
 	s.screened.Add(1)
+	withoutHello := s.metrics.sessions.WithLabelValues("new")
+	withoutHello.Inc()
 	go func() { // thousands wait, so they keep the smallest stack
 		buffer := helloBuffers.Get().(*[2048]byte)
 		_ = conn.SetReadDeadline(s.Env.Now().Add(screenWait))
 		n, _ := conn.Read(buffer[:]) // the session meets a lasting error again
-		s.greeters.Go(dispatch.Func(func() {
+		s.workers.Go(dispatch.Func(func() {
 			s.screened.Add(-1)
+			withoutHello.Dec()
 			defer helloBuffers.Put(buffer)
 			if !s.refuseOrUpgrade(&screenedConn{Conn: conn, unread: buffer[:n]}, request, handler) {
 				_ = conn.Close()

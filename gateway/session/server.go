@@ -40,7 +40,7 @@ type Server struct {
 	lanes       *lanes
 	flushers    *flushers
 	refreshes   dispatch.Pool
-	greeters    dispatch.Pool // answer hellos
+	workers     dispatch.Pool // run hellos and commands that may block
 	wheel       *wheel
 	metrics     *metrics
 	seed        maphash.Seed
@@ -442,7 +442,7 @@ func (s *Server) Close(ctx context.Context) {
 	s.heartbeat.Wait()
 	s.wheel.close()
 	s.lanes.close()
-	s.greeters.Close()
+	s.workers.Close()
 	s.refreshes.Close()
 	s.flushers.close()
 }

@@ -100,7 +100,7 @@ func (s *Session) serve() {
 		case first:
 			first = false
 			s.helloReceived.Store(true)
-			s.server.greeters.Go(dispatch.Func(func() { s.hello(data, now) }))
+			s.server.workers.Go(dispatch.Func(func() { s.hello(data, now) }))
 			<-s.ready
 			s.ready = nil
 		default:
