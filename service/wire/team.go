@@ -26,6 +26,9 @@ func teamNames(c *centre.Config) (all []protocol.Named) {
 
 // SupervisedTeams returns the ids of the teams that a person supervises, sorted.
 func SupervisedTeams(c *centre.Config, agent id.ID) (all []string) {
+	if !c.Agent(agent).Leads() {
+		return nil
+	}
 	for team, t := range c.Teams {
 		if c.SupervisesTeam(agent, t) {
 			all = append(all, id.Format(id.Team, team))
