@@ -187,8 +187,11 @@ func (p *presence) reportSilent() {
 	}
 	for key, h := range p.sessions {
 		gone := now.Sub(h.last)
+		if h.asked || gone < silence {
+			continue
+		}
 		body := p.disconnected(key, gone)
-		if h.asked || gone < silence || body == nil {
+		if body == nil {
 			continue
 		}
 		h.asked = true
