@@ -51,7 +51,7 @@ test('a refusal removes the value unless it is temporary', async () => {
 test.each(['busy', 'rate_limited'])('a renewal that is refused as %s is repeated until it is closed', async (code) => {
   const { world, subscribe, push, reconnect } = await connected();
   const { results, close } = subscribe();
-  push({ value: { total: 1 } });
+  push({ version: 'a', value: { total: 1 } });
   const peer = await reconnect();
   peer.refuse(peer.of('subscribe')[0]!, code, 3_000);
   await world.pass(2_999);
@@ -60,7 +60,8 @@ test.each(['busy', 'rate_limited'])('a renewal that is refused as %s is repeated
   peer.refuse(peer.of('subscribe')[1]!, code);
   close();
   await world.pass(10_000);
-  expect(peer.of('subscribe')).toHaveLength(2);
+  const repeated = code === 'rate_limited' ? 'a' : undefined;
+  expect(peer.of('subscribe').map((f) => f.body.version)).toEqual(['a', repeated]);
   expect(results).toEqual([{ value: { total: 1 } }]);
 });
 

@@ -198,8 +198,9 @@ export class Subscriptions {
     if (!connection.online || entry.paused) return;
     let cancelled = false;
     entry.cancel = () => (cancelled = true);
-    const repeat = (ms: number, failures: number) =>
-      void (entry.cancel = connection.env.after(ms, () => void this.#send(entry, undefined, failures)));
+    const repeat = (ms: number, failures: number, kept?: string): void => {
+      entry.cancel = connection.env.after(ms, () => void this.#send(entry, kept, failures));
+    };
     const polling = this.#polling;
     const result: Result<unknown> = {};
     try {
@@ -211,9 +212,11 @@ export class Subscriptions {
     }
     if (cancelled) return;
     if (result.error?.do === 'retry') {
-      repeat(retryDelay(connection.env, tries, result.error.retryAfter), tries + 1);
+      // After other failures, the server may have the subscription.
+      const notExecuted = result.error.code === 'rate_limited';
+      repeat(retryDelay(connection.env, tries, result.error.retryAfter), tries + 1, notExecuted ? version : undefined);
       // Only a page that has nothing to show needs to say why.
-      if (entry.result.value || !connection.online || result.error.code === 'rate_limited') return;
+      if (entry.result.value || !connection.online || notExecuted) return;
     } else if (polling) {
       const delay = globalThis.document?.hidden ? SLOW_POLL_MS : entry.pollMs;
       // A read that looks for removals scans the history, which is too much to repeat.
