@@ -47,7 +47,7 @@ demo: ## a contact centre on loopback
 bench: ## 500 conversations, 20 s
 	go run ./cmd/parley bench chats --conversations 500 --duration 20s
 
-figures: build ## measures for about 40 minutes on a quiet Linux machine, or make figures FIGURES="--measure capacity"; writes the published figures
+figures: build ## measures for about 45 minutes on a quiet Linux machine, or make figures FIGURES="--measure capacity"; writes the published figures
 	go run ./bench/figures --commit $$(git describe --always --dirty --exclude '*') $(FIGURES)
 
 pgo: build ## records the profile with which build and release optimise the program; four minutes

@@ -23,6 +23,8 @@ import (
 const anyReport = `{"conversations": 500, "rate_per_s": 9574, "webhook": {"rate_per_s": 8600},
 	"kill_to_ack_ms": {"p50": 20, "p99": 64}, "per_connection": {"heap_bytes": 5120, "stack_bytes": 4096},
 	"per_conversation": {}, "queries": [{"name": "two words", "page_ms": {"p99": 26}}],
+	"servers": [{"name": "Centrifugo v6", "parley_of_it": {"rate": 0.791}},
+		{"name": "NATS JetStream v2", "parley_of_it": {"rate": 3.14}}],
 	"small": {"agents": 500, "cores": 0.15, "peak_rss_bytes": 3e8, "ack_ms": {"p99": 2.5}, "resume_seconds": 0.9},
 	"large": {"agents": 5000, "open_conversations": 3410, "cores": 1.2, "ack_ms": {"p99": 6200}}}`
 
@@ -244,5 +246,22 @@ func TestScenarioThatEndsWithAnError(t *testing.T) {
 	}
 	if err := runScenario(t.Context(), program, "history", &f.History); f.History == nil || err != nil {
 		t.Fatalf("the report of slow queries was dropped: %v", err)
+	}
+}
+
+func TestRatiosToOtherProductsStayWhenTheirRunFails(t *testing.T) {
+	inEmptyRepository(t)
+	for _, fails := range []string{"", peersScenario} {
+		s := &simulation{fails: fails}
+		err := publish(t.Context(), options{parts: "peers"}, s.run)
+		if (err != nil) != (fails != "") || len(s.tried) > 0 {
+			t.Fatalf("failing %q: %v, and the search has tried %v", fails, err, s.tried)
+		}
+		readme, _ := os.ReadFile(readmeFile)
+		for _, want := range []string{"0.79 times the rate of Centrifugo v6", "3.1 times that of NATS JetStream v2"} {
+			if !bytes.Contains(readme, []byte(want)) {
+				t.Errorf("failing %q, the README lacks %q:\n%s", fails, want, readme)
+			}
+		}
 	}
 }

@@ -30,7 +30,7 @@ const (
 // options say what is measured.
 type options struct {
 	origin
-	parts  string // all, capacity or none
+	parts  string // all, capacity, peers or none
 	agents string // the steps of the search; empty means the default
 	quick  bool
 }
@@ -39,7 +39,7 @@ func main() {
 	o := options{origin: origin{Date: time.Now().UTC().Format(time.DateOnly), Machine: machine()}}
 	program := flag.String("parley", "bin/parley", "The program to measure.")
 	flag.StringVar(&o.Commit, "commit", "unknown", "The commit from which it was built.")
-	flag.StringVar(&o.parts, "measure", "all", "What to measure: all, capacity, or none to only write the pages.")
+	flag.StringVar(&o.parts, "measure", "all", "What to measure: all, capacity, peers, or none to only write the pages.")
 	flag.StringVar(&o.agents, "agents", "", "The steps of the search for the capacity. Default: "+defaultSteps+".")
 	flag.BoolVar(&o.quick, "quick", false, "Measure tiny sizes, to try this command.")
 	flag.Parse()
@@ -65,8 +65,8 @@ func run(program string, o options) error {
 
 // publish measures what o asks for, and writes it together with the stored figures of the other parts.
 func publish(ctx context.Context, o options, run runFunc) error {
-	if !slices.Contains([]string{"all", "capacity", "none"}, o.parts) {
-		return errors.New("--measure must be all, capacity or none")
+	if !slices.Contains([]string{"all", "capacity", "peers", "none"}, o.parts) {
+		return errors.New("--measure must be all, capacity, peers or none")
 	}
 	steps := defaultSteps
 	if o.quick {
@@ -84,7 +84,7 @@ func publish(ctx context.Context, o options, run runFunc) error {
 		return err
 	}
 	var faults []error
-	if o.parts != "none" {
+	if o.parts == "all" || o.parts == "capacity" {
 		s := search{o.origin, raise(ctx, agents, run)}
 		if len(s.Steps) > 0 {
 			r.putSearch(s)
@@ -103,6 +103,13 @@ func publish(ctx context.Context, o options, run runFunc) error {
 				faults = append(faults, fmt.Errorf("%s: %s", f.Command, f.Reason))
 			}
 		}
+	}
+	if (o.parts == "all" || o.parts == "peers") && ctx.Err() == nil {
+		peers, err := comparePeers(o.origin, run)
+		if err != nil {
+			faults = append(faults, fmt.Errorf("%s, whose earlier figures stay: %w", peersScenario, err))
+		}
+		r.Peers = cmp.Or(peers, r.Peers)
 	}
 	if ctx.Err() != nil {
 		faults = append(faults, errors.New("interrupted, so only the finished steps of the search are new"))

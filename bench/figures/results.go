@@ -28,6 +28,8 @@ const (
 type results struct {
 	Searches []search `json:"searches"` // the last one of each machine, with the largest capacity first
 	Details  details  `json:"details"`
+
+	Peers *comparison `json:"peers,omitempty"`
 }
 
 // origin says what was measured, when and where.

@@ -17,8 +17,10 @@ import (
 // runFunc runs parley bench with these arguments, and decodes its report if it has succeeded.
 type runFunc func(args string, report any) error
 
-// scenarioTimeout is about twice the time of the longest scenario.
-const scenarioTimeout = 10 * time.Minute
+const (
+	scenarioTimeout = 10 * time.Minute // about twice the time of the longest scenario
+	peersTimeout    = 30 * time.Minute // its first run compiles the other products
+)
 
 // runScenario runs parley bench and decodes its report. The error of a failed run is one line without temporary paths, for the page.
 func runScenario(ctx context.Context, program, args string, report any) error {
@@ -27,17 +29,23 @@ func runScenario(ctx context.Context, program, args string, report any) error {
 		return err
 	}
 	defer os.RemoveAll(dir) // a killed benchmark leaves its data folders
-	ctx, cancel := context.WithTimeout(ctx, scenarioTimeout)
+	words, timeout := append(strings.Fields(args), "--json", "-"), scenarioTimeout
+	command := append([]string{program, "bench"}, words...)
+	if words[0] == peersScenario {
+		command = append([]string{"go", "run", "./bench/peers", "--parley", program}, words[1:]...)
+		timeout = peersTimeout
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	var stderr bytes.Buffer
-	cmd := exec.CommandContext(ctx, program, strings.Fields("bench "+args+" --json -")...)
+	cmd := exec.CommandContext(ctx, command[0], command[1:]...)
 	cmd.Env, cmd.Stderr, cmd.WaitDelay = append(os.Environ(), "TMPDIR="+dir), io.MultiWriter(os.Stderr, &stderr), 10*time.Second
 	out, err := cmd.Output()
 	switch {
 	case err == nil, strings.HasPrefix(args, "history") && json.Valid(out): // history also ends with 1 if it has measured slow queries
 		return json.Unmarshal(out, report)
 	case ctx.Err() != nil:
-		return fmt.Errorf("no result within %v", scenarioTimeout)
+		return fmt.Errorf("no result within %v", timeout)
 	}
 	text := strings.TrimSpace(strings.ReplaceAll(stderr.String(), dir, "TMPDIR"))
 	return fmt.Errorf("%s (%w)", text[strings.LastIndexByte(text, '\n')+1:], err)
