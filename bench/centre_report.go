@@ -60,6 +60,10 @@ type CentreSize struct {
 	AgentResumeSeconds    float64 `json:"agent_resume_seconds,omitempty"`    // from the kill, until 99 % have their work and offers
 	CustomerResumeSeconds float64 `json:"customer_resume_seconds,omitempty"` // from the kill, of the last one with an agent
 
+	// These are measured from the moment in which all tabs are shown, until they are current.
+	ShowSeconds float64   `json:"show_seconds,omitempty"`
+	ShowAck     Quantiles `json:"show_ack_ms,omitzero"`
+
 	Lost       int64  `json:"lost"`
 	Duplicated int64  `json:"duplicated"`
 	OutOfOrder int64  `json:"out_of_order"`
@@ -121,6 +125,8 @@ func (r *CentreReport) Write(w io.Writer) {
 		{"  cores of the nodes meanwhile", s.ResumeCores, l.ResumeCores, 1},
 		{"  cores of the simulated people", s.ResumeClientCores, l.ResumeClientCores, 1},
 		{"until all served customers are back, s", s.CustomerResumeSeconds, l.CustomerResumeSeconds, 1},
+		{"until all tabs that are shown are current, s", s.ShowSeconds, l.ShowSeconds, 1},
+		{"  send to ack meanwhile, p99, ms", s.ShowAck.P99, l.ShowAck.P99, 1},
 		{"send to ack before the kill, p99, ms", s.Ack.P99, l.Ack.P99, 1},
 		{"  p50", s.Ack.P50, l.Ack.P50, 1},
 		{"start to offer before the kill, p99, ms", s.Offer.P99, l.Offer.P99, 1},

@@ -34,7 +34,9 @@ type Centre struct {
 	Chats
 	Speed  float64 // how many times faster than real people everybody acts
 	NoKill bool
-	Record io.Writer // gets each frame that a console sends as a line of JSON, from many goroutines; may be nil
+	// ShowTabs adds a last step, in which the hidden tabs of all agents are shown at the same moment.
+	ShowTabs bool
+	Record   io.Writer // gets each frame that a console sends as a line of JSON, from many goroutines; may be nil
 
 	// KillGateway kills the last node. It returns the id of the process that replaces it, or 0.
 	KillGateway func() (pid int, err error)
@@ -233,6 +235,11 @@ func (r *centreRun) work(ctx context.Context) error {
 	rest(ctx, r.WarmUp, "warming up", r.Progress)
 	if err := r.measure(ctx, talks); err != nil {
 		return err
+	}
+	if r.ShowTabs {
+		if err := r.showTabs(ctx, talks[0]); err != nil {
+			return err
+		}
 	}
 	r.Progress("ending conversations", 0, 0)
 	stop()

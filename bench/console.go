@@ -53,10 +53,7 @@ type heldValue struct {
 	partial bool
 }
 
-type request struct {
-	cmd  string
-	body any
-}
+func request(cmd string, body any) client.Command { return client.Command{Name: cmd, Body: body} }
 
 // open says hello.
 func (c *console) open(ctx context.Context, r *centreRun, token string) (err error) {
@@ -150,19 +147,15 @@ func (c *console) receivedResult(body []byte, all *counters) {
 }
 
 // ask sends requests at the same time, as a page does, and waits for their answers. A refusal counts as a failure of the run.
-func (c *console) ask(ctx context.Context, requests ...request) {
+func (c *console) ask(ctx context.Context, requests ...client.Command) {
 	if ctx.Err() != nil {
 		return
 	}
-	var wg sync.WaitGroup
-	for _, r := range requests {
-		wg.Go(func() {
-			if _, err := c.registry.do(ctx, c.conn, r.cmd, "", r.body, nil); err != nil && ctx.Err() == nil {
-				c.registry.tally.note(&c.registry.tally.failed, "console of %s: %v", c.id, err)
-			}
-		})
+	due, cancel := context.WithTimeout(ctx, c.registry.patience)
+	defer cancel()
+	if err := c.conn.DoAll(due, requests...); err != nil && ctx.Err() == nil {
+		c.registry.tally.note(&c.registry.tally.failed, "console of %s: %v", c.id, err)
 	}
-	wg.Wait()
 }
 
 // number gives new subscriptions their numbers. The page must be locked.
@@ -174,22 +167,22 @@ func (c *console) number(subs ...protocol.Subscribe) []protocol.Subscribe {
 	return subs
 }
 
-func subscribe(subs []protocol.Subscribe) (requests []request) {
+func subscribe(subs []protocol.Subscribe) (requests []client.Command) {
 	for _, s := range subs {
-		requests = append(requests, request{"subscribe", s})
+		requests = append(requests, request("subscribe", s))
 	}
 	return requests
 }
 
 // unsubscribe returns the requests that end subscriptions, whose values are no longer awaited.
-func (c *console) unsubscribe(subs []protocol.Subscribe) (requests []request) {
+func (c *console) unsubscribe(subs []protocol.Subscribe) (requests []client.Command) {
 	for _, s := range subs {
 		sub := strconv.Itoa(int(s.Sub))
 		c.arrived(sub)
 		c.mu.Lock()
 		delete(c.mu.values, sub)
 		c.mu.Unlock()
-		requests = append(requests, request{"unsubscribe", protocol.Unsubscribe{Sub: s.Sub}})
+		requests = append(requests, request("unsubscribe", protocol.Unsubscribe{Sub: s.Sub}))
 	}
 	return requests
 }
@@ -206,26 +199,36 @@ func (c *console) signIn(ctx context.Context) error {
 func (c *console) load(ctx context.Context) {
 	c.page.Lock()
 	defer c.page.Unlock()
-	subs, awaited := slices.Concat(c.page.shell, c.page.pane), map[string]bool{"queues": true}
-	c.mu.Lock()
-	for i, s := range subs {
-		sub := strconv.Itoa(int(s.Sub))
-		awaited[sub] = true
-		subs[i].Version = c.mu.values[sub].version
+	var views []string
+	if c.supervises {
+		views = append(views, "agents")
 	}
-	c.mu.Unlock()
-	requests := append(subscribe(subs), request{"watch", protocol.Watch{View: "queues"}})
+	requests := c.renew(slices.Concat(c.page.shell, c.page.pane), views...)
 	if c.page.opened {
-		requests = append(requests, request{"open", object{"conv": c.page.conv}})
+		requests = append(requests, request("open", object{"conv": c.page.conv}))
 	}
 	if c.supervises {
-		awaited["agents"] = true
-		requests = append(requests, request{"watch", protocol.Watch{View: "agents", Wall: &protocol.WallQuery{Team: c.team}}})
+		wall := protocol.Watch{View: "agents", Wall: &protocol.WallQuery{Team: c.team}}
+		requests = append(requests, request("watch", wall))
 	}
-	c.mu.Lock()
-	c.mu.awaited = awaited
-	c.mu.Unlock()
 	c.ask(ctx, requests...)
+}
+
+// renew returns the requests for the queues and for subscriptions, to which it adds their versions. From now on the
+// console awaits their values, and those of further views.
+func (c *console) renew(subs []protocol.Subscribe, views ...string) []client.Command {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.mu.awaited = map[string]bool{"queues": true}
+	for _, view := range views {
+		c.mu.awaited[view] = true
+	}
+	for i, s := range subs {
+		sub := strconv.Itoa(int(s.Sub))
+		c.mu.awaited[sub] = true
+		subs[i].Version = c.mu.values[sub].version
+	}
+	return append(subscribe(subs), request("watch", protocol.Watch{View: "queues"}))
 }
 
 func (c *console) lost() {

@@ -13,7 +13,7 @@ const viewingEvery = 25 * time.Second
 // accepted reads what the card of an offer shows, and opens the conversation.
 func (c *console) accepted(ctx context.Context, conv, contact string) {
 	if c != nil {
-		c.ask(ctx, request{"card", object{"contact": contact}})
+		c.ask(ctx, request("card", object{"contact": contact}))
 		c.show(ctx, conv, contact)
 	}
 }
@@ -34,9 +34,9 @@ func (c *console) show(ctx context.Context, conv, contact string) {
 		c.conn.Tell("viewing", object{"conv": c.page.conv, "on": false})
 		c.page.viewing.Reset(c.viewingEvery)
 	}
-	requests := append(c.unsubscribe(c.page.pane), request{"viewing", object{"conv": conv, "on": true}})
+	requests := append(c.unsubscribe(c.page.pane), request("viewing", object{"conv": conv, "on": true}))
 	if c.page.opened {
-		requests = append(requests, request{"close", object{"conv": c.page.conv}})
+		requests = append(requests, request("close", object{"conv": c.page.conv}))
 	}
 	c.page.conv, c.page.opened, c.page.pane = conv, false, c.number(cardSubscription(contact))
 	c.ask(ctx, append(requests, subscribe(c.page.pane)...)...)
@@ -61,7 +61,7 @@ func (c *console) ended(ctx context.Context, conv string) {
 	defer c.page.Unlock()
 	if c.page.conv == conv { // it stays on the page
 		c.page.opened = true
-		c.ask(ctx, request{"open", object{"conv": conv}})
+		c.ask(ctx, request("open", object{"conv": conv}))
 	}
 	if !c.page.hasEnded {
 		added := c.number(endedSubscription(c.id))

@@ -22,6 +22,7 @@ type benchCentreCmd struct {
 	Corpus        string `help:"Dialogues to replay, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
 	NoSmall       bool   `help:"Measure only the large centre."`
 	NoKill        bool   `help:"Kill no gateway."`
+	ShowTabs      bool   `help:"At the end, hide the tabs of all agents, and show them at the same moment."`
 	Record        string `hidden:"" help:"Write what the consoles send to this file, for the test that compares them with the real one."`
 	nodesFlag
 	reportFlags
@@ -53,7 +54,7 @@ func (c *benchCentreCmd) check() error {
 }
 
 func (c *benchCentreCmd) scenario() bench.Centre {
-	return bench.Centre{Speed: c.Speed, NoKill: c.NoKill, Chats: bench.Chats{
+	return bench.Centre{Speed: c.Speed, NoKill: c.NoKill, ShowTabs: c.ShowTabs, Chats: bench.Chats{
 		Agents: c.Agents, Queues: c.Queues, Conversations: c.Conversations, Duration: c.Duration, Commit: benchCommit(),
 		Settings: bench.Settings{Speed: c.Speed, Corpus: c.Corpus, Profile: c.Profile},
 	}}
