@@ -429,6 +429,36 @@ func (a *applier) remember(e id.Ref, m meta) {
 	}
 }
 
+// isCached reports whether the row of an entity is in memory, which proves that the entity exists. Any goroutine may call it.
+func (a *applier) isCached(e id.Ref) bool {
+	a.g.pending.Lock()
+	defer a.g.pending.Unlock()
+	_, cached := a.metas[e]
+	return cached
+}
+
+// preload caches a row that Load has read at an applied index, because a batch of the entity usually follows. It does nothing if
+// the state has changed since. Any goroutine may call it.
+func (a *applier) preload(e id.Ref, m meta, index uint64) {
+	p := &a.g.pending
+	p.Lock()
+	defer p.Unlock()
+	if p.state.index == index && a.s.metas.Load() < maxMetas {
+		a.remember(e, m)
+	}
+}
+
+// reset drops the cached rows and the pending changes, after the state in Pebble was read or replaced.
+func (a *applier) reset(state applied) {
+	p := &a.g.pending
+	p.Lock()
+	defer p.Unlock()
+	p.state, p.stored, p.ops, p.data = state, state.index, nil, nil
+	a.s.metas.Add(-int64(len(a.metas)))
+	a.metas = map[id.Ref]meta{}
+	a.g.newest.Store(nil)
+}
+
 // trim drops cached rows. It may be called only while nothing is pending.
 func (a *applier) trim() {
 	tooMany := func() bool { return len(a.metas) > maxShardMetas && a.s.metas.Load() > maxMetas }

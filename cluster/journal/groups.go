@@ -120,7 +120,7 @@ func (s *Store) openGroups() error {
 
 func (s *Store) openGroup(it *pebble.Iterator, shard uint16) error {
 	g := &s.groups[shard]
-	g.applying = applier{s: s, g: g, shard: shard, metas: map[id.Ref]meta{}}
+	g.applying = applier{s: s, g: g, shard: shard}
 	r, err := s.readReplica(it, shard)
 	if err != nil {
 		return err
@@ -193,7 +193,7 @@ func (s *Store) openLog(it *pebble.Iterator, shard uint16) error {
 	if l.hard.commit > l.last {
 		return corrupt("the log of shard %d ends at %d and is known to be committed up to %d", shard, l.last, l.hard.commit)
 	}
-	g.pending.reset(state)
+	g.applying.reset(state)
 	g.writing.logState = *l
 	g.writing.size.reset(l.cut.index, l.last)
 	g.mu.checks.all = true

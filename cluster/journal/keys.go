@@ -71,6 +71,17 @@ func entityKey(shard uint16, sub Sub, e id.Ref) []byte {
 	return appendRef(subKey(shard, sub), e)
 }
 
+// entityKeys returns the entity's key in each of the sub-ranges.
+func entityKeys(shard uint16, e id.Ref, subs ...Sub) [][]byte {
+	keys := make([][]byte, len(subs))
+	buf := make([]byte, len(subs)*entityLen)
+	for n, sub := range subs {
+		room := buf[n*entityLen:][:0:entityLen]
+		keys[n] = appendRef(appendSub(room, shard, sub), e)
+	}
+	return keys
+}
+
 func seqKey(shard uint16, sub Sub, e id.Ref, seq uint64) []byte {
 	return appendSeqKey(make([]byte, 0, entityLen+8), shard, sub, e, seq)
 }

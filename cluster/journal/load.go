@@ -15,16 +15,15 @@ func (s *Store) Load(shard uint16, e id.Ref, head func(rows []Row) uint64) (Load
 	if known, err := s.exists(shard, e); err != nil || !known {
 		return Loaded{}, err
 	}
-	var prefixes [][]byte
-	for _, sub := range [...]Sub{subMeta, subEvents, subEffects, subKeys, subReceived, SubRows, SubSessions} {
-		prefixes = append(prefixes, entityKey(shard, sub, e))
-	}
-	c, err := s.scan(shard, prefixes...)
+	c, err := s.scan(shard, entityKeys(shard, e, subMeta, subEvents, subEffects, subKeys, subReceived, SubRows, SubSessions)...)
 	if err != nil {
 		return Loaded{}, err
 	}
-	l, err := c.load(e, head)
-	return l, c.close(err)
+	l, m, err := c.load(e, head)
+	if err = c.close(err); err == nil && m != nil {
+		s.groups[shard].applying.preload(e, *m, c.index)
+	}
+	return l, err
 }
 
 // LoadState is Load for a view: it sets only Events, and Rows without those of sessions. It needs a third of the seeks.
@@ -32,71 +31,92 @@ func (s *Store) LoadState(shard uint16, e id.Ref, head func(rows []Row) uint64) 
 	if known, err := s.exists(shard, e); err != nil || !known {
 		return l, err
 	}
-	c, err := s.scan(shard, entityKey(shard, SubRows, e), entityKey(shard, subEvents, e))
+	c, err := s.scan(shard, entityKeys(shard, e, SubRows, subEvents)...)
 	if err != nil {
 		return l, err
 	}
-	l.Rows, l.Events, err = c.rowsAndEvents(e, head, SubRows)
+	if l.Rows, err = c.rows(e, SubRows); err == nil {
+		l.Events, err = c.events(e, head(l.Rows)+1, 0)
+	}
 	return l, c.close(err)
 }
 
 // exists reports whether the entity exists. It saves seven reads for an entity that is being created.
 func (s *Store) exists(shard uint16, e id.Ref) (bool, error) {
-	if g, err := s.held(shard); err != nil || g.isNew(e) {
+	g, err := s.held(shard)
+	if err != nil || g.isNew(e) {
 		return false, err
+	}
+	if g.applying.isCached(e) {
+		return true, nil
 	}
 	v, err := s.getState(shard, entityKey(shard, subMeta, e))
 	return v != nil, err
 }
 
-func (c *scan) load(e id.Ref, head func([]Row) uint64) (Loaded, error) {
-	l, err := c.state(e, head)
-	if err == nil {
-		err = c.messages(e, &l)
-	}
-	return l, err
-}
-
-// state reads the rows and events from which the state of an entity is built.
-func (c *scan) state(e id.Ref, head func([]Row) uint64) (l Loaded, err error) {
+// load returns the state of an entity, and its row as the applier would read it, or nil if there is no such row.
+func (c *scan) load(e id.Ref, head func([]Row) uint64) (l Loaded, m *meta, err error) {
 	key := entityKey(c.shard, subMeta, e)
-	if err = c.each(key, key, func(_, v []byte) (bool, error) {
-		m, err := readMeta(e, v)
-		l.Version, l.EffectSeq, l.Wake = m.version, m.effectSeq, timeOf(m.wake)
+	err = c.each(key, key, func(_, v []byte) (bool, error) {
+		stored, err := readMeta(e, v)
+		m = &stored
 		return false, err
-	}); err != nil {
-		return l, err
+	})
+	if err != nil || m == nil {
+		return l, nil, err
 	}
-	key = entityKey(c.shard, subEvents, e)
-	l.Version = max(l.Version, lastSeq(c.within(key, key, after(key)), key))
-	if err = c.it.Error(); err != nil {
-		return l, err
+	if l.Rows, err = c.rows(e, SubRows, SubSessions); err != nil {
+		return l, nil, err
 	}
-	l.Rows, l.Events, err = c.rowsAndEvents(e, head, SubRows, SubSessions)
-	return l, err
+	if l.Events, l.Version, err = c.eventsAfter(e, head(l.Rows)); err != nil {
+		return l, nil, err
+	}
+	m.version = max(m.version, l.Version)
+	l.Version, l.EffectSeq, l.Wake = m.version, m.effectSeq, timeOf(m.wake)
+	err = c.messages(e, &l)
+	return l, m, err
 }
 
-// rowsAndEvents reads some kinds of rows of an entity, and the events that they do not include.
-func (c *scan) rowsAndEvents(e id.Ref, head func([]Row) uint64, subs ...Sub) (rows []Row, events []Event, err error) {
+// rows reads some kinds of rows of an entity.
+func (c *scan) rows(e id.Ref, subs ...Sub) (rows []Row, err error) {
 	for _, sub := range subs {
 		key := entityKey(c.shard, sub, e)
 		if err = c.each(key, key, func(rest, v []byte) (bool, error) {
-			value, err := readPlain("a row of "+e.String(), v)
+			value, err := readPlainOf("a row", e, v)
 			rows = append(rows, Row{Sub: sub, Rest: append([]byte(nil), rest...), Value: value})
 			return true, err
 		}); err != nil {
-			return rows, nil, err
+			return nil, err
 		}
 	}
-	events, err = c.events(e, head(rows)+1, 0)
-	return rows, events, err
+	return rows, nil
+}
+
+// eventsAfter returns the events after a seq, and the seq of the entity's last event. It starts at the event with that seq,
+// so that one seek finds both.
+func (c *scan) eventsAfter(e id.Ref, seq uint64) (events []Event, last uint64, err error) {
+	key := entityKey(c.shard, subEvents, e)
+	err = c.each(key, seqKey(c.shard, subEvents, e, seq), func(rest, v []byte) (bool, error) {
+		last = binary.BigEndian.Uint64(rest)
+		if last == seq {
+			return true, nil
+		}
+		ev, err := readEvent(e, last, v)
+		events = append(events, ev)
+		return true, err
+	})
+	if err != nil || last > 0 || seq == 0 {
+		return events, last, err
+	}
+	last = lastSeq(c.within(key, key, after(key)), key) // the rows claim more events than there are
+	return nil, last, c.it.Error()
 }
 
 // messages reads the unfinished effects of an entity, and the answers that it has given.
 func (c *scan) messages(e id.Ref, l *Loaded) error {
 	key := entityKey(c.shard, subEffects, e)
 	if err := c.each(key, key, func(rest, v []byte) (bool, error) {
-		data, err := readPlain("an effect of "+e.String(), v)
+		data, err := readPlainOf("an effect", e, v)
 		l.Effects = append(l.Effects, Effect{Seq: binary.BigEndian.Uint64(rest), Data: data})
 		return true, err
 	}); err != nil {

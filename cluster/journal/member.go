@@ -4,8 +4,6 @@ import (
 	"fmt"
 
 	"github.com/cockroachdb/pebble/v2"
-
-	"parley/engine/id"
 )
 
 // Join creates an empty replica of a shard that waits for its snapshot. The id was assigned by the group, and is on disk when
@@ -99,12 +97,9 @@ func (s *Store) setReplica(shard uint16, r replica, l logState, state applied, c
 		s.dropRetained(g, len(g.mu.retained))
 	}
 	g.mu.Unlock()
-	g.pending.reset(state)
+	g.applying.reset(state)
 	g.writing.logState, g.writing.stored = l, l.hard
 	g.writing.size.reset(l.cut.index, l.last)
-	s.metas.Add(-int64(len(g.applying.metas)))
-	g.applying.metas = map[id.Ref]meta{}
-	g.newest.Store(nil)
 	g.named.Store(state.index)
 	g.erased.Store(state.index)
 	g.changed.Store(state.index)

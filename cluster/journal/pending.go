@@ -238,10 +238,3 @@ func (s *Store) flushDue() {
 		s.fatal(fmt.Errorf("journal: sync the state: %w", err))
 	}
 }
-
-// reset records the position of a state that was read from Pebble or has replaced the one there. Nothing may be pending.
-func (p *pending) reset(state applied) {
-	p.Lock()
-	defer p.Unlock()
-	p.state, p.stored, p.ops, p.data = state, state.index, nil, nil
-}

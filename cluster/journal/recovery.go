@@ -58,6 +58,10 @@ func (s *Store) Recover(a Recovery) error {
 		return ErrStopped
 	}
 	s.lineage = a.Lineage
+	for shard := range s.shards { // effect numbers may have been raised in any shard
+		g := &s.groups[shard]
+		g.applying.reset(g.pending.state)
+	}
 	for _, n := range a.Groups {
 		g := &s.groups[n.Shard]
 		g.mu.Lock()

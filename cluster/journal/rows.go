@@ -40,7 +40,7 @@ func (s *Store) ScanRows(shard uint16, kind id.Kind, fn func(e id.Ref, r Row) bo
 	}
 	return c.close(c.each(prefix, prefix, func(rest, v []byte) (bool, error) {
 		e := id.Ref{Kind: kind, ID: id.FromBytes(rest[:16])}
-		value, err := readPlain("a row of "+e.String(), v)
+		value, err := readPlainOf("a row", e, v)
 		if err != nil {
 			return false, err
 		}
@@ -57,7 +57,7 @@ func (s *Store) scanSub(shard uint16, sub Sub, fn func(e id.Ref, rest, value []b
 	}
 	return c.close(c.each(prefix, prefix, func(rest, v []byte) (bool, error) {
 		e := refOf(rest)
-		value, err := readPlain("a row of "+e.String(), v)
+		value, err := readPlainOf("a row", e, v)
 		if err != nil {
 			return false, err
 		}

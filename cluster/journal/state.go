@@ -78,6 +78,7 @@ type scan struct {
 	s        *Store
 	shard    uint16
 	prefixes [][]byte // of the keys that may be read
+	index    uint64   // applied index of a moment before the state was pinned
 	it       *pebble.Iterator
 	done     func()
 }
@@ -96,7 +97,12 @@ func (s *Store) scan(shard uint16, prefixes ...[]byte) (*scan, error) {
 	if len(prefixes) == 0 {
 		prefixes = [][]byte{span}
 	}
-	if err := s.flushIf(shard, func(p *pending) bool { return slices.ContainsFunc(prefixes, p.affects) }); err != nil {
+	var index uint64
+	err = s.flushIf(shard, func(p *pending) bool {
+		index = p.state.index
+		return slices.ContainsFunc(prefixes, p.affects)
+	})
+	if err != nil {
 		done()
 		return nil, err
 	}
@@ -105,7 +111,7 @@ func (s *Store) scan(shard uint16, prefixes ...[]byte) (*scan, error) {
 		done()
 		return nil, s.check(fmt.Errorf("journal: read shard %d: %w", shard, err))
 	}
-	return &scan{s, shard, prefixes, it, done}, nil
+	return &scan{s, shard, prefixes, index, it, done}, nil
 }
 
 // close ends the scan. An error of the iterator, or damage that was found, ends the process through check.

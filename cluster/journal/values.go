@@ -166,6 +166,14 @@ func readPlain(what string, b []byte) ([]byte, error) {
 	return append([]byte(nil), b[1:]...), nil
 }
 
+// readPlainOf is readPlain for a value of an entity. It formats the entity's id only for an error.
+func readPlainOf(what string, e id.Ref, b []byte) ([]byte, error) {
+	if len(b) == 0 || b[0] != format {
+		what += " of " + e.String()
+	}
+	return readPlain(what, b)
+}
+
 func appendClientKey(b []byte, k ClientKey) []byte {
 	e := encoder{append(b, format)}
 	e.time(k.At)
