@@ -20,17 +20,23 @@ func (c *scan) events(e id.Ref, seq uint64, limit int) (out []Event, err error) 
 
 // Events returns at most limit events of the entity, starting with fromSeq; limit 0 = all.
 func (s *Store) Events(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]Event, error) {
-	c, err := s.scan(shard, entityKey(shard, subEvents, e))
+	c, recent, err := s.scanEvents(shard, e)
 	if err != nil {
 		return nil, err
 	}
 	out, err := c.events(e, fromSeq, limit)
+	if err == nil {
+		out, err = appendPending(out, e, recent, fromSeq, 0)
+	}
+	if limit > 0 {
+		out = out[:min(limit, len(out))]
+	}
 	return out, c.close(err)
 }
 
 // EventsBefore returns the last limit events before beforeSeq, oldest first. If beforeSeq is 0, it returns the newest events.
 func (s *Store) EventsBefore(shard uint16, e id.Ref, beforeSeq uint64, limit int) ([]Event, error) {
-	c, err := s.scan(shard, entityKey(shard, subEvents, e))
+	c, recent, err := s.scanEvents(shard, e)
 	if err != nil {
 		return nil, err
 	}
@@ -41,7 +47,31 @@ func (s *Store) EventsBefore(shard uint16, e id.Ref, beforeSeq uint64, limit int
 		return limit <= 0 || len(out) < limit, err
 	})
 	slices.Reverse(out)
+	if err == nil {
+		out, err = appendPending(out, e, recent, 0, beforeSeq)
+	}
+	if limit > 0 {
+		out = out[max(0, len(out)-limit):]
+	}
 	return out, c.close(err)
+}
+
+// appendPending appends the pending events that follow the stored ones, from fromSeq and before beforeSeq; beforeSeq 0 = no end.
+func appendPending(stored []Event, e id.Ref, recent []pendingEvent, fromSeq, beforeSeq uint64) ([]Event, error) {
+	if len(stored) > 0 {
+		fromSeq = stored[len(stored)-1].Seq + 1
+	}
+	for _, p := range recent {
+		if p.seq < fromSeq || beforeSeq > 0 && p.seq >= beforeSeq {
+			continue
+		}
+		ev, err := readEvent(e, p.seq, p.value)
+		if err != nil {
+			return nil, err
+		}
+		stored = append(stored, ev)
+	}
+	return stored, nil
 }
 
 // endBefore returns the exclusive upper bound for reading backwards from n; n = 0 stands for the end.

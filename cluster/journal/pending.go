@@ -106,6 +106,26 @@ func (p *pending) affects(prefix []byte) bool {
 	return false
 }
 
+// pendingEvent is an event that is not written yet.
+type pendingEvent struct {
+	seq   uint64
+	value []byte
+}
+
+// events returns copies of the events whose keys have the prefix, in the order in which they were applied.
+func (p *pending) events(prefix []byte) (events []pendingEvent) {
+	order := orderOf(prefix)
+	for _, o := range p.ops {
+		if o.order != order {
+			continue
+		}
+		if seq, ok := bytes.CutPrefix(p.key(o), prefix); ok {
+			events = append(events, pendingEvent{binary.BigEndian.Uint64(seq), bytes.Clone(p.value(o))})
+		}
+	}
+	return events
+}
+
 // flush writes the pending changes of a shard to Pebble in one commit without a sync. The caller holds their lock. After an error the store
 // answers nothing any more, and the caller must call fatal, unless the error is ErrStopped.
 func (s *Store) flush(shard uint16) error {

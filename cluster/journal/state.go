@@ -8,6 +8,8 @@ import (
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
+
+	"parley/engine/id"
 )
 
 // The state of a shard consists of its keys in Pebble and its pending changes. This file has the two ways to read it: getState for one key,
@@ -86,6 +88,25 @@ type scan struct {
 // scan pins the current state of the keys with the given prefixes, or of the whole shard if there are none. If one of these keys has a
 // pending change, all pending changes of the shard are written first. The caller must close the result.
 func (s *Store) scan(shard uint16, prefixes ...[]byte) (*scan, error) {
+	if len(prefixes) == 0 {
+		prefixes = [][]byte{shardKey(rangeState, shard)}
+	}
+	return s.scanAfter(shard, prefixes, func(p *pending) bool { return slices.ContainsFunc(prefixes, p.affects) })
+}
+
+// scanEvents is scan for the events of an entity, but writes nothing. It also returns the pending events, by ascending seq.
+// If they were written meanwhile, the scan has them too, and may have them erased. An erasure itself never stays pending.
+func (s *Store) scanEvents(shard uint16, e id.Ref) (c *scan, recent []pendingEvent, err error) {
+	prefix := entityKey(shard, subEvents, e)
+	c, err = s.scanAfter(shard, [][]byte{prefix}, func(p *pending) bool {
+		recent = p.events(prefix)
+		return s.dead.Load() != nil // an entry may be applied in part, and flush returns ErrStopped
+	})
+	return c, recent, err
+}
+
+// scanAfter calls mustFlush with the pending changes, writes them if it returns true, and then pins the state in Pebble.
+func (s *Store) scanAfter(shard uint16, prefixes [][]byte, mustFlush func(*pending) bool) (*scan, error) {
 	if _, err := s.held(shard); err != nil {
 		return nil, err
 	}
@@ -94,13 +115,10 @@ func (s *Store) scan(shard uint16, prefixes ...[]byte) (*scan, error) {
 		return nil, err
 	}
 	span := shardKey(rangeState, shard)
-	if len(prefixes) == 0 {
-		prefixes = [][]byte{span}
-	}
 	var index uint64
 	err = s.flushIf(shard, func(p *pending) bool {
 		index = p.state.index
-		return slices.ContainsFunc(prefixes, p.affects)
+		return mustFlush(p)
 	})
 	if err != nil {
 		done()
