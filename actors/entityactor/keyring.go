@@ -47,11 +47,16 @@ func (k keyring) get(r keyRef) *decidedCommand {
 
 // put adds a command, or replaces the one with its key.
 func (k *keyring) put(m *decidedCommand) {
-	s, key := (*k)[m.key.sender], m.key.key
-	if known := s.find(key); known != nil {
+	if known := (*k)[m.key.sender].find(m.key.key); known != nil {
 		known.command = m
 		return
 	}
+	k.add(m)
+}
+
+// add adds a command whose key is not in the keyring.
+func (k *keyring) add(m *decidedCommand) {
+	s, key := (*k)[m.key.sender], m.key.key
 	if *k == nil {
 		*k = keyring{}
 	}

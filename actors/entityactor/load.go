@@ -173,7 +173,7 @@ func (e *entityActor) loaded(d *loadDone) {
 	}
 	for _, k := range d.keys {
 		m := &decidedCommand{key: keyRef{k.Sender, k.Key}, hash: k.Hash, at: k.At, answer: k.Answer, awaits: decodeAwait(k.Answer), loaded: true}
-		e.keys.put(m)
+		e.keys.add(m)
 		if m.awaits != 0 {
 			e.awaitAnswer(m)
 		}
