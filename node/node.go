@@ -157,6 +157,9 @@ func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *disc
 	if err := n.drawOperatorKey(); err != nil {
 		return err
 	}
+	var ui sync.WaitGroup
+	defer ui.Wait()
+	ui.Go(func() { web.Handler() }) // it reads its files once; later that would compete with the entities that load
 	n.queries = n.queryScheduler(registry)
 	if err := n.startCore(ctx, registry, m); err != nil {
 		return err

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"golang.org/x/sync/errgroup"
 
 	"parley/actors"
 	"parley/actors/actornode"
@@ -48,7 +49,7 @@ type storedIndex interface {
 }
 
 // openIndexes opens the indexes and adds them to the options of the actors, which answer queries from them.
-func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
+func (c *Core) openIndexes(o *Indexes, a *actornode.Options) error {
 	dir := func(name string) string { return filepath.Join(o.Dir, name) }
 	config := func() *centre.Config { return c.Actors.Config() }
 	catchUp := func(name string) func(context.Context) []uint16 {
@@ -65,24 +66,17 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	if err := binary.Read(a.Rand, binary.BigEndian, &instance); err != nil {
 		return err
 	}
-	c.List, err = list.Open(list.Options{
+	// After a crash each index replays and flushes its write-ahead log, so they open at the same time.
+	var opening errgroup.Group
+	var auditLog *audit.Index
+	openIndex(&opening, &c.List, list.Open, list.Options{
 		Dir: dir(list.Name), FS: o.FS, Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(list.Name),
 		Cache: o.ListCache, Instance: instance | 1, Events: events,
 	})
-	if err != nil {
-		return err
-	}
-	add(c.List, index.List.Handler(c.List.Query), index.Changes.Handler(c.List.Changes))
-
-	c.reports, err = report.Open(report.Options{
+	openIndex(&opening, &c.reports, report.Open, report.Options{
 		Dir: dir(report.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(report.Name),
 		Now: a.Now,
 	})
-	if err != nil {
-		return err
-	}
-	add(c.reports, index.Report.Handler(c.reports.Report))
-
 	texts := search.Options{
 		Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, Restart: func() { c.Feed.Restart(search.Name) },
 		Events: events, CatchUp: catchUp(search.Name), Plain: markup.Plain, CPU: a.QueryCPU,
@@ -90,25 +84,43 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	if o.FS == nil {
 		texts.Dir = dir(search.Name)
 	}
-	if c.Search, err = search.Open(texts); err != nil {
-		return err
-	}
-	add(c.Search, index.Search.Handler(c.Search.Search))
-
-	auditLog, err := audit.Open(audit.Options{
+	openIndex(&opening, &c.Search, search.Open, texts)
+	openIndex(&opening, &auditLog, audit.Open, audit.Options{
 		Dir: dir(audit.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(audit.Name),
 		Events: events, Shards: shards,
 	})
+	err := opening.Wait()
+
+	// After an error, the caller closes those that were added.
+	if c.List != nil {
+		add(c.List, index.List.Handler(c.List.Query), index.Changes.Handler(c.List.Changes))
+	}
+	if c.reports != nil {
+		add(c.reports, index.Report.Handler(c.reports.Report))
+	}
+	if c.Search != nil {
+		add(c.Search, index.Search.Handler(c.Search.Search))
+	}
+	if auditLog != nil {
+		add(auditLog, index.Audit.Handler(auditLog.Audit), index.States.Handler(auditLog.States))
+	}
 	if err != nil {
 		return err
 	}
-	add(auditLog, index.Audit.Handler(auditLog.Audit), index.States.Handler(auditLog.States))
 
 	logger := cmp.Or(a.Logger, slog.New(slog.DiscardHandler))
 	a.Queries = append(a.Queries, index.Stream.Handler(func(ctx context.Context, q *stm.Query) (*stm.Answer, error) {
 		return (&eventstream.Source{Log: c.host, Feed: c.Feed, Logger: logger, Origin: c.Origin()}).Answer(ctx, q)
 	}), index.Scan.Handler(c.scan), index.Facts.Handler(c.facts))
 	return nil
+}
+
+// openIndex opens an index on a goroutine of the group. After an error, *into is nil.
+func openIndex[I, O any](g *errgroup.Group, into **I, open func(O) (*I, error), options O) {
+	g.Go(func() (err error) {
+		*into, err = open(options)
+		return err
+	})
 }
 
 // facts answers index.Facts.
