@@ -31,6 +31,8 @@ type Options struct {
 	Queries    []actors.QueryHandler // at most one per kind; for a query without a handler, the shards of this node are left out
 	QueryCPU   *cpushare.Scheduler   // runs the queries of other nodes' callers; nil: their CPU time is not limited
 
+	ListsOpen func(contact id.ID) bool // answers Node.ListsOpen; nil: false for every contact
+
 	Pushes actors.Pushes // connects to subscriptions and sessions of shards that other nodes lead; nil: this is the only node
 
 	// Newest is the cluster version of this build, which determines the newest kinds of events that it knows; 0: entity.Version.

@@ -49,6 +49,12 @@ func (n *Node) LocalView(r id.Ref) (event.Message, error) {
 	return kind.View(state, r.ID, n.Config()), nil
 }
 
+// ListsOpen reports whether this node's list of conversations has an open one of a contact. It reads only memory. The list
+// may be behind, so false proves nothing.
+func (n *Node) ListsOpen(contact id.ID) bool {
+	return n.options.ListsOpen != nil && n.options.ListsOpen(contact)
+}
+
 // Load reads the entity's state. Errors: those of the journal.
 func (s *Stored) Load() (journal.Loaded, error) {
 	return s.node.journal.Load(s.shard.Lease.Shard, s.ref, entityactor.HeadSeq)

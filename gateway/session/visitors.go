@@ -10,6 +10,7 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
 	"parley/service/admission"
+	"parley/service/backend"
 )
 
 // admitCustomer has a visitor wait for a slot. A customer with an open conversation needs none. Errors: busy.
@@ -32,6 +33,9 @@ func (s *Server) admitCustomer(h *protocol.Hello) (admission.Slot, *protocol.Err
 // overloaded. A node without a replica of the contact has to believe the client's cursors, and is unsure if there are none.
 func (s *Server) returns(h *protocol.Hello) (returns, unsure bool) {
 	returns = s.Auth.ClaimsAny(h, func(customer id.ID) bool {
+		if backend.ListsOpen(s.Env.Backend, customer) {
+			return true
+		}
 		view, err := s.Env.Backend.LocalView(id.Ref{Kind: id.Contact, ID: customer})
 		card, _ := view.(*ctc.View)
 		if into := card.GetJoined(); len(into) > 0 && h.Identity != "" { // the customer was imported

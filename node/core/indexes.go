@@ -107,6 +107,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) error {
 	if err != nil {
 		return err
 	}
+	a.ListsOpen = func(contact id.ID) bool { return c.List.HasOpen(contact, shards()) }
 
 	logger := cmp.Or(a.Logger, slog.New(slog.DiscardHandler))
 	a.Queries = append(a.Queries, index.Stream.Handler(func(ctx context.Context, q *stm.Query) (*stm.Answer, error) {

@@ -57,6 +57,16 @@ type Backend interface {
 	Files() actors.Files
 }
 
+// ListsOpen reports whether the backend has an open conversation of a contact in memory. False proves nothing, because not every
+// backend has a list of conversations, and a list may be behind.
+func ListsOpen(b Backend, contact id.ID) bool {
+	if r, ok := b.(Recording); ok {
+		b = r.Backend
+	}
+	lister, ok := b.(interface{ ListsOpen(id.ID) bool })
+	return ok && lister.ListsOpen(contact)
+}
+
 // Await sends a command and waits for its answer. If ctx ends first, the answer has its error.
 func Await(ctx context.Context, b Backend, a actors.Ask) actors.Answer {
 	recordEntity(ctx, a.Target, nil)
