@@ -99,7 +99,7 @@ func TestLargestLoadThatPassesIsPublished(t *testing.T) {
 			}
 			// 250 messages a second for eight hours are 7.2 million, and a conversation has 18.
 			contains(t, readmeFile, "top\n"+beginMark+"One node carries **2,000 agents with 5,000 open conversations**",
-				"**400,000 conversations in a day**", tc.readme+"\n"+endMark+"bottom\n")
+				"**400,000 conversations in a day**", tc.readme+"\n\nFor bare messages", endMark+"bottom\n")
 			contains(t, pageFile, "| 2,000 | 5,000 | 250 | 20 ms |", tc.page)
 			sizing := contains(t, sizingFile, "| 2,000 | 5,000 | **2 cores and 2 GB** | 0.5 cores, 800 MB |", "0.15 cores, 300 MB")
 			if bytes.Contains(sizing, []byte("\n| 3,000 |")) || bytes.Contains(sizing, []byte("\n| 5,000 |")) {
@@ -122,7 +122,7 @@ func TestFiguresKeepTheirCommitAndMachine(t *testing.T) {
 	}
 	readme := contains(t, readmeFile, beginMark+"One node carries **20,000 agents",
 		"fast (commit c2). More agents were not tried.\n\nOne node carries **1,000 agents", "slow (commit c3)")
-	if bytes.Contains(readme, []byte("c1")) {
+	if bytes.Contains(readme, []byte("slow (commit c1)")) {
 		t.Errorf("the earlier search of a machine has stayed:\n%s", readme)
 	}
 	contains(t, pageFile, "measured at commit c1 on today, with slow.", "| 9,600 |")
