@@ -115,6 +115,7 @@ func (*idleBackend) Query(_ context.Context, q actors.Query) []event.Message {
 	return []event.Message{&report.Answer{Shards: shards}}
 }
 func (*idleBackend) LocalView(id.Ref) (event.Message, error)                        { return nil, nil }
+func (*idleBackend) ListsOpen(id.ID) bool                                           { return false }
 func (*idleBackend) TakeFirstEvents(id.ID) []event.Event                            { return nil }
 func (*idleBackend) History(context.Context, actors.History) ([]event.Event, error) { return nil, nil }
 

@@ -10,7 +10,6 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
 	"parley/service/admission"
-	"parley/service/backend"
 )
 
 // admitCustomer has a visitor wait for a slot. A customer with an open conversation needs none. Errors: busy.
@@ -33,7 +32,7 @@ func (s *Server) admitCustomer(h *protocol.Hello) (admission.Slot, *protocol.Err
 // overloaded. A node without a replica of the contact has to believe the client's cursors, and is unsure if there are none.
 func (s *Server) returns(h *protocol.Hello) (returns, unsure bool) {
 	returns = s.Auth.ClaimsAny(h, func(customer id.ID) bool {
-		if backend.ListsOpen(s.Env.Backend, customer) {
+		if len(h.Resume) > 0 && s.Env.Backend.ListsOpen(customer) { // thousands return after a failure
 			return true
 		}
 		view, err := s.Env.Backend.LocalView(id.Ref{Kind: id.Contact, ID: customer})

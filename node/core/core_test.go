@@ -9,7 +9,6 @@ import (
 	"parley/engine/msg/conv"
 	"parley/gateway/gatewaytest"
 	"parley/index/list"
-	"parley/service/backend"
 )
 
 func TestTheListKnowsWhoHasAnOpenConversation(t *testing.T) {
@@ -22,7 +21,7 @@ func TestTheListKnowsWhoHasAnOpenConversation(t *testing.T) {
 		n.Feed.CatchUp(t.Context(), list.Name)
 		synctest.Wait()
 		for contact, want := range map[id.ID]bool{talking: true, former: false, visitor: false} {
-			if got := backend.ListsOpen(backend.Recording{Backend: n}, contact); got != want {
+			if got := n.ListsOpen(contact); got != want {
 				t.Errorf("ListsOpen(%s) = %v, want %v", contact, got, want)
 			}
 		}

@@ -21,6 +21,8 @@ type Backend interface {
 	View(ctx context.Context, ref id.Ref) (event.Message, error)
 	// LocalView is like View, but reads this node's replica, which may be behind, and involves no actor. It fails without a replica.
 	LocalView(ref id.Ref) (event.Message, error)
+	// ListsOpen reports whether this node has an open conversation of a contact in memory. Its list may be behind.
+	ListsOpen(contact id.ID) bool
 	// Mark stores how far a participant has received and read (v.By, in both numberings) and sends it to all followers of the
 	// conversation, like Volatile.
 	Mark(conv id.ID, v actors.Volatile)
@@ -55,16 +57,6 @@ type Backend interface {
 	Derive(purpose string, value []byte) id.ID
 	// Files stores attachments.
 	Files() actors.Files
-}
-
-// ListsOpen reports whether the backend has an open conversation of a contact in memory. False proves nothing, because not every
-// backend has a list of conversations, and a list may be behind.
-func ListsOpen(b Backend, contact id.ID) bool {
-	if r, ok := b.(Recording); ok {
-		b = r.Backend
-	}
-	lister, ok := b.(interface{ ListsOpen(id.ID) bool })
-	return ok && lister.ListsOpen(contact)
 }
 
 // Await sends a command and waits for its answer. If ctx ends first, the answer has its error.
