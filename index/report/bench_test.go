@@ -41,6 +41,7 @@ func BenchmarkLargeCentre(b *testing.B) {
 		if filled == 0 {
 			m.fill(b, x, shard, day(), days)
 		}
+		must(b, x.Apply(shard, 1, nil))
 	}
 	query := func(by report.By, metric string) *report.Query {
 		return &report.Query{
@@ -127,7 +128,7 @@ func (m *madeCentre) day() [][]report.Recounted {
 	return parts
 }
 
-// fill writes the conversations and the agents of a shard. The cursor stays 0 until the end.
+// fill writes the conversations and the agents of a shard. It leaves the cursor at 0.
 // Each day has another part, so that the store cannot compress repetitions.
 func (m *madeCentre) fill(b *testing.B, x *reportindex.Index, shard uint16, parts [][]report.Recounted, days int) {
 	shards := len(parts)
@@ -144,5 +145,4 @@ func (m *madeCentre) fill(b *testing.B, x *reportindex.Index, shard uint16, part
 		shifts.Entity = id.Ref{Kind: id.Agent, ID: madeID(madeAgent, n)}
 		must(b, x.Apply(shard, 0, []feed.Change{shifts}))
 	}
-	must(b, x.Apply(shard, 1, nil))
 }
