@@ -1,7 +1,9 @@
 package report
 
 import (
+	"bytes"
 	"encoding/binary"
+	"math"
 	"slices"
 )
 
@@ -36,19 +38,61 @@ func (b *batch) resize(n int) {
 	b.hits = slices.Grow(b.hits[:0], n)[:n]
 }
 
-// keep removes the facts whose code in a column is dropped, unless their list may have other codes.
+// maxSearched is the number of codes up to which searching a column for each is faster than looking up each row.
+const maxSearched = 4
+
+// keep removes the facts whose code in a column is dropped by complete verdicts.
 // It pays if few remain, as on the dashboard of one queue or one team.
-func (b *batch) keep(col int, v verdicts, withLists bool) {
-	rows := b.rows[:0]
-	b.read(col, b.codes)
-	if withLists {
-		b.read(colList, b.values)
+func (b *batch) keep(col int, v *verdicts) {
+	c, rows := b.block.column(col), b.rows[:0]
+	if v.passing <= maxSearched && c.width == 1 {
+		for _, code := range v.firstPassing[:v.passing] {
+			rows = b.appendRowsWith(rows, c, code)
+		}
+		slices.Sort(rows)
+		b.keepRows(rows)
+		return
 	}
+	b.read(col, b.codes)
+	byCode := v.byCode
 	for n, code := range b.codes {
-		if v[code] != dropped || withLists && b.values[n] != 0 {
+		if byCode[code] != dropped {
 			rows = append(rows, int32(b.first+n))
 		}
 	}
+	b.keepRows(rows)
+}
+
+// appendRowsWith appends the rows that have a code in a column of single bytes.
+func (b *batch) appendRowsWith(rows []int32, c *column, code int64) []int32 {
+	if code < c.base || code > c.base+math.MaxUint8 {
+		return rows
+	}
+	data := c.data[:b.first+len(b.cells)]
+	for row := b.first; ; row++ {
+		skipped := bytes.IndexByte(data[row:], byte(code-c.base))
+		if skipped < 0 {
+			return rows
+		}
+		row += skipped
+		rows = append(rows, int32(row))
+	}
+}
+
+// keepWithLists is keep for facts that also pass by a code in their list.
+func (b *batch) keepWithLists(col int, v *verdicts) {
+	b.read(col, b.codes)
+	b.read(colList, b.values)
+	rows, byCode := b.rows[:0], v.byCode
+	for n, code := range b.codes {
+		if byCode[code] != dropped || b.values[n] != 0 && v.passAny(b.list(n)) {
+			rows = append(rows, int32(b.first+n))
+		}
+	}
+	b.keepRows(rows)
+}
+
+func (b *batch) keepRows(rows []int32) {
 	b.rows, b.isSparse = rows, true
 	b.resize(len(rows))
 }
@@ -73,22 +117,30 @@ func (b *batch) hasSeveralAgents() bool {
 func (b *batch) lowestValue() int64 { return b.block.columns[colValue].base }
 
 // join adds the verdicts on the codes of a column to the cells.
-func (b *batch) join(col int, v verdicts) {
-	if v == nil || len(b.cells) == 0 {
+func (b *batch) join(col int, v *verdicts) {
+	if !b.isSparse {
+		v.decideAll()
+	}
+	if v.isPlain() || len(b.cells) == 0 {
 		return
 	}
 	b.isPlain = false
-	c, cells := b.block.column(col), b.cells
-	if c.width == 1 && !b.isSparse {
-		v = v[c.base:]
-		for n, code := range c.data[b.first:][:len(cells)] {
-			cells[n] |= v[code]
+	c, cells, byCode := b.block.column(col), b.cells, v.byCode
+	switch {
+	case b.isSparse:
+		for n, row := range b.rows {
+			cells[n] |= v.on(c.at(int(row)))
 		}
-		return
-	}
-	b.read(col, b.codes)
-	for n, code := range b.codes[:len(cells)] {
-		cells[n] |= v[code]
+	case c.width == 1:
+		byCode = byCode[c.base:]
+		for n, code := range c.data[b.first:][:len(cells)] {
+			cells[n] |= byCode[code]
+		}
+	default:
+		b.read(col, b.codes)
+		for n, code := range b.codes[:len(cells)] {
+			cells[n] |= byCode[code]
+		}
 	}
 }
 
@@ -127,21 +179,10 @@ func (b *batch) read(col int, values []int64) {
 	}
 }
 
-// hitAll sets all hits to 0 or 1.
-func (b *batch) hitAll(hit uint8) {
-	if len(b.hits) == 0 {
-		return
-	}
-	b.hits[0] = hit
-	for done := 1; done < len(b.hits); done *= 2 {
-		copy(b.hits[done:], b.hits[:done])
-	}
-}
-
 // hitFrom sets the hits to the facts whose value is not below a limit.
 func (b *batch) hitFrom(lowest int64) {
 	if b.lowestValue() >= lowest {
-		b.hitAll(1)
+		fill(b.hits, 1)
 		return
 	}
 	c, hits := b.block.column(colValue), b.hits

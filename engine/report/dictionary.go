@@ -2,7 +2,10 @@ package report
 
 import (
 	"encoding/binary"
+	"maps"
 	"strings"
+
+	"parley/engine/id"
 )
 
 // The dimensions of a Dictionary.
@@ -11,25 +14,66 @@ const (
 	dimAgent
 	dimClass // a Measurement with only the fields of classOf
 	dimTag
-	dimensions
+
+	// Dimensions is their number.
+	Dimensions
 )
 
 // Dictionary has the values of each dimension by their codes. The code 0 is the empty value.
 // It grows with the configuration of a centre and the topics that imports name, and not with its conversations.
-type Dictionary [dimensions][]string
+type Dictionary struct {
+	Values [Dimensions][]string
+
+	// agents has the codes of the first agents by their ids. Copies of the Dictionary share it, so it is never changed.
+	agents        map[id.ID]int64
+	indexedAgents int // the number of codes that agents covers
+}
+
+// maxUnindexedAgents is the number of new agents for which Dictionary.agents is replaced.
+const maxUnindexedAgents = 64
+
+// agentCodes returns the codes of those agents in a set who have one.
+func (d *Dictionary) agentCodes(set map[id.ID]bool) []int64 {
+	codes := make([]int64, 0, len(set))
+	for agent := range set {
+		code, known := d.agents[agent]
+		if known {
+			codes = append(codes, code)
+		}
+	}
+	for code := d.indexedAgents; code < len(d.Values[dimAgent]); code++ {
+		if set[d.agent(int64(code))] {
+			codes = append(codes, int64(code))
+		}
+	}
+	return codes
+}
+
+func (d *Dictionary) agent(code int64) id.ID { return id.FromBytes([]byte(d.Values[dimAgent][code])) }
+
+// indexAgents makes the map of agents cover all codes.
+func (d *Dictionary) indexAgents() {
+	all := len(d.Values[dimAgent])
+	agents := make(map[id.ID]int64, all)
+	maps.Copy(agents, d.agents)
+	for code := int64(d.indexedAgents); code < int64(all); code++ {
+		agents[d.agent(code)] = code
+	}
+	d.agents, d.indexedAgents = agents, all
+}
 
 // Encoder gives codes to values. It only appends, so a copy of its Dictionary stays valid.
 type Encoder struct {
-	Dictionary Dictionary
-	codes      [dimensions]map[string]int64
+	Dictionary
+	codes [Dimensions]map[string]int64
 	// texts has the bytes of the values. A query reads all of a dimension, which takes a cache miss for each if they lie apart.
-	texts [dimensions]strings.Builder
+	texts [Dimensions]strings.Builder
 }
 
 // NewEncoder returns an Encoder that knows only the empty values.
 func NewEncoder() *Encoder {
 	e := &Encoder{}
-	for dim := range dimensions {
+	for dim := range Dimensions {
 		e.codes[dim] = map[string]int64{}
 		e.Code(dim, nil)
 	}
@@ -40,11 +84,14 @@ func NewEncoder() *Encoder {
 func (e *Encoder) Code(dim int, value []byte) int64 {
 	code, known := e.codes[dim][string(value)]
 	if !known {
-		code = int64(len(e.Dictionary[dim]))
+		code = int64(len(e.Values[dim]))
 		text := &e.texts[dim]
 		text.Write(value)
-		e.Dictionary[dim] = append(e.Dictionary[dim], text.String()[text.Len()-len(value):])
-		e.codes[dim][e.Dictionary[dim][code]] = code
+		e.Values[dim] = append(e.Values[dim], text.String()[text.Len()-len(value):])
+		e.codes[dim][e.Values[dim][code]] = code
+		if len(e.Values[dimAgent])-e.indexedAgents >= maxUnindexedAgents {
+			e.indexAgents()
+		}
 	}
 	return code
 }

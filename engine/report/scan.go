@@ -29,9 +29,9 @@ const minBuffered, bufferedPerCell = 1 << 14, 48
 type Scanner struct {
 	table      *Table
 	selector   *selector
-	thresholds []queueThresholds // by the code of the queue
+	thresholds []queueThresholds // by the code of the queue; zero until they are needed
 	candidates candidates
-	batch      batch
+	batch      *batch
 
 	// The cells have facts of one interval.
 	// A cell is at its verdict plus one, so dropped facts need no branch.
@@ -58,15 +58,23 @@ type cell struct {
 	interval int    // of the rows
 }
 
+// Buffers is the memory of a Scanner that depends on the size of the centre and of the blocks.
+// Scanners can use it one after the other. The zero value is ready to use.
+type Buffers struct {
+	batch                                  batch
+	seen, queues, classes, agents, members []int32
+	thresholds                             []queueThresholds
+}
+
 // NewScanner returns a Scanner for blocks whose codes are all in the dictionary.
-func (t *Table) NewScanner(d *Dictionary) *Scanner {
-	s := &Scanner{table: t, selector: newSelector(t, d), candidates: candidates{query: t.query}}
-	for code := 0; t.metric.within && code < len(d[dimQueue]); code++ {
-		thresholds := queueThresholds{present: t.query.Within}
-		if t.query.Within <= 0 {
-			thresholds = t.thresholds.of(s.selector.queueOf(int64(code)))
-		}
-		s.thresholds = append(s.thresholds, thresholds)
+func (t *Table) NewScanner(d *Dictionary, buffers *Buffers) *Scanner {
+	s := &Scanner{
+		table: t, selector: newSelector(t, d, buffers), batch: &buffers.batch,
+		candidates: candidates{query: t.query},
+	}
+	if t.metric.within {
+		buffers.thresholds = append(buffers.thresholds[:0], make([]queueThresholds, len(d.Values[dimQueue]))...)
+		s.thresholds = buffers.thresholds
 	}
 	return s
 }
@@ -113,8 +121,8 @@ func (s *Scanner) scanBlock(b *Block, kind Kind) {
 		before := b.search(q.Bounds[n+1])
 		if q.By != By_HOUR || q.wants(hourKey(q.Hours[n])) {
 			s.batch.reset(b, kind, from, before)
-			s.selector.decide(&s.batch)
-			s.count(&s.batch)
+			s.selector.decide(s.batch)
+			s.count(s.batch)
 		}
 		from = before
 	}
@@ -140,7 +148,7 @@ func (s *Scanner) count(b *batch) {
 	if metric.isCounted(b.kind) {
 		b.hitFrom(metric.good)
 	} else {
-		b.hitAll(0)
+		fill(b.hits, 0)
 	}
 	hasValues := s.table.hasValues()
 	if hasValues || metric.within {
@@ -202,6 +210,9 @@ func (s *Scanner) checkThresholds(b *batch) {
 	queues, values, hits := b.codes[:len(b.cells)], b.values[:len(b.cells)], b.hits[:len(b.cells)]
 	for n, cell := range b.cells {
 		thresholds := &s.thresholds[queues[n]]
+		if thresholds.present == 0 {
+			*thresholds = s.thresholdsOf(queues[n])
+		}
 		threshold := thresholds.present
 		if len(thresholds.past) > 0 {
 			threshold = thresholds.at(max(b.at(colAt, n), b.at(colExtra, n)))
@@ -212,6 +223,14 @@ func (s *Scanner) checkThresholds(b *batch) {
 		}
 		hits[n] &= oneIf(values[n] <= threshold)
 	}
+}
+
+func (s *Scanner) thresholdsOf(queue int64) queueThresholds {
+	t := s.table
+	if t.query.Within > 0 {
+		return queueThresholds{present: t.query.Within}
+	}
+	return t.thresholds.of(s.selector.queueOf(queue))
 }
 
 func (s *Scanner) collectValues(b *batch) {

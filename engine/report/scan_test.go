@@ -64,7 +64,7 @@ func TestScannerCountsAsTheTable(t *testing.T) {
 			ExtraBits: report.MaxExtraBits, Packed: true,
 		}
 		got, want := report.NewTable(q, scope), report.NewTable(q, scope)
-		scanner := got.NewScanner(dictionary)
+		scanner := got.NewScanner(dictionary, &report.Buffers{})
 		if err := scanner.Scan(shard); err != nil {
 			t.Fatal(err)
 		}
@@ -82,7 +82,7 @@ func TestScannerReturnsTheErrorOfAColumn(t *testing.T) {
 	shard, dictionary := encode(handlingTimes(100))
 	shard.fail = report.ErrBlock
 	q := &report.Query{Metric: "handling", By: report.By_AGENT, Bounds: []int64{10, 50, 90}}
-	scanner := report.NewTable(q, report.Scope{Config: &centre.Config{}}).NewScanner(dictionary)
+	scanner := report.NewTable(q, report.Scope{Config: &centre.Config{}}).NewScanner(dictionary, &report.Buffers{})
 	if err := scanner.Scan(shard); err != shard.fail {
 		t.Fatalf("the error is %v", err)
 	}

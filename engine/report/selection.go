@@ -7,61 +7,6 @@ import (
 	"parley/engine/id"
 )
 
-// A verdict on a fact is the number of its cell, or dropped. Each column that a query looks at has one, and they
-// are joined by a bitwise or. Only one column groups; the others say plainCell or dropped.
-const (
-	dropped   = -1
-	plainCell = 0 // has the empty key
-)
-
-// verdicts has one for each code of a dimension. It is nil if all are plainCell.
-type verdicts []int32
-
-func verdictsOn(values []string, decide func(code int64) int32) verdicts {
-	all, isPlain := make(verdicts, len(values)), true
-	for code := range all {
-		all[code] = decide(int64(code))
-		isPlain = isPlain && all[code] == plainCell
-	}
-	if isPlain {
-		return nil
-	}
-	return all
-}
-
-func (v verdicts) on(code int64) int32 {
-	if v == nil {
-		return plainCell
-	}
-	return v[code]
-}
-
-// passAny reports whether one of some codes passes.
-func (v verdicts) passAny(codes varints) bool {
-	for len(codes) > 0 {
-		if v.on(int64(codes.next())) != dropped {
-			return true
-		}
-	}
-	return false
-}
-
-// passFew reports whether at most one code in eight passes.
-func (v verdicts) passFew() bool {
-	passing := 0
-	for _, verdict := range v {
-		passing += int(oneIf(verdict != dropped))
-	}
-	return v != nil && passing*8 <= len(v)
-}
-
-func passIf(condition bool) int32 {
-	if condition {
-		return plainCell
-	}
-	return dropped
-}
-
 // selector applies the filters and the grouping of a query to blocks.
 type selector struct {
 	table      *Table
@@ -70,41 +15,57 @@ type selector struct {
 	queues, seen, classes verdicts
 	agents, members       verdicts // in queues that the viewer sees, and in others
 	tags                  tagVerdicts
-	fewQueues, fewAgents  bool
 
 	keys       [][]string // of the rows for which each cell counts
 	cellByKeys map[string]int32
 	unions     map[[2]int32]int32
 }
 
-func newSelector(t *Table, d *Dictionary) *selector {
+func newSelector(t *Table, d *Dictionary, buffers *Buffers) *selector {
 	q := t.query
 	s := &selector{table: t, dictionary: d, cellByKeys: map[string]int32{}, unions: map[[2]int32]int32{}}
 	s.internCell("", []string{""}) // plainCell
+	queues := len(d.Values[dimQueue])
 	if t.scope.Sees != nil {
-		s.seen = verdictsOn(d[dimQueue], func(code int64) int32 { return passIf(t.scope.Sees(s.queueOf(code))) })
+		s.seen = newVerdicts(&buffers.seen, queues, s.decideSeen)
 	}
-	s.queues = verdictsOn(d[dimQueue], s.decideQueue)
-	byClass := slices.Contains([]By{By_TOPIC, By_STYLE, By_INBOX, By_CHANNEL, By_PRIORITY, By_POLICY}, q.By)
-	if byClass || t.metric.policy || len(q.Inbox) > 0 {
-		s.classes = verdictsOn(d[dimClass], func(code int64) int32 { return s.decideClass(code, byClass) })
+	s.queues = newVerdicts(&buffers.queues, queues, s.decideQueue)
+	if q.byClass() || t.metric.policy || len(q.Inbox) > 0 {
+		s.classes = newVerdicts(&buffers.classes, len(d.Values[dimClass]), s.decideClass)
 	}
 	if q.ofAgents() {
-		s.agents = verdictsOn(d[dimAgent], func(code int64) int32 { return s.decideAgent(true, code) })
+		s.selectAgents(buffers)
 	}
-	if q.ofAgents() && s.seen != nil {
-		s.members = verdictsOn(d[dimAgent], func(code int64) int32 {
-			if s.agents.on(code) == dropped {
-				return dropped
-			}
-			return s.decideAgent(false, code)
-		})
+	if !s.agents.passFew() || len(q.Queue) > 0 {
+		s.queues.decideAll() // shows whether few pass
 	}
-	s.fewQueues, s.fewAgents = s.queues.passFew(), s.agents.passFew()
 	if q.needsTags() {
 		s.tags = newTagVerdicts(q, d, s.decideTags)
 	}
 	return s
+}
+
+// selectAgents sets the verdicts of a query about agents.
+func (s *selector) selectAgents(buffers *Buffers) {
+	q, agents := s.table.query, len(s.dictionary.Values[dimAgent])
+	s.agents = newVerdicts(&buffers.agents, agents, func(code int64) int32 { return s.decideAgent(true, code) })
+	s.members = newVerdicts(&buffers.members, agents, func(code int64) int32 { return s.decideAgent(false, code) })
+	switch {
+	case len(q.Agent) > 0:
+		s.agents.decideOnly(s.dictionary.agentCodes(map[id.ID]bool{id.FromBytes(q.Agent): true}))
+	case len(q.Team) > 0:
+		s.agents.decideOnly(s.dictionary.agentCodes(s.table.members))
+	case q.Key != nil || len(q.Keys) > 0:
+		s.agents.decideAll() // shows whether few pass
+	}
+	if !s.agents.passFew() {
+		s.seen.decideAll() // shows whether the viewer sees all queues
+	}
+}
+
+// byClass reports whether the query groups by a field of classOf.
+func (x *Query) byClass() bool {
+	return slices.Contains([]By{By_TOPIC, By_STYLE, By_INBOX, By_CHANNEL, By_PRIORITY, By_POLICY}, x.By)
 }
 
 // cellOf returns the cell for the rows with some keys, or dropped if the query wants none of them.
@@ -127,12 +88,14 @@ func (s *selector) internCell(name string, keys []string) int32 {
 }
 
 func (s *selector) queueOf(code int64) id.ID {
-	queue := id.FromBytes([]byte(s.dictionary[dimQueue][code]))
+	queue := id.FromBytes([]byte(s.dictionary.Values[dimQueue][code]))
 	if s.table.metric.inQueueOfInbox {
 		return s.table.queueOfInbox(queue)
 	}
 	return queue
 }
+
+func (s *selector) decideSeen(code int64) int32 { return passIf(s.table.scope.Sees(s.queueOf(code))) }
 
 func (s *selector) decideQueue(code int64) int32 {
 	q, queue := s.table.query, s.queueOf(code)
@@ -145,13 +108,13 @@ func (s *selector) decideQueue(code int64) int32 {
 	return plainCell
 }
 
-func (s *selector) decideClass(code int64, groups bool) int32 {
+func (s *selector) decideClass(code int64) int32 {
 	class := &Measurement{}
-	_ = class.UnmarshalVT([]byte(s.dictionary[dimClass][code])) // written by classOf
+	_ = class.UnmarshalVT([]byte(s.dictionary.Values[dimClass][code])) // written by classOf
 	switch {
 	case !s.table.includesClass(class):
 		return dropped
-	case groups:
+	case s.table.query.byClass():
 		return s.cellOf(s.table.group(class))
 	}
 	return plainCell
@@ -159,7 +122,7 @@ func (s *selector) decideClass(code int64, groups bool) int32 {
 
 // decideAgent decides on the agent for whom a fact counts, in a queue that the viewer sees or not.
 func (s *selector) decideAgent(seen bool, code int64) int32 {
-	t, agent := s.table, id.FromBytes([]byte(s.dictionary[dimAgent][code]))
+	t, agent := s.table, s.dictionary.agent(code)
 	switch {
 	case !t.countsFor(agent, seen):
 		return dropped
@@ -202,13 +165,15 @@ func (s *selector) decideTags(tags Tags) int32 {
 func (s *selector) decide(b *batch) {
 	q := s.table.query
 	switch {
-	case s.fewQueues:
-		b.keep(colQueue, s.queues, false)
-	case s.fewAgents:
-		b.keep(colAgent, s.agents, b.hasSeveralAgents())
+	case s.queues.passFew():
+		b.keep(colQueue, &s.queues)
+	case s.agents.passFew() && b.hasSeveralAgents():
+		b.keepWithLists(colAgent, &s.agents)
+	case s.agents.passFew():
+		b.keep(colAgent, &s.agents)
 	}
-	b.join(colQueue, s.queues)
-	b.join(colClass, s.classes)
+	b.join(colQueue, &s.queues)
+	b.join(colClass, &s.classes)
 	switch {
 	case b.kind == Kind_ABANDONED && b.lowestValue() < q.Short:
 		b.refine(func(n int) int32 { return passIf(b.at(colValue, n) >= q.Short) })
@@ -231,15 +196,15 @@ func (s *selector) decide(b *batch) {
 // joinAgents is batch.join for the agents, of whom a fact can have several.
 func (s *selector) joinAgents(b *batch) {
 	hasSeveral := b.hasSeveralAgents()
-	if s.seen == nil && !hasSeveral {
-		b.join(colAgent, s.agents)
+	if s.seen.isPlain() && !hasSeveral {
+		b.join(colAgent, &s.agents)
 		return
 	}
 	b.read(colAgent, b.codes)
 	b.refine(func(n int) int32 {
-		v := s.agents
-		if s.seen != nil && s.seen[b.at(colQueue, n)] == dropped {
-			v = s.members
+		v := &s.agents
+		if !s.seen.isPlain() && s.seen.on(b.at(colQueue, n)) == dropped {
+			v = &s.members
 		}
 		cell := v.on(b.codes[n])
 		if hasSeveral {

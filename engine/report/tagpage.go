@@ -40,7 +40,7 @@ func (t storedTag) text(d *Dictionary) string {
 	if code == 0 {
 		return string(rest.nextBytes())
 	}
-	return d[dimTag][code]
+	return d.Values[dimTag][code]
 }
 
 // SetTags returns a page with new tags for some of its conversations, which are given by their ordinals.

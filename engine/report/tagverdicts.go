@@ -39,7 +39,7 @@ type seenTag struct {
 func newTagVerdicts(q *Query, d *Dictionary, decide func(Tags) int32) tagVerdicts {
 	v := tagVerdicts{
 		query: q, dictionary: d, decide: decide,
-		setOf: map[string]int32{}, byCode: make([]*seenTag, len(d[dimTag])), byText: map[string]*seenTag{},
+		setOf: map[string]int32{}, byCode: make([]*seenTag, len(d.Values[dimTag])), byText: map[string]*seenTag{},
 	}
 	v.intern(nil)
 	return v

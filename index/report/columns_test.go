@@ -26,7 +26,7 @@ var rush = firstDay.Add(-time.Hour)
 // an import has them, and their ratings, labels and erasures come after their blocks were sealed.
 func TestAnyQueryIsThatOfTheRecount(t *testing.T) {
 	const conversations, contacts, shards = 5000, 300, 2
-	m := newMadeCentre(seedtest.First(), 8, 40)
+	m := newMadeCentre(seedtest.First(), 8, 96)
 	var logs []*madeLog
 	var all []report.Recounted
 	for n := range conversations {

@@ -11,7 +11,7 @@ import (
 // dictionary has the codes of all shards. Only the feed's goroutine changes it.
 type dictionary struct {
 	*report.Encoder
-	stored [len(report.Dictionary{})]int // the number of values of each dimension in the store
+	stored [report.Dimensions]int // the number of values of each dimension in the store
 
 	// published has all codes of the store. A query loads it after it has taken its view of the store.
 	published atomic.Pointer[report.Dictionary]
@@ -34,7 +34,7 @@ func (d *dictionary) read(s *store.Sharded) error {
 
 // put adds the new values to a batch that may use their codes.
 func (d *dictionary) put(b *store.Batch) {
-	for dim, values := range d.Dictionary {
+	for dim, values := range d.Values {
 		for code := d.stored[dim]; code < len(values); code++ {
 			key := store.Key(keyDictionary, 0, byte(dim))
 			b.Set(binary.BigEndian.AppendUint32(key, uint32(code)), []byte(values[code]))
@@ -45,7 +45,7 @@ func (d *dictionary) put(b *store.Batch) {
 
 // committed notes that the store has all values.
 func (d *dictionary) committed() {
-	for dim, values := range d.Dictionary {
+	for dim, values := range d.Values {
 		d.stored[dim] = len(values)
 	}
 }

@@ -5,12 +5,15 @@ import (
 	"errors"
 	"iter"
 	"slices"
+	"sync"
 
 	"parley/engine/id"
 	"parley/engine/report"
 	"parley/index/store"
 	"parley/internal/zone"
 )
+
+var scanBuffers = sync.Pool{New: func() any { return &report.Buffers{} }}
 
 // Report counts the measurements of the query's shards, and returns those that this index contains completely. The metric must be known.
 // It stops counting when the report has too many rows. Errors: those of the store and of ctx. A closed index contains nothing.
@@ -39,7 +42,9 @@ func (x *Index) report(q *report.Query, held *store.Query, a *report.Answer) (er
 		return err
 	}
 	defer func() { err = errors.Join(err, view.Close()) }()
-	scanner := table.NewScanner(x.dictionary.published.Load())
+	buffers := scanBuffers.Get().(*report.Buffers)
+	defer scanBuffers.Put(buffers)
+	scanner := table.NewScanner(x.dictionary.published.Load(), buffers)
 	shard := newShardView(view)
 	for _, n := range shards {
 		shard.shard = uint16(n)
