@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math"
 	"math/bits"
+	"slices"
 	"sort"
 )
 
@@ -87,26 +88,43 @@ var ErrBlock = errors.New("report: malformed block")
 // EncodeBlock returns the block of sorted facts in parts, so that a query can read only the columns that it needs.
 // A column is nil if it will never be loaded.
 func EncodeBlock(facts []Fact) (head []byte, columns [Columns][]byte) {
-	head = binary.AppendUvarint(make([]byte, 0, 64), uint64(len(facts)))
-	if len(facts) == 0 {
-		return head, columns
-	}
-	head = binary.AppendUvarint(head, uint64(facts[len(facts)-1].At()))
-	values := make([]int64, len(facts))
-	for col := range columns {
-		lists := takeColumn(values, facts, col)
-		c := layoutOf(values)
-		head = append(binary.AppendUvarint(head, uint64(c.base)), byte(c.width))
-		if !c.hasData(col) {
-			continue
+	var buffer [smallBlock]int64
+	values := slices.Grow(buffer[:0], len(facts))[:len(facts)]
+	head, layouts := appendHead(make([]byte, 0, 64), facts, values)
+	for col, c := range layouts {
+		if c.hasData(col) {
+			columns[col] = append(appendColumn(nil, facts, col, c, values), zeros[:]...)
 		}
-		data := make([]byte, len(values)*c.width, len(values)*c.width+len(lists)+padding)
-		for row, value := range values {
-			binary.LittleEndian.PutUint64(data[row*c.width:][:padding], uint64(value-c.base))
-		}
-		columns[col] = append(append(data, lists...), zeros[:]...)
 	}
 	return head, columns
+}
+
+// smallBlock is the number of facts up to which the encoding needs no memory besides its result.
+const smallBlock = 64
+
+// appendHead appends the head of a block, and returns the layout of each column. It overwrites the values.
+func appendHead(data []byte, facts []Fact, values []int64) (_ []byte, layouts [Columns]column) {
+	data = binary.AppendUvarint(data, uint64(len(facts)))
+	if len(facts) == 0 {
+		return data, layouts
+	}
+	data = binary.AppendUvarint(data, uint64(facts[len(facts)-1].At()))
+	for col := range layouts {
+		takeColumn(values, facts, col)
+		layouts[col] = layoutOf(values)
+		data = append(binary.AppendUvarint(data, uint64(layouts[col].base)), byte(layouts[col].width))
+	}
+	return data, layouts
+}
+
+// appendColumn appends a column without its padding. It overwrites the values.
+func appendColumn(data []byte, facts []Fact, col int, layout column, values []int64) []byte {
+	lists := takeColumn(values, facts, col)
+	data = slices.Grow(data, len(values)*layout.width+len(lists)+padding)
+	for _, value := range values {
+		data = binary.LittleEndian.AppendUint64(data, uint64(value-layout.base))[:len(data)+layout.width]
+	}
+	return append(data, lists...)
 }
 
 // takeColumn sets the values to those of a column. For colList it returns the lists.
@@ -139,11 +157,12 @@ func layoutOf(values []int64) column {
 
 // AppendBlock appends the block of sorted facts in one piece: the head, and then the columns.
 func AppendBlock(data []byte, facts []Fact) []byte {
-	head, columns := EncodeBlock(facts)
-	data = append(data, head...)
-	for _, c := range columns {
-		if c != nil {
-			data = append(data, c[:len(c)-padding]...)
+	var buffer [smallBlock]int64
+	values := slices.Grow(buffer[:0], len(facts))[:len(facts)]
+	data, layouts := appendHead(data, facts, values)
+	for col, c := range layouts {
+		if c.hasData(col) {
+			data = appendColumn(data, facts, col, c, values)
 		}
 	}
 	return append(data, zeros[:]...)
@@ -215,11 +234,11 @@ func (b *Block) loadColumn(col int) {
 // Len returns the number of facts.
 func (b *Block) Len() int { return b.rows }
 
-// Facts returns a copy of all facts.
-func (b *Block) Facts() []Fact {
-	facts := make([]Fact, b.rows)
-	for row := range facts {
-		facts[row] = b.fact(row)
+// AppendFacts appends a copy of all facts.
+func (b *Block) AppendFacts(facts []Fact) []Fact {
+	facts = slices.Grow(facts, b.rows)
+	for row := range b.rows {
+		facts = append(facts, b.fact(row))
 	}
 	return facts
 }

@@ -1,7 +1,9 @@
 package report
 
 import (
+	"cmp"
 	"encoding/binary"
+	"maps"
 	"math"
 	"slices"
 	"time"
@@ -26,6 +28,15 @@ type day struct {
 }
 
 func dayOf(kind report.Kind, at int64) day { return day{kind, max(at, 0) / dayMS} }
+
+func dayOfKey(blockKey []byte) day {
+	return day{report.Kind(blockKey[kindKeyBytes-1]), int64(binary.BigEndian.Uint64(blockKey[kindKeyBytes:]))}
+}
+
+// compare orders days as their keys are ordered.
+func (d day) compare(other day) int {
+	return cmp.Or(cmp.Compare(d.kind, other.kind), cmp.Compare(d.n, other.n))
+}
 
 // key returns the prefix of the day's blocks.
 func (d day) key(shard uint16) []byte {
@@ -52,7 +63,7 @@ func isTail(blockKey []byte) bool { return binary.BigEndian.Uint32(blockKey[len(
 const tailHeaderBytes = 8
 
 func encodeTail(sealedUntil int64, facts []report.Fact) []byte {
-	header := binary.BigEndian.AppendUint64(make([]byte, 0, 96+24*len(facts)), uint64(sealedUntil))
+	header := binary.BigEndian.AppendUint64(make([]byte, 0, 64+20*len(facts)), uint64(sealedUntil))
 	return report.AppendBlock(header, facts)
 }
 
@@ -65,7 +76,7 @@ func decodeTail(b *report.Block, data []byte) (sealedUntil int64, err error) {
 }
 
 // putSealed writes a block. A column that it does not need any more stays, and is never read.
-func putSealed(b *store.Batch, key []byte, facts []report.Fact) {
+func putSealed(b *store.Batch, key []byte, facts []report.Fact) *sealedBlock {
 	head, columns := report.EncodeBlock(facts)
 	b.Set(key, head)
 	for col, data := range columns {
@@ -73,18 +84,33 @@ func putSealed(b *store.Batch, key []byte, facts []report.Fact) {
 			b.Set(columnKey(key, col), data)
 		}
 	}
+	return &sealedBlock{key: key, head: head}
 }
 
 // dayWriter adds facts to the blocks of a day.
 type dayWriter struct {
 	day
-	store *store.Sharded
-	shard uint16
+	store  *store.Sharded
+	shard  uint16
+	stored dayBlocks // as they are before put, and after it
 
 	tail        []report.Fact
 	sealedUntil int64
 	sealed      []*report.Block       // read when they are needed
 	changed     map[int][]report.Fact // by the index in sealed
+}
+
+// read finds the stored blocks, in the cache if that covers the day. Errors: those of the store.
+func (w *dayWriter) read(recent *recentBlocks) (err error) {
+	end := day{w.kind, w.n + 1}
+	days := recent.between(w.day, end)
+	if w.n < recent.firstDay {
+		days, err = readDays(w.store, w.shard, w.day, end)
+	}
+	if len(days) > 0 {
+		w.stored = *days[0].dayBlocks
+	}
+	return err
 }
 
 // put writes facts, of which later ones replace earlier ones. Errors: those of the store, and report.ErrBlock.
@@ -94,9 +120,7 @@ func (w *dayWriter) put(b *store.Batch, facts []report.Fact) error {
 	}
 	isLate := slices.ContainsFunc(facts, func(f report.Fact) bool { return f.At() <= w.sealedUntil })
 	if isLate || len(w.tail)+len(facts) >= tailFacts {
-		if err := w.readSealed(); err != nil {
-			return err
-		}
+		w.readSealed()
 	}
 	for _, f := range facts {
 		if f.At() > w.sealedUntil || !w.replaceSealed(f) {
@@ -112,47 +136,53 @@ func (w *dayWriter) put(b *store.Batch, facts []report.Fact) error {
 			return block.Err()
 		}
 	}
-	for n, facts := range w.changed {
-		putSealed(b, w.blockKey(w.shard, n+1), facts)
-	}
-	b.Set(w.blockKey(w.shard, 0), encodeTail(w.sealedUntil, w.tail))
+	w.putChanged(b)
+	w.stored.tail = encodeTail(w.sealedUntil, w.tail)
+	b.Set(w.blockKey(w.shard, 0), w.stored.tail)
 	return nil
 }
 
-func (w *dayWriter) readTail() error {
+func (w *dayWriter) putChanged(b *store.Batch) {
+	if len(w.changed) == 0 {
+		return
+	}
+	sealed := slices.Clone(w.stored.sealed) // queries may be reading the original
+	for _, n := range slices.Sorted(maps.Keys(w.changed)) {
+		if n == len(sealed) {
+			sealed = append(sealed, nil)
+		}
+		sealed[n] = putSealed(b, w.blockKey(w.shard, n+1), w.changed[n])
+	}
+	w.stored.sealed = sealed
+}
+
+func (w *dayWriter) readTail() (err error) {
 	w.sealedUntil = math.MinInt64
-	data, err := w.store.Get(w.blockKey(w.shard, 0))
-	if data == nil {
-		return err
+	if w.stored.tail == nil {
+		return nil
 	}
 	var tail report.Block
-	w.sealedUntil, err = decodeTail(&tail, data)
+	w.sealedUntil, err = decodeTail(&tail, w.stored.tail)
 	if err == nil {
-		w.tail = tail.Facts()
+		w.tail = tail.AppendFacts(w.tail)
 	}
 	return err
 }
 
-func (w *dayWriter) readSealed() error {
+func (w *dayWriter) readSealed() {
 	w.changed = map[int][]report.Fact{}
-	if w.sealedUntil == math.MinInt64 {
-		return nil
-	}
-	for e, err := range w.store.Range(w.blockKey(w.shard, 1), w.blockKey(w.shard, math.MaxInt32)) {
-		if err != nil {
-			return err
-		}
-		block, key := &report.Block{}, slices.Clone(e.Key)
-		block.ReadHead(e.Value, func(col int) ([]byte, error) { return w.store.Get(columnKey(key, col)) })
+	for _, stored := range w.stored.sealed {
+		block := &report.Block{}
+		block.ReadHead(stored.head, func(col int) ([]byte, error) { return stored.column(col, w.store.Get) })
 		w.sealed = append(w.sealed, block)
 	}
-	return nil
 }
 
 // change returns the facts of a sealed block, which will be written again.
 func (w *dayWriter) change(n int) []report.Fact {
 	if w.changed[n] == nil {
-		w.changed[n] = w.sealed[n].Facts()
+		room := make([]report.Fact, 0, w.sealed[n].Len()+len(w.tail)) // seal appends the tail
+		w.changed[n] = w.sealed[n].AppendFacts(room)
 	}
 	return w.changed[n]
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync/atomic"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -14,6 +15,7 @@ import (
 	"parley/cluster/feed"
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/engine/report"
 	"parley/index/store"
 )
 
@@ -72,6 +74,10 @@ type Index struct {
 	store      *store.Sharded
 	dictionary dictionary
 	purger     *store.Purger
+
+	// recent has the cache of each shard. It is nil while blocks of the shard are written, and after an error.
+	recent [id.MaxShards]atomic.Pointer[recentBlocks]
+	tail   [2 * tailFacts]report.Fact // memory for the feed's goroutine
 }
 
 var _ feed.Index = (*Index)(nil)
@@ -159,6 +165,7 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 // Drop implements feed.Index.
 func (x *Index) Drop(shard uint16) error {
 	defer x.purger.Schedule()
+	x.recent[shard].Store(nil)
 	b := x.store.Batch()
 	x.eraseShard(b, shard)
 	return x.store.CommitDrop(b, shard, keyColumn)

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"iter"
@@ -37,7 +38,7 @@ func (x *Index) report(q *report.Query, held *store.Query, a *report.Answer) (er
 	sees := func(queue id.ID) bool { return config.Sees(viewer, queue) }
 	table := report.NewTable(q, report.Scope{Config: config, Zone: zone.OrUTC, Sees: sees})
 	shards := slices.DeleteFunc(slices.Clone(q.Shards), func(n uint32) bool { return !held.Has(n) })
-	view, err := held.View()
+	view, recent, err := x.view(held, shards)
 	if err != nil {
 		return err
 	}
@@ -46,8 +47,8 @@ func (x *Index) report(q *report.Query, held *store.Query, a *report.Answer) (er
 	defer scanBuffers.Put(buffers)
 	scanner := table.NewScanner(x.dictionary.published.Load(), buffers)
 	shard := newShardView(view)
-	for _, n := range shards {
-		shard.shard = uint16(n)
+	for i, n := range shards {
+		shard.shard, shard.recent = uint16(n), recent[i]
 		if q.Metric == report.Occupancy.Name {
 			err = x.countAgents(shard, q, table)
 		} else {
@@ -74,6 +75,8 @@ func (x *Index) report(q *report.Query, held *store.Query, a *report.Answer) (er
 type shardView struct {
 	view    *store.View
 	shard   uint16
+	recent  *recentBlocks // has the same blocks as the view; may be nil
+	block   report.Block  // the one that is being read
 	columns [report.Columns]*store.Seeker
 	others  *store.Seeker
 }
@@ -89,25 +92,59 @@ func newShardView(view *store.View) *shardView {
 func (s *shardView) Blocks(kind report.Kind, from, before int64) iter.Seq2[*report.Block, error] {
 	first, end := dayOf(kind, from), dayOf(kind, before-1)
 	end.n++
+	cached := end // the first day that is read from the cache
+	if s.recent != nil {
+		cached.n = min(max(first.n, s.recent.firstDay), end.n)
+	}
 	return func(yield func(*report.Block, error) bool) {
-		var key []byte
-		block := &report.Block{}
-		load := func(col int) ([]byte, error) { return s.columns[col].Get(columnKey(key, col)) }
-		for e, err := range s.view.Range(first.key(s.shard), end.key(s.shard)) {
-			key = e.Key
-			switch {
-			case err != nil:
-			case isTail(key):
-				_, err = decodeTail(block, e.Value)
-			default:
-				block.ReadHead(e.Value, load)
-			}
-			if !yield(block, err) {
+		if first.n < cached.n && !s.yieldStored(first, cached, yield) {
+			return
+		}
+		if cached.n < end.n {
+			s.yieldCached(s.recent.between(cached, end), yield)
+		}
+	}
+}
+
+// yieldStored reads the blocks of some days from the store, and reports whether the iteration continues.
+func (s *shardView) yieldStored(first, end day, yield func(*report.Block, error) bool) bool {
+	var key []byte
+	load := func(col int) ([]byte, error) { return s.columns[col].Get(columnKey(key, col)) }
+	for e, err := range s.view.Range(first.key(s.shard), end.key(s.shard)) {
+		key = e.Key
+		switch {
+		case err != nil:
+		case isTail(key):
+			_, err = decodeTail(&s.block, e.Value)
+		default:
+			s.block.ReadHead(e.Value, load)
+		}
+		if !yield(&s.block, err) {
+			return false
+		}
+	}
+	return true
+}
+
+func (s *shardView) yieldCached(days []recentDay, yield func(*report.Block, error) bool) {
+	var sealed *sealedBlock
+	load := func(col int) ([]byte, error) { return sealed.column(col, s.columns[col].Get) }
+	for _, d := range days {
+		_, err := decodeTail(&s.block, d.tail)
+		if !yield(&s.block, cmp.Or(err, s.view.Spend(len(d.tail)))) {
+			return
+		}
+		for _, sealed = range d.sealed {
+			s.block.ReadHead(sealed.head, load)
+			if !yield(&s.block, s.view.Spend(s.block.Len()*bytesPerFact)) {
 				return
 			}
 		}
 	}
 }
+
+// bytesPerFact is how much a report typically reads of a fact.
+const bytesPerFact = 4
 
 func (s *shardView) TagPage(n uint32) ([]byte, error) {
 	return s.others.Get(numberedKey(keyTags, s.shard, n))

@@ -200,23 +200,45 @@ func (w *writer) withoutConversation(entity id.ID, events []journal.Event) error
 // commit writes everything in one step, with the log index that the shard has reached; 0 = it has not reached one yet.
 func (w *writer) commit(upTo uint64) error {
 	b := w.x.store.Batch()
-	for d, facts := range w.facts {
-		blocks := dayWriter{day: d, store: w.x.store, shard: w.shard}
-		b.Fail(blocks.put(b, facts))
-	}
+	recent, err := w.putBlocks(b)
+	b.Fail(err)
 	b.Fail(w.putTags(b))
 	w.putConversations(b)
 	w.putContacts(b)
 	w.putWorkloads(b)
 	w.x.dictionary.put(b)
-	err := w.x.store.CommitUpTo(b, w.shard, upTo)
+	if len(w.facts) > 0 {
+		w.x.recent[w.shard].Store(nil)
+	}
+	err = w.x.store.CommitUpTo(b, w.shard, upTo)
 	if err == nil {
 		w.x.dictionary.committed()
+		w.x.recent[w.shard].Store(recent)
 	}
 	if w.purges {
 		w.x.purger.Schedule()
 	}
 	return err
+}
+
+// putBlocks writes the facts, and returns the cache for the time after the commit.
+func (w *writer) putBlocks(b *store.Batch) (*recentBlocks, error) {
+	recent, err := w.x.recentOf(w.shard)
+	if err != nil || len(w.facts) == 0 {
+		return recent, err
+	}
+	recent = recent.clone()
+	for d, facts := range w.facts {
+		blocks := dayWriter{day: d, store: w.x.store, shard: w.shard, tail: w.x.tail[:0]}
+		if err := blocks.read(recent); err != nil {
+			return nil, err
+		}
+		if err := blocks.put(b, facts); err != nil {
+			return nil, err
+		}
+		recent.set(d, new(blocks.stored))
+	}
+	return recent, nil
 }
 
 func (w *writer) putConversations(b *store.Batch) {

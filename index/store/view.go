@@ -39,7 +39,7 @@ func (v *View) Range(from, before []byte) iter.Seq2[Entry, error] {
 		it.SetBounds(from, before)
 		for ok := it.SeekGE(from); ok; ok = it.Next() {
 			e := Entry{it.Key(), it.Value()}
-			err := v.spend(len(e.Value))
+			err := v.Spend(len(e.Value))
 			if !yield(e, err) || err != nil {
 				return
 			}
@@ -72,7 +72,7 @@ func (s *Seeker) Seek(key []byte) (e Entry, err error) {
 	if s.stepTo(key) || s.it.SeekGE(key) {
 		e = Entry{s.it.Key(), s.it.Value()}
 	}
-	return e, errors.Join(s.it.Error(), s.view.spend(len(e.Value)))
+	return e, errors.Join(s.it.Error(), s.view.Spend(len(e.Value)))
 }
 
 // stepTo moves at most one entry on, and reports whether that is the one that Seek wants.
@@ -91,7 +91,9 @@ func (s *Seeker) Get(key []byte) ([]byte, error) {
 	return e.Value, err
 }
 
-func (v *View) spend(size int) error {
+// Spend notes that the query has read some bytes, and lets other work run from time to time.
+// The view calls it for its own reads. Errors: those of the query's context.
+func (v *View) Spend(size int) error {
 	v.read += size + entryCost
 	if v.read < yieldAfter {
 		return nil
