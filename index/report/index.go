@@ -77,7 +77,10 @@ type Index struct {
 
 	// recent has the cache of each shard. It is nil while blocks of the shard are written, and after an error.
 	recent [id.MaxShards]atomic.Pointer[recentBlocks]
-	tail   [2 * tailFacts]report.Fact // memory for the feed's goroutine
+
+	// Only the feed's goroutine uses these.
+	rows rowCache
+	tail [2 * tailFacts]report.Fact // memory for dayWriter
 }
 
 var _ feed.Index = (*Index)(nil)
@@ -166,6 +169,7 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 func (x *Index) Drop(shard uint16) error {
 	defer x.purger.Schedule()
 	x.recent[shard].Store(nil)
+	x.rows.clear()
 	b := x.store.Batch()
 	x.eraseShard(b, shard)
 	return x.store.CommitDrop(b, shard, keyColumn)

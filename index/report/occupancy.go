@@ -33,7 +33,7 @@ func (w *writer) workload(agent id.ID) (*report.Workload, error) {
 		return known, nil
 	}
 	stored := &report.Workload{}
-	data, err := w.x.store.Get(store.Key(keyWorkload, w.shard, agent[:]...))
+	data, err := w.x.rows.get(w.x.store, rowKey{keyWorkload, w.shard, agent})
 	if err == nil {
 		err = stored.UnmarshalVT(data)
 	}
@@ -69,7 +69,7 @@ func (w *writer) putWorkloads(b *store.Batch) {
 			b.Set(timelineKey(w.shard, agent, line.Times[0]), block)
 		}
 		value, _ := load.MarshalVT() // has no error
-		b.Set(store.Key(keyWorkload, w.shard, agent[:]...), value)
+		w.x.rows.set(b, rowKey{keyWorkload, w.shard, agent}, value)
 	}
 }
 

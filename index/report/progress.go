@@ -20,13 +20,13 @@ type progress struct {
 const progressHeader = 4 + 1
 
 func (p *progress) encode() []byte {
-	data := binary.BigEndian.AppendUint32(nil, p.ordinal)
-	data = append(data, 0)
+	data := make([]byte, progressHeader+p.SizeVT())
+	binary.BigEndian.PutUint32(data, p.ordinal)
 	if p.hadAttributes {
 		data[4] = 1
 	}
-	rest, _ := p.MarshalVT() // has no error
-	return append(data, rest...)
+	_, _ = p.MarshalToSizedBufferVT(data[progressHeader:]) // has no error
+	return data
 }
 
 func (p *progress) decode(data []byte) error {

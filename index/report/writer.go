@@ -82,7 +82,7 @@ func (w *writer) find(conversation id.ID) (*progress, error) {
 		return w.progress[conversation], nil
 	}
 	p := &progress{}
-	data, err := w.x.store.Get(store.Key(keyProgress, w.shard, conversation[:]...))
+	data, err := w.x.rows.get(w.x.store, rowKey{keyProgress, w.shard, conversation})
 	if len(data) > 0 {
 		err = p.decode(data)
 	}
@@ -199,6 +199,12 @@ func (w *writer) withoutConversation(entity id.ID, events []journal.Event) error
 
 // commit writes everything in one step, with the log index that the shard has reached; 0 = it has not reached one yet.
 func (w *writer) commit(upTo uint64) error {
+	isCommitted := false
+	defer func() { // the feed also continues after a panic
+		if !isCommitted {
+			w.x.rows.clear()
+		}
+	}()
 	b := w.x.store.Batch()
 	recent, err := w.putBlocks(b)
 	b.Fail(err)
@@ -211,7 +217,8 @@ func (w *writer) commit(upTo uint64) error {
 		w.x.recent[w.shard].Store(nil)
 	}
 	err = w.x.store.CommitUpTo(b, w.shard, upTo)
-	if err == nil {
+	isCommitted = err == nil
+	if isCommitted {
 		w.x.dictionary.committed()
 		w.x.recent[w.shard].Store(recent)
 	}
@@ -243,12 +250,12 @@ func (w *writer) putBlocks(b *store.Batch) (*recentBlocks, error) {
 
 func (w *writer) putConversations(b *store.Batch) {
 	for conversation, p := range w.progress {
-		key := store.Key(keyProgress, w.shard, conversation[:]...)
+		key := rowKey{keyProgress, w.shard, conversation}
 		if p.changed {
-			b.Set(key, p.encode())
+			w.x.rows.set(b, key, p.encode())
 		}
 		if p.purged {
-			b.Erase(key)
+			b.Erase(key.bytes())
 			b.Erase(numberedKey(keyTags, w.shard, p.ordinal/report.TagPageSize))
 		}
 	}
