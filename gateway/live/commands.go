@@ -1,6 +1,7 @@
 package live
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -57,6 +58,7 @@ func policyFor(r *request) policy {
 	switch b := r.body.(type) {
 	case *protocol.List:
 		p.byMention = b.Sort != "due" && b.Column != "served" && b.Column != "inbox"
+		p.ignoresMinor = countsOnly(r, b)
 		if b.Figure == "late" || b.SLA != "" || b.Backlog { // a time can pass without an event
 			p.maxAge = p.pause
 		} else if r.window > 0 || b.Unsent || b.Deleted || b.Column == "duration" {
@@ -80,6 +82,15 @@ func policyFor(r *request) policy {
 		return ofEntity
 	}
 	return p
+}
+
+// countsOnly reports whether a request asks only for the total of a list whose filters no minor change concerns.
+func countsOnly(r *request, b *protocol.List) bool {
+	coarse := protocol.List{
+		Status: b.Status, Ended: b.Ended, Parked: b.Parked, Kind: b.Kind,
+		Queue: b.Queue, Inbox: b.Inbox, Owner: b.Owner, Team: b.Team, Limit: b.Limit, CountLimit: b.CountLimit,
+	}
+	return slices.Equal(r.fields, []string{"total"}) && reflect.DeepEqual(b, &coarse)
 }
 
 // isShared reports whether a caller gets the same answer as all others with the same role for whom it is true.

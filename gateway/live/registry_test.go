@@ -211,7 +211,7 @@ func TestASlowListIsReadLessOften(t *testing.T) {
 	slow, _ := slowLists(5 * time.Second)
 	inRig(t, slow, func(t *testing.T, r *rig) {
 		c := r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
-		r.open(gatewaytest.Sofia, total(`{}`))
+		r.open(gatewaytest.Sofia, protocol.Subscribe{Cmd: "list"})
 		for range 50 {
 			r.node.Write(c, "Anybody there?")
 			time.Sleep(time.Second)

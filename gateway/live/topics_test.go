@@ -51,3 +51,20 @@ func TestTheRatingsOfATeamAreReadOnlyWhenTheyMayHaveChanged(t *testing.T) {
 		r.shows(page, "map[rows:[]]")
 	})
 }
+
+func TestAMessageCausesNoReadOfATotal(t *testing.T) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
+		c := r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
+		page := r.open(gatewaytest.Sofia, total(`{"status":"open","kind":"live"}`))
+		r.node.Connect(gatewaytest.Ana)
+		r.node.Assign(c, gatewaytest.Ana)
+		time.Sleep(5 * time.Second)
+		r.shows(page, "map[total:1]")
+		before := r.reads()
+		r.node.Write(c, "Anybody there?")
+		time.Sleep(5 * time.Second)
+		if n := r.reads() - before; n != 0 {
+			t.Errorf("%d reads", n)
+		}
+	})
+}

@@ -142,7 +142,8 @@ func (s *shard) recordConversation(t *tracked, before *entry) {
 // sameTopics reports whether changeOf(b) names all that changeOf(a) does, where b is the later entry.
 func sameTopics(a, b *entry) bool {
 	return a.status == b.status && a.owner == b.owner && a.queue == b.queue && a.inbox == b.inbox && a.contact == b.contact && a.ticket == b.ticket &&
-		a.returnsTo == b.returnsTo && a.deleted == b.deleted && a.unsent == b.unsent && a.score == b.score && slices.Equal(a.present, b.present)
+		a.returnsTo == b.returnsTo && a.deleted == b.deleted && a.unsent == b.unsent && a.score == b.score && slices.Equal(a.present, b.present) &&
+		a.topic == b.topic && slices.Equal(a.agents, b.agents)
 }
 
 func (x *Index) changeOf(e *entry, topic string, removal bool) *listing.Change {
