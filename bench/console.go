@@ -228,7 +228,7 @@ func (c *console) renew(subs []protocol.Subscribe, views ...string) []client.Com
 		c.mu.awaited[sub] = true
 		subs[i].Version = c.mu.values[sub].version
 	}
-	return append(subscribe(subs), request("watch", protocol.Watch{View: "queues"}))
+	return append(subscribe(subs), request("watch", protocol.Watch{View: "queues", WaitingOnly: !c.supervises}))
 }
 
 func (c *console) lost() {

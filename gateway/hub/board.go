@@ -41,9 +41,15 @@ func newBoard(h *Hub) *Board {
 // Board returns the hub's board.
 func (h *Hub) Board() *Board { return h.board }
 
-// WatchQueues starts to send the state of the queues. The first push has all of them. With short, later ones have those that have changed.
-func (b *Board) WatchQueues(s Subscriber, short bool) {
-	b.request(func() { b.queues.add(s, short) })
+// QueuesForm says what a watcher of queues gets after the first push.
+type QueuesForm struct {
+	Short       bool // a push has only the queues that have changed
+	WaitingOnly bool // a change of their figures does not count; see withoutFigures
+}
+
+// WatchQueues starts to send the state of the queues. The first push has all of them.
+func (b *Board) WatchQueues(s Subscriber, form QueuesForm) {
+	b.request(func() { b.queues.add(s, form) })
 }
 
 // WatchAgents starts to send the state of the agents, or of those in only and those whom the wall shows. The first push has all of them.

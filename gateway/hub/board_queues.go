@@ -24,6 +24,23 @@ type boardQueue struct {
 	row       protocol.QueueRow
 	readAt    uint64 // the round in which row was computed
 	changedAt uint64 // the round in which it last differed
+	waitingAt uint64 // likewise, without its figures
+}
+
+// withoutFigures removes what changes with every conversation of a queue, also if none has to wait.
+func withoutFigures(row protocol.QueueRow) *protocol.QueueRow {
+	row.Accepting, row.Free = min(row.Accepting, 1), 0
+	row.Assigned, row.Ended, row.Late = 0, 0, 0
+	row.PerAssignmentMS, row.WaitMS, row.WaitFromMS, row.WaitToMS = 0, 0, 0, 0
+	return &row
+}
+
+// changedAfter reports whether a watcher needs the row who got it in a round.
+func (l *boardQueue) changedAfter(round uint64, form QueuesForm) bool {
+	if form.WaitingOnly {
+		return l.waitingAt > round
+	}
+	return l.changedAt > round
 }
 
 // listQueues finds the queues that have a row, and reports whether they are others than before. An archived queue has one only while
@@ -46,7 +63,11 @@ func (s *boardState) readQueue(q id.ID) *boardQueue {
 	if l.readAt != s.round {
 		row := queueRow(s.config, q, l.newest(), s.hub.Now())
 		row.Accepting, row.Free = l.accepting, l.free
-		if l.readAt = s.round; !reflect.DeepEqual(&row, &l.row) {
+		l.readAt = s.round
+		if !reflect.DeepEqual(&row, &l.row) {
+			if !reflect.DeepEqual(withoutFigures(row), withoutFigures(l.row)) {
+				l.waitingAt = s.round
+			}
 			l.row, l.changedAt = row, s.round
 		}
 	}
@@ -101,11 +122,12 @@ func late(d *que.Digest, since time.Time) int {
 // first push.
 func (s *boardState) queuesFrame(k queuesKey, after uint64) []byte {
 	all := after == 0
-	p, changed := protocol.QueuesPush{Queues: []protocol.QueueRow{}, All: all && k.short}, false
+	p, changed := protocol.QueuesPush{Queues: []protocol.QueueRow{}, All: all && k.form.Short}, false
 	for entry := range slices.Chunk([]byte(k.access), len(id.ID{})+1) {
 		l, may := s.readQueue(id.ID(entry)), entry[len(entry)-1]
-		changed = changed || l.changedAt > after
-		if row := l.row; !k.short || l.changedAt > after {
+		isNew := l.changedAfter(after, k.form)
+		changed = changed || isNew
+		if row := l.row; !k.form.Short || isNew {
 			row.ReadOnly, row.Manages = may&takesQueue == 0, may&managesQueue != 0
 			p.Queues = append(p.Queues, row)
 		}

@@ -61,6 +61,8 @@ type boardClient struct {
 	queues map[string]protocol.QueueRow
 	agents map[string]protocol.AgentRow
 	last   time.Time
+
+	waitingOnly bool
 }
 
 func (c *boardClient) Author() event.Author { return event.Agent(c.agent) }
@@ -104,9 +106,9 @@ func TestTheBoardFollowsChanges(t *testing.T) {
 			var clients []*boardClient
 			for step := range 30 {
 				if step%5 == 0 {
-					c := &boardClient{agent: centretest.OneOf(t, centretest.Agents...)}
+					c := &boardClient{agent: centretest.OneOf(t, centretest.Agents...), waitingOnly: centretest.OneOf(t, false, true)}
 					clients = append(clients, c)
-					h.board.WatchQueues(c, true)
+					h.board.WatchQueues(c, QueuesForm{Short: true, WaitingOnly: c.waitingOnly})
 					h.board.WatchAgents(c, true, nil, centretest.OneOf(t, walls...))
 				}
 				switch centretest.OneOf(t, "agent", "configuration", "queue") {
@@ -141,7 +143,10 @@ func (c *boardClient) check(t *rapid.T, b *boardBackend, board *Board) {
 			queues[row.ID] = row
 		}
 	}
-	if !reflect.DeepEqual(c.queues, queues) {
+	isCurrent := func(got, want protocol.QueueRow) bool {
+		return reflect.DeepEqual(got, want) || c.waitingOnly && reflect.DeepEqual(withoutFigures(got), withoutFigures(want))
+	}
+	if !maps.EqualFunc(c.queues, queues, isCurrent) {
 		t.Fatalf("queues %+v, want %+v", c.queues, queues)
 	}
 	rows, agents := map[id.ID]protocol.AgentRow{}, map[string]protocol.AgentRow{}
@@ -171,7 +176,7 @@ func TestTheWatchersOfAQueueTakeTurns(t *testing.T) {
 		clients := make([]boardClient, 20*groupSize)
 		for i := range clients {
 			clients[i].agent = agent
-			h.board.WatchQueues(&clients[i], true)
+			h.board.WatchQueues(&clients[i], QueuesForm{Short: true})
 		}
 		time.Sleep(900 * time.Millisecond)
 		b.publish(queue, &que.Digest{Waiting: 1})
@@ -183,5 +188,30 @@ func TestTheWatchersOfAQueueTakeTurns(t *testing.T) {
 				t.Fatalf("%d watchers at one moment, with %v", at[c.last], c.queues)
 			}
 		}
+	})
+}
+
+func TestFiguresAreNotPushedToWatchersOfWhatWaits(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		rapid.SyncTest(t, func(t *rapid.T) {
+			b := &boardBackend{}
+			b.config.Store(centretest.Centre(t))
+			h := New(Options{Now: time.Now, Workers: 1, Backend: b})
+			defer h.Close()
+			c := &boardClient{agent: centretest.OneOf(t, centretest.Agents...)}
+			h.board.WatchQueues(c, QueuesForm{Short: true, WaitingOnly: true})
+			time.Sleep(2 * queuesEvery)
+			before := time.Now()
+			for _, q := range centretest.Queues {
+				b.publish(q, &que.Digest{Assigned: 1, AssignmentGapMs: 1000})
+			}
+			time.Sleep(2 * queuesEvery)
+			synctest.Wait()
+			h.board.mu.Lock() // orders this read before the next step
+			defer h.board.mu.Unlock()
+			if c.last.After(before) {
+				t.Fatalf("an assignment was pushed: %+v", c.queues)
+			}
+		})
 	})
 }

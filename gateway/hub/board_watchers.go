@@ -16,7 +16,7 @@ const (
 // queuesKey is equal for the watchers who get the same frames.
 type queuesKey struct {
 	reader centre.Reader
-	short  bool
+	form   QueuesForm
 	// access has the id and the permissions of each queue that the watcher sees.
 	access string
 }
@@ -24,13 +24,13 @@ type queuesKey struct {
 type queuesWatcher struct {
 	Subscriber
 	agent id.ID
-	short bool
+	form  QueuesForm
 	group *queuesGroup // nil while the watcher waits for all queues
 }
 
 func (w *queuesWatcher) key(state *boardState) queuesKey {
 	c := state.config
-	return queuesKey{reader: c.StaffReader(w.agent), short: w.short, access: accessOf(c, w.agent, state.listed)}
+	return queuesKey{reader: c.StaffReader(w.agent), form: w.form, access: accessOf(c, w.agent, state.listed)}
 }
 
 // queuesGroup are watchers who get the same frames at the same time.
@@ -53,9 +53,9 @@ func newQueuesWatchers() queuesWatchers {
 	return queuesWatchers{all: map[Subscriber]*queuesWatcher{}, waiting: map[*queuesWatcher]bool{}, groups: map[queuesKey][]*queuesGroup{}}
 }
 
-func (ws *queuesWatchers) add(s Subscriber, short bool) {
+func (ws *queuesWatchers) add(s Subscriber, form QueuesForm) {
 	ws.remove(s)
-	w := &queuesWatcher{Subscriber: s, agent: s.Author().ID, short: short}
+	w := &queuesWatcher{Subscriber: s, agent: s.Author().ID, form: form}
 	ws.all[s], ws.waiting[w] = w, true
 }
 

@@ -366,6 +366,8 @@ type Watch struct {
 	View   string     `json:"view" enum:"queues,agents"`
 	Agents []string   `json:"agents,omitempty" doc:"with the view agents: only these, at most 500. Another watch replaces them"`
 	Wall   *WallQuery `json:"wall,omitempty" doc:"with the view agents, for supervisors: sums, and only the agents whom a wall shows and those of the field agents"`
+
+	WaitingOnly bool `json:"waiting_only,omitempty" doc:"with the view queues: totals, estimates and the numbers of agents cause no push, except that the first member accepts or the last one stops"`
 }
 
 // Marks reports how far the sender has received and read a conversation, in the sender's own numbers; 0 = unchanged.

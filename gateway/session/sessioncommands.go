@@ -7,6 +7,7 @@ import (
 	"parley/actors"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
+	"parley/gateway/hub"
 	"parley/gateway/protocol"
 	"parley/service"
 	"parley/service/reports"
@@ -116,7 +117,7 @@ func (s *Session) watch(on bool, b *protocol.Watch, done service.Done) {
 	done(protocol.Empty{}, nil)
 	switch {
 	case b.View == "queues" && on:
-		board.WatchQueues(s, s.short.Load())
+		board.WatchQueues(s, hub.QueuesForm{Short: s.short.Load(), WaitingOnly: b.WaitingOnly})
 	case b.View == "queues":
 		board.UnwatchQueues(s)
 	case on:

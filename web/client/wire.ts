@@ -92,7 +92,7 @@ interface Commands extends RestCommands {
   open: { body: Server['OfConv']; answer: Server['RowOK'] };
   close: { body: Server['OfConv']; answer: Server['Empty'] };
   watch: {
-    body: { view: 'queues' | 'agents'; agents?: string[]; wall?: Server['WallQuery'] };
+    body: { view: 'queues' | 'agents'; agents?: string[]; wall?: Server['WallQuery']; waiting_only?: boolean };
     answer: Server['Empty'];
   };
   unwatch: Commands['watch'];

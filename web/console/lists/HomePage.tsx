@@ -11,6 +11,7 @@ import { t as main } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
 import type { Mention, QueueView } from '../session/me';
 import { SLOW_POLL_MS } from '../session/subscriptions';
+import { useWatchOfWaiting } from '../session/useQueues';
 import { useSubscription } from '../session/useSubscription';
 import { Avatar } from '../ui/Avatar';
 import { Empty, Skeleton } from '../ui/Placeholders';
@@ -148,7 +149,7 @@ function useWaits(): All {
   const self = live.session.agent.id;
   const me = useLiveState((s) => s.me);
   const queues = useLiveState((s) => s.queues);
-  useEffect(() => live.watch('queues'), [live]);
+  useWatchOfWaiting();
   const hasTickets = useLiveState((s) => [...s.rows.values()].some((r) => r.kind === 'ticket' && owns(r, self)));
   const tickets = [
     useTickets({ status: 'new' }),

@@ -293,8 +293,11 @@ export class Live {
     this.#readMentions({ conv, seq });
   }
 
-  /** only: no other agents are needed. The returned function ends it. */
-  watch(view: 'queues' | 'agents', only: { agents?: string[]; wall?: WallQuery } = {}): () => void {
+  /** only: no other agents, or no figures of queues, are needed. The returned function ends it. */
+  watch(
+    view: 'queues' | 'agents',
+    only: { agents?: string[]; wall?: WallQuery; waiting_only?: boolean } = {},
+  ): () => void {
     return this.#watches.add({ view, ...only });
   }
 

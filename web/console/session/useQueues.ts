@@ -1,5 +1,7 @@
 import type { Named } from '@parley/client';
-import { useLiveState } from './context';
+import { useEffect } from 'react';
+import { useLive, useLiveState } from './context';
+import { opens } from './role';
 import type { State } from './store';
 
 /** Returns the queues of the centre that are not archived. */
@@ -17,4 +19,14 @@ export function useHiddenQueues(): Named[] {
   const seen = useLiveState((s) => s.queues);
   const ids = new Set(seen?.map((q) => q.id));
   return useActiveQueues().filter((q) => seen !== null && !ids.has(q.id));
+}
+
+/**
+ * Keeps the queues and what waits in them current, but not their totals, estimates and numbers of agents.
+ * Those who get alerts need these too.
+ */
+export function useWatchOfWaiting(): void {
+  const live = useLive();
+  const getsAlerts = useLiveState(() => opens('/wall'));
+  useEffect(() => live.watch('queues', { waiting_only: !getsAlerts }), [live, getsAlerts]);
 }

@@ -1,4 +1,4 @@
-import type { BodyOf } from '@parley/client';
+import { type BodyOf, Refusal } from '@parley/client';
 
 type Watch = BodyOf<'watch'>;
 type View = Watch['view'];
@@ -15,6 +15,8 @@ export class Watches {
   #wanted = new Set<Watch>();
   #sent = new Map<View, string>();
   #paused = new Set<View>();
+  /** False while the connection is to a node of release 0.4.0 or older. */
+  #knowsWaitingOnly = true;
 
   /** selective: whether the node can send only some agents. One of an older release refuses the fields for that. */
   constructor(send: (cmd: 'watch' | 'unwatch', body: Watch) => Promise<unknown>, selective: () => boolean) {
@@ -49,6 +51,7 @@ export class Watches {
   resume(): void {
     const views = [...this.#sent.keys()];
     this.#sent.clear();
+    this.#knowsWaitingOnly = true;
     for (const view of views) this.#update(view);
   }
 
@@ -60,12 +63,18 @@ export class Watches {
     }
     const agents = [...new Set(wanted.flatMap((w) => w.agents ?? []))].slice(0, AGENTS_MOST);
     const wall = wanted.find((w) => w.wall)?.wall;
-    const body = this.#selective() && (wall || agents.length > 0) ? { view, agents, wall } : { view };
+    const body: Watch = this.#selective() && (wall || agents.length > 0) ? { view, agents, wall } : { view };
+    if (this.#knowsWaitingOnly && wanted.every((w) => w.waiting_only)) body.waiting_only = true;
     const key = JSON.stringify(body);
     if (this.#sent.get(view) === key) return;
     this.#sent.set(view, key);
-    this.#send('watch', body).catch(() => {
+    this.#send('watch', body).catch((error: unknown) => {
       if (this.#sent.get(view) !== key) return;
+      if (body.waiting_only && error instanceof Refusal && error.code === 'unknown_field') {
+        this.#knowsWaitingOnly = false;
+        this.#update(view);
+        return;
+      }
       this.#sent.set(view, '');
       setTimeout(() => this.#update(view), RETRY_MS);
     });

@@ -8,6 +8,7 @@ import { useFull } from '../lists/listHooks';
 import { useLive, useLiveState, useOwnName } from '../session/context';
 import { presenceGlyph, presenceWord, waitingIn } from '../session/me';
 import { opens } from '../session/role';
+import { useWatchOfWaiting } from '../session/useQueues';
 import { setColorScheme, useColorScheme } from '../ui/colorScheme';
 import { Icon } from '../ui/Icon';
 import { UNKNOWN } from '../ui/Placeholders';
@@ -26,7 +27,7 @@ export function Buckets({ groups, at, queue }: { groups: Group[]; at: Bucket; qu
     useLiveState((s) => s.me),
     useLiveState((s) => s.rows),
   );
-  useEffect(() => live.watch('queues'), [live]);
+  useWatchOfWaiting();
   const convs = (bucket: (typeof BUCKETS)[number]): string[] =>
     bucket.id === 'new'
       ? [

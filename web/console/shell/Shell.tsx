@@ -13,7 +13,7 @@ import { ROOT } from '../root';
 import { useLive, useLiveState, useNow, useToday } from '../session/context';
 import { lateness, replyLimit, unattendable } from '../session/me';
 import { opens, SETTINGS_PAGES } from '../session/role';
-import { useActiveQueues } from '../session/useQueues';
+import { useActiveQueues, useWatchOfWaiting } from '../session/useQueues';
 import { setColorScheme, useColorScheme } from '../ui/colorScheme';
 import { Icon } from '../ui/Icon';
 import { lazyComponent, lazySheet, preload } from '../ui/lazyComponent';
@@ -356,7 +356,7 @@ function QueueLinks() {
   const { pathname, search } = useLocation();
   const beside = new URLSearchParams(search);
   const at = beside.get('in') === 'new' ? beside.get('queue') : pathname.replace(/^\/queues\//, '');
-  useEffect(() => live.watch('queues'), [live]);
+  useWatchOfWaiting();
   const members = useLiveState((s) => s.properties?.members);
   const list = [
     ...(queues ?? active.map((q) => ({ ...q, waiting: undefined, oldest_since: undefined, accepting: 0 }))),
