@@ -1,11 +1,10 @@
 package live
 
 import (
+	"bytes"
 	"slices"
 
 	"github.com/cespare/xxhash/v2"
-
-	"parley/internal/jsonscan"
 )
 
 // outline has the hashes of a JSON value and of its parts, which is all that a patch needs of the old value.
@@ -39,26 +38,73 @@ type member struct {
 	outline
 }
 
-// outlineOf returns the outline of valid JSON. Each element of an array is a run.
+// outlineOf returns the outline of valid JSON without white space. Each element of an array is a run.
 func outlineOf(json []byte) outline {
-	o := outline{hash: xxhash.Sum64(json), json: json}
-	switch json[0] {
+	o, _ := cutOutline(json)
+	return o
+}
+
+// cutOutline returns the outline of the value with which a text begins, and the rest. It reads each byte once and
+// checks nothing, which takes a fraction of the time of a parser.
+func cutOutline(text []byte) (o outline, rest []byte) {
+	switch text[0] {
 	case '{':
 		o.kind = object
-		jsonscan.Members(json, func(name, value []byte) bool {
-			o.members = append(o.members, member{string(name), outlineOf(value)})
-			return true
-		})
+		for rest = text[1:]; rest[0] != '}'; rest = bytes.TrimPrefix(rest, []byte{','}) {
+			end := stringEnd(rest, 0)
+			m := member{name: string(rest[1:end])}
+			m.outline, rest = cutOutline(rest[end+len(`":`):])
+			o.members = append(o.members, m)
+		}
+		rest = rest[1:]
 	case '[':
-		o.kind = array
-		jsonscan.Elements(json, func(element []byte) bool {
+		for rest = text[1:]; rest[0] != ']'; rest = bytes.TrimPrefix(rest, []byte{','}) {
+			element := rest[:valueLength(rest)]
 			o.elements = append(o.elements, element)
 			o.runs = append(o.runs, xxhash.Sum64(element))
-			return true
-		})
-		o.length, o.runLength = len(o.elements), 1
+			rest = rest[len(element):]
+		}
+		o.kind, o.length, o.runLength = array, len(o.elements), 1
+		rest = rest[1:]
+	default:
+		rest = text[valueLength(text):]
 	}
-	return o
+	o.json = text[:len(text)-len(rest)]
+	o.hash = xxhash.Sum64(o.json)
+	return o, rest
+}
+
+// valueLength returns the length of the value with which a text begins.
+func valueLength(text []byte) int {
+	depth := 0
+	for at := 0; at < len(text); at++ {
+		switch text[at] {
+		case '"':
+			at = stringEnd(text, at)
+		case '{', '[':
+			depth++
+		case '}', ']':
+			if depth == 0 {
+				return at
+			}
+			depth--
+		case ',':
+			if depth == 0 {
+				return at
+			}
+		}
+	}
+	return len(text)
+}
+
+// stringEnd returns the position of the quote that closes the one at a position.
+func stringEnd(text []byte, at int) int {
+	for at++; text[at] != '"'; at++ {
+		if text[at] == '\\' {
+			at++
+		}
+	}
+	return at
 }
 
 // rollingFactor is the base of the polynomial that joins the hashes of a run. Any large odd number serves.

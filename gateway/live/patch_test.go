@@ -2,7 +2,9 @@ package live
 
 import (
 	"encoding/json"
+	"fmt"
 	"reflect"
+	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -51,5 +53,17 @@ func TestAPatchHasOnlyTheRowThatChanged(t *testing.T) {
 	patch := patchBetween(&old, &now)
 	if want := `{"rows":[{"n":5},[0,2],[3,1]],"partial":null}`; string(patch) != want {
 		t.Errorf("got %s, want %s", patch, want)
+	}
+}
+
+func TestAnOutlineIgnoresBracketsInStrings(t *testing.T) {
+	o := outlineOf([]byte(`{"a\",":["],\\",{"}":"\\\"["},[]],"b":{},"c":-1.5}`))
+	var got []string
+	for _, m := range o.members {
+		got = append(got, fmt.Sprintf("%s=%s%s", m.name, m.json, m.elements))
+	}
+	want := []string{`a\",=["],\\",{"}":"\\\"["},[]]["],\\" {"}":"\\\"["} []]`, `b={}[]`, `c=-1.5[]`}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
