@@ -43,13 +43,15 @@ var policies = map[string]policy{
 
 	"short_config": ofConfig, "config": ofConfig, "agents": ofConfig, "api_keys": ofConfig, "panels": ofConfig,
 
-	"why":       {pause: 2 * time.Second, maxAge: 10 * time.Second},
-	"mailboxes": {pause: 2 * time.Second, maxAge: 15 * time.Second},
-	"attempts":  {pause: time.Second, maxAge: 5 * time.Second},
-	"webhooks":  ofStatus, "bots": ofStatus, "channels": ofStatus, "erasures": ofStatus, "bans": ofStatus,
-	"set_aside_mails": ofStatus, "accepted_senders": ofStatus, "assistant_usage": ofStatus,
+	"why":      {pause: 2 * time.Second, maxAge: 10 * time.Second},
+	"attempts": {pause: time.Second, maxAge: 5 * time.Second},
+	"webhooks": ofStatus, "bots": ofStatus, "channels": ofStatus, "erasures": ofStatus, "bans": ofStatus,
+	"accepted_senders": ofStatus, "assistant_usage": ofStatus,
 
-	"outgoing_delays": {pause: 2 * time.Second, maxAge: 15 * time.Second},
+	// Every wall has these.
+	"mailboxes":       {pause: 2 * time.Second, byMention: true, maxAge: 15 * time.Second},
+	"outgoing_delays": {pause: 2 * time.Second, byMention: true, maxAge: 15 * time.Second},
+	"set_aside_mails": {pause: time.Second, byMention: true, maxAge: 10 * time.Second},
 }
 
 // policyFor adapts the policy of a command to a request.

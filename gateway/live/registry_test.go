@@ -133,6 +133,21 @@ func TestOnlyConcernedSubscriptionsAreRead(t *testing.T) {
 	})
 }
 
+func TestARenamedAgentCausesNoReadOfAWallsStatus(t *testing.T) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
+		for _, cmd := range []string{"mailboxes", "outgoing_delays", "set_aside_mails"} {
+			r.open(gatewaytest.Sofia, protocol.Subscribe{Cmd: cmd})
+		}
+		time.Sleep(3 * time.Second)
+		before := r.reads()
+		r.node.Put(&centre.Agent{Id: gatewaytest.Bo.Bytes(), Name: "Bob", Login: "bo", Role: centre.Role_AGENT})
+		time.Sleep(3 * time.Second)
+		if n := r.reads() - before; n != 0 {
+			t.Errorf("%d reads", n)
+		}
+	})
+}
+
 func TestPermissionsApplyAtOnce(t *testing.T) {
 	inRig(t, nil, func(t *testing.T, r *rig) {
 		r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
