@@ -66,8 +66,10 @@ type Command struct {
 	Body any
 }
 
-// DoAll sends commands in their order without waiting in between, and repeats them as Do does until all are answered.
-// It drops the answers. Errors: as for Do; after one, the later commands may or may not have been executed.
+// DoAll sends commands in their order without waiting in between, and repeats them as Do does, from the first
+// that has not succeeded. It drops the answers.
+//
+// Errors: as for Do. The later commands may then have been executed or not.
 func (s *Session) DoAll(ctx context.Context, commands ...Command) error {
 	_, err := s.repeat(ctx, func(conn *Conn, late <-chan time.Time) error {
 		calls := make([]call, len(commands))

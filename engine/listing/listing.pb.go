@@ -928,9 +928,10 @@ type Page struct {
 	Unassigned uint64                 `protobuf:"varint,282,opt,name=unassigned,proto3" json:"unassigned,omitempty"`
 	All        uint64                 `protobuf:"varint,283,opt,name=all,proto3" json:"all,omitempty"`
 	Backlog    []*Backlog             `protobuf:"bytes,1400,rep,name=backlog,proto3" json:"backlog,omitempty"` // after Merge sorted by queue and inbox
-	// Set if the viewer sees all that the query selects by queues and teams, and nothing only for having taken part.
-	// It is not set if the query can select ended conversations, by older nodes, and after Merge.
-	WithinScope   bool `protobuf:"varint,1401,opt,name=within_scope,json=withinScope,proto3" json:"within_scope,omitempty"`
+	// The version of the configuration by whose queues and teams the viewer sees all that the query selects. It is 0 if
+	// the viewer sees something only for having taken part, if the query can select ended conversations, from older
+	// nodes, and after Merge.
+	WithinScopeAt uint64 `protobuf:"varint,1401,opt,name=within_scope_at,json=withinScopeAt,proto3" json:"within_scope_at,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1028,11 +1029,11 @@ func (x *Page) GetBacklog() []*Backlog {
 	return nil
 }
 
-func (x *Page) GetWithinScope() bool {
+func (x *Page) GetWithinScopeAt() uint64 {
 	if x != nil {
-		return x.WithinScope
+		return x.WithinScopeAt
 	}
-	return false
+	return 0
 }
 
 // Backlog counts the conversations of one queue and one inbox that a query selects and that have not ended.
@@ -1233,7 +1234,7 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
 	"_abandonedB\x11\n" +
 	"\x0f_first_responseB\v\n" +
-	"\t_handling\"\xad\x02\n" +
+	"\t_handling\"\xb2\x02\n" +
 	"\x04Page\x12'\n" +
 	"\x04rows\x18\x01 \x03(\v2\x13.parley.listing.RowR\x04rows\x12\x12\n" +
 	"\x04more\x18\x02 \x01(\bR\x04more\x12\x14\n" +
@@ -1246,9 +1247,9 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"unassigned\x12\x11\n" +
 	"\x03all\x18\x9b\x02 \x01(\x04R\x03all\x122\n" +
 	"\abacklog\x18\xf8\n" +
-	" \x03(\v2\x17.parley.listing.BacklogR\abacklog\x12\"\n" +
-	"\fwithin_scope\x18\xf9\n" +
-	" \x01(\bR\vwithinScope\"\xd8\x01\n" +
+	" \x03(\v2\x17.parley.listing.BacklogR\abacklog\x12'\n" +
+	"\x0fwithin_scope_at\x18\xf9\n" +
+	" \x01(\x04R\rwithinScopeAt\"\xd8\x01\n" +
 	"\aBacklog\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +

@@ -762,13 +762,8 @@ func (m *Page) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
-	if m.WithinScope {
-		i--
-		if m.WithinScope {
-			dAtA[i] = 1
-		} else {
-			dAtA[i] = 0
-		}
+	if m.WithinScopeAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.WithinScopeAt))
 		i--
 		dAtA[i] = 0x57
 		i--
@@ -1265,8 +1260,8 @@ func (m *Page) SizeVT() (n int) {
 			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
 	}
-	if m.WithinScope {
-		n += 3
+	if m.WithinScopeAt != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.WithinScopeAt))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -3396,9 +3391,9 @@ func (m *Page) UnmarshalVT(dAtA []byte) error {
 			iNdEx = postIndex
 		case 1401:
 			if wireType != 0 {
-				return fmt.Errorf("proto: wrong wireType = %d for field WithinScope", wireType)
+				return fmt.Errorf("proto: wrong wireType = %d for field WithinScopeAt", wireType)
 			}
-			var v int
+			m.WithinScopeAt = 0
 			for shift := uint(0); ; shift += 7 {
 				if shift >= 64 {
 					return protohelpers.ErrIntOverflow
@@ -3408,12 +3403,11 @@ func (m *Page) UnmarshalVT(dAtA []byte) error {
 				}
 				b := dAtA[iNdEx]
 				iNdEx++
-				v |= int(b&0x7F) << shift
+				m.WithinScopeAt |= uint64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}
 			}
-			m.WithinScope = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

@@ -48,12 +48,13 @@ type subscription struct {
 	number  uint32
 	version string // of the value that the client had before, until its first result
 
-	query       *query   // nil while the caller may not send the request
-	firstRead   uint64   // of the query; earlier reads began before the subscription
-	hasResult   bool     // it was sent the query's present result, or held
-	held        *outline // of the value that it has from another query, until the next read of this one; nil: none
-	discardable bool     // its last push was one that the sink may discard
-	discards    uint32   // see Sink
+	query       *query    // nil while the caller may not send the request
+	firstRead   uint64    // of the query; earlier reads began before the subscription
+	hasResult   bool      // it was sent the query's present result, or base
+	base        *outline  // of the value that it has from another query, until the next read of this one; nil: none
+	discardable bool      // its last push was one that the sink may discard
+	notBefore   time.Time // in a group, the end of the pause after its last own read
+	discards    uint32    // see Sink
 }
 
 // NewClient returns a client without subscriptions. It must be closed.
@@ -178,26 +179,26 @@ func (s *subscription) leave() {
 			q.close()
 		}
 	}
-	s.query, s.hasResult, s.held = nil, false, nil
+	s.query, s.hasResult, s.base = nil, false, nil
 }
 
 // moveTo assigns the subscription to another query. A value that it has is patched by the next read of that query.
 func (s *subscription) moveTo(q *query) {
-	held := s.held
-	if held == nil && s.hasResult && s.query.result.field == "value" {
-		held = s.query.result.outlined()
+	base := s.base
+	if base == nil && s.hasResult && s.query.result.field == "value" {
+		base = s.query.result.outlined()
 	}
-	hasValue := s.hasResult && held != nil
+	hasValue := s.hasResult && base != nil
 	s.leave()
 	s.query, s.request, s.firstRead = q, q.request, q.reads+1
-	s.hasResult, s.held = hasValue, held
+	s.hasResult, s.base = hasValue, base
 	q.subscriptions[s] = struct{}{}
 }
 
-// catchUp sends the difference between the held value and a result.
+// catchUp sends the difference between the subscription's base and a result.
 func (s *subscription) catchUp(r *result) {
-	old := s.held
-	s.held = nil
+	old := s.base
+	s.base = nil
 	if r.field != "value" {
 		s.send(r)
 		return
@@ -217,6 +218,6 @@ func (s *subscription) sendPatch(patch *result) {
 
 func (s *subscription) send(r *result) {
 	discards, sent := s.client.sink.SendValue(r.since(s.version).frameFor(s.number))
-	s.version, s.held = "", nil
+	s.version, s.base = "", nil
 	s.discards, s.hasResult, s.discardable = discards, s.query != nil, !sent
 }

@@ -18,20 +18,24 @@ import (
 
 func (q *query) isGroup() bool { return q.key.access != accessKey{} }
 
-// mayGroup reports whether a request selects by nothing but the viewer's scope, and others are likely to send it too.
-func mayGroup(r *request) bool {
-	b, isList := r.body.(*protocol.List)
-	if !isList || r.onlyRemovals || namesViewer(r, b) {
+// mayGroup reports whether the query selects by nothing but the viewer's scope, and others are likely to send it too.
+func (q *query) mayGroup() bool {
+	b, isList := q.body.(*protocol.List)
+	if !isList || q.onlyRemovals || namesViewer(q.request, b) {
+		return false
+	}
+	if q.maxAge > 0 || b.Team != "" { // a member's own conversation can begin to match without a change of it
 		return false
 	}
 	return !b.Deleted && b.Contact == "" && b.Owner == "" && b.ReturnsTo == ""
 }
 
-// isPersonal reports whether a read may have found something that its viewer's scope lacks.
-func isPersonal(read *backend.ReadSet) bool {
+// isPersonal reports whether a read may have found something that its viewer's scope lacks in a version of the
+// configuration. Another node may be ahead of the gateway, or behind it.
+func isPersonal(read *backend.ReadSet, configVersion uint64) bool {
 	return len(read.Entities) > 0 || slices.ContainsFunc(read.Answers, func(answer event.Message) bool {
 		page, _ := answer.(*listing.Page)
-		return !page.GetWithinScope()
+		return page.GetWithinScopeAt() != configVersion
 	})
 }
 
@@ -40,6 +44,9 @@ func (q *query) joinGroup(access accessKey) {
 	r := q.registry
 	key := q.key
 	key.viewer, key.access = id.ID{}, access
+	for s := range q.subscriptions {
+		s.notBefore = q.notBefore.Add(-q.ownPause)
+	}
 	group := r.mu.queries[key]
 	if group == nil {
 		delete(r.mu.queries, q.key)
@@ -53,7 +60,7 @@ func (q *query) joinGroup(access accessKey) {
 	for s := range q.subscriptions {
 		s.moveTo(group)
 		if isSame {
-			s.held = nil
+			s.base = nil
 		}
 	}
 	if !isSame {
@@ -79,12 +86,12 @@ func (r *Registry) splitGroups(t topic, changes []*listing.Change, at time.Time)
 	return at
 }
 
-// leaveGroups gives the client's subscriptions in some groups an own query, whose reads begin at a time. It returns the
-// time for the next one.
+// leaveGroups gives the client's subscriptions in some groups an own query, whose reads begin at a time or after
+// their pause. It returns the time for the next one.
 func (c *Client) leaveGroups(at time.Time, leaves func(group *query) bool) time.Time {
 	for _, s := range c.subscriptions {
 		if s.query != nil && s.query.isGroup() && leaves(s.query) {
-			s.join(at)
+			s.join(slices.MaxFunc([]time.Time{at, s.notBefore}, time.Time.Compare))
 			at = at.Add(staggerBy)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/listing"
 	"parley/engine/msg/cfg"
 	"parley/engine/msg/conv"
 	"parley/gateway/gatewaytest"
@@ -21,6 +22,7 @@ import (
 	"parley/index"
 	"parley/internal/seedtest"
 	"parley/service"
+	"parley/service/backend"
 )
 
 var (
@@ -28,11 +30,15 @@ var (
 	openRows = protocol.Subscribe{Cmd: "list", Body: []byte(`{"ended":false}`), Fields: []string{"rows", "total"}}
 )
 
-// addBilling adds a second queue with one member.
-func (r *rig) addBilling() {
-	queue := &centre.Queue{Id: billing.Bytes(), Name: "Billing", Pool: gatewaytest.Pool.Bytes()}
+func (r *rig) putQueue(q id.ID, name string) {
+	queue := &centre.Queue{Id: q.Bytes(), Name: name, Pool: gatewaytest.Pool.Bytes()}
 	put := &cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: queue}}
 	r.node.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, put)
+}
+
+// addBilling adds a second queue with one member.
+func (r *rig) addBilling() {
+	r.putQueue(billing, "Billing")
 	r.hire(255, billing)
 }
 
@@ -105,26 +111,51 @@ func TestAGroupNeverGetsAConversationOfOneMember(t *testing.T) {
 		r.addBilling()
 		c := r.node.Begin(id.ID{1: 7}, "Cora", "My diagnosis")
 		r.node.Note(gatewaytest.Ana, c, "For billing")
-		timed := openRows // it is read every 2 s, also before the gateway has learnt of a change
-		timed.Body = []byte(`{"ended":false,"backlog":true}`)
-		ana := r.open(gatewaytest.Ana, timed)
+		r.node.Begin(id.ID{1: 8}, "Dan", "Hello")
+		ana := r.open(gatewaytest.Ana, openRows)
 		time.Sleep(time.Second)
-		bo := r.open(gatewaytest.Bo, timed)
+		bo := r.open(gatewaytest.Bo, openRows)
 		time.Sleep(5 * time.Second)
 		noticed.Store(false)
 		time.Sleep(time.Second)
 		r.transfer(c, billing)
-		time.Sleep(2500 * time.Millisecond)
-		for range 20 { // each read chooses a member by chance
+		for n := range 20 { // each read chooses a member by chance
+			r.putQueue(gatewaytest.Queue, fmt.Sprint("Support ", n)) // causes a read
+			time.Sleep(2500 * time.Millisecond)
 			if got := fmt.Sprint(bo.Result(1)); strings.Contains(got, "Cora") {
 				t.Fatalf("Bo has %s", got)
 			}
-			time.Sleep(2 * time.Second)
 		}
 		noticed.Store(true)
 		time.Sleep(3 * time.Second)
 		r.isCurrent(gatewaytest.Ana, ana)
 		r.isCurrent(gatewaytest.Bo, bo)
+	})
+}
+
+func TestAPageOfAnotherConfigurationIsPersonal(t *testing.T) {
+	for version, want := range map[uint64]bool{0: true, 6: true, 7: false, 8: true} {
+		pages := []event.Message{&listing.Page{WithinScopeAt: 7}, &listing.Page{WithinScopeAt: version}}
+		if got := isPersonal(&backend.ReadSet{Answers: pages}, 7); got != want {
+			t.Errorf("a page of version %d is personal: %v, want %v", version, got, want)
+		}
+	}
+}
+
+func TestAnOwnConversationElsewhereKeepsThePause(t *testing.T) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
+		r.addBilling()
+		c := r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
+		r.node.Note(gatewaytest.Ana, c, "For billing")
+		r.transfer(c, billing)
+		r.open(gatewaytest.Ana, total(`{"ended":false,"queue":%q}`, id.Format(id.Queue, gatewaytest.Queue)))
+		for range 100 {
+			r.node.Write(c, "Anybody there?")
+			time.Sleep(200 * time.Millisecond)
+		}
+		if n := r.reads(); n > 11 {
+			t.Errorf("%d reads in 20 s", n)
+		}
 	})
 }
 

@@ -145,6 +145,7 @@ func (q *query) isRenewal() bool {
 // run reads the query as one of its subscribers, and sends the result. It releases the lock during the read.
 func (q *query) run() {
 	r := q.registry
+	r.applyConfig() // so that the read probably meets the same version in the index
 	if r.ctx.Err() != nil || q.cancel != nil || q.due.IsZero() || len(q.subscriptions) == 0 {
 		return
 	}
@@ -159,10 +160,10 @@ func (q *query) run() {
 	defer cancel()
 	q.cancel, q.outdated, q.due, r.mu.reading[q] = cancel, false, time.Time{}, struct{}{}
 	q.reads++
-	who, previous := client.caller, q.result
+	who, previous, configVersion := client.caller, q.result, r.mu.config.Version
 
 	r.mu.Unlock()
-	o := q.read(ctx, who, previous)
+	o := q.read(ctx, who, configVersion, previous)
 	r.mu.Lock()
 
 	r.applyConfig()
@@ -172,6 +173,7 @@ func (q *query) run() {
 	switch {
 	case ctx.Err() != nil:
 	case client.caller != who || client.closed: // the result may not be the one that the subscribers' permissions allow
+		q.outdated = true
 		q.schedule(r.env.Now())
 	case q.isGroup() && o.personal:
 		q.outdated = true
@@ -213,7 +215,7 @@ func (o *outcome) setValue(value []byte, previous *result) {
 }
 
 // read runs the command. It is called without the lock.
-func (q *query) read(ctx context.Context, who *reader, previous result) (o outcome) {
+func (q *query) read(ctx context.Context, who *reader, configVersion uint64, previous result) (o outcome) {
 	r := q.registry
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -241,8 +243,8 @@ func (q *query) read(ctx context.Context, who *reader, previous result) (o outco
 	o.result.shared = q.key.viewer.IsZero()
 	o.incomplete = o.incomplete || read.Failed
 	o.dependencies = dependenciesOf(q, who, read, o.result.json)
-	o.personal = isPersonal(read)
-	if err == nil && !o.incomplete && !o.personal && !q.key.viewer.IsZero() && mayGroup(q.request) {
+	o.personal = isPersonal(read, configVersion)
+	if err == nil && !o.incomplete && !o.personal && !q.key.viewer.IsZero() && q.mayGroup() {
 		o.access = who.scope().access
 	}
 	return o
@@ -273,7 +275,7 @@ func (q *query) publish(o *outcome) {
 	for s := range q.subscriptions {
 		switch {
 		case s.firstRead > q.reads:
-		case s.hasResult && s.held != nil:
+		case s.hasResult && s.base != nil:
 			s.catchUp(&q.result)
 		case s.hasResult && !changed:
 		case s.hasResult && o.patch != nil:

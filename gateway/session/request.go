@@ -156,7 +156,7 @@ func (s *Session) endOnPanic() {
 	}
 }
 
-// runBlocking runs a function that may block on its own goroutine. The number of such goroutines per session is limited.
+// runBlocking runs a function that may block on a worker. The number of such functions per session is limited.
 // A read stops when the session ends. Other commands go on, because a client may leave right after it has sent one.
 func (s *Session) runBlocking(c *service.Command, run func(context.Context), done service.Done) (started bool) {
 	running := &s.reading

@@ -44,7 +44,9 @@ func (x *Index) Query(ctx context.Context, q *listing.Query) (*listing.Page, err
 		}
 	}
 	rows := s.page.rows
-	p.WithinScope = !s.beyondScope && !q.SelectsEnded()
+	if s.config != nil && !s.beyondScope && !q.SelectsEnded() {
+		p.WithinScopeAt = s.config.Version
+	}
 	p.Backlog = slices.Collect(maps.Values(s.backlog))
 	p.Total, p.Mine, p.Unassigned, p.All, p.More = s.total(), s.mine, s.unassigned, s.all, len(rows) > int(q.Limit)
 	for _, r := range rows[:min(len(rows), int(q.Limit))] {
