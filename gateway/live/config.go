@@ -41,7 +41,7 @@ func (r *Registry) applyConfig() {
 	r.invalidate(configBatch(&d, agents, old, now))
 	at := r.env.Now()
 	if d.Settings || d.Roles || d.Rules || d.Attributes || d.Integrations || d.Serving || len(d.Inboxes) > 0 || len(old.Labels) > len(now.Labels) ||
-		now.IsLarge() != old.IsLarge() || now.Paused() != old.Paused() || !maps.Equal(old.Mailboxes, now.Mailboxes) {
+		now.IsLarge() != old.IsLarge() || !maps.Equal(old.Mailboxes, now.Mailboxes) {
 		agents = slices.Collect(maps.Keys(r.mu.clients))
 		for key, q := range r.mu.queries {
 			if key.viewer.IsZero() {
