@@ -1,1 +1,0 @@
-import{v as e}from"./first-BZ4E3dY4.js";function t(t,n){return e(`list`,t&&{...t,count_limit:1},{...n,fields:[`rows`]})}export{t};

@@ -1,1 +1,0 @@
-import{hi as e}from"./first-BZ4E3dY4.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
