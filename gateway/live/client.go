@@ -85,7 +85,11 @@ func (c *Client) Subscribe(b *protocol.Subscribe) *protocol.Error {
 	s := &subscription{request: request, client: c, number: b.Sub, version: b.Version}
 	c.subscriptions[s.number] = s
 	r.metrics.subscriptions.Inc()
-	s.join(r.env.Now())
+	at := r.env.Now()
+	if s.version != "" && at.Sub(c.created) > renewWithin { // thousands of hidden tabs may be shown at once
+		at = r.stagger()
+	}
+	s.join(at)
 	return nil
 }
 

@@ -82,7 +82,8 @@ func (r *Registry) invalidate(b batch) {
 	}
 }
 
-// stagger returns the time from which the delay of a repeat counts. Many reads fail together.
+// stagger returns the present time, or a later one while it is called more often than once in staggerBy.
+// Many reads fail, or are renewed, together.
 func (r *Registry) stagger() time.Time {
 	r.mu.staggered = slices.MaxFunc([]time.Time{r.mu.staggered.Add(staggerBy), r.env.Now()}, time.Time.Compare)
 	return r.mu.staggered

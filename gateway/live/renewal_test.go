@@ -92,3 +92,29 @@ func TestRenewalsWaitWhileClientsReturn(t *testing.T) {
 		r.shows(shown, "map[total:0]")
 	})
 }
+
+func TestTabsThatAreShownTogetherAreReadInTurn(t *testing.T) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
+		const tabs = 200
+		var clients []*Client
+		for range tabs {
+			clients = append(clients, r.NewClient(gatewaytest.Ana, &livetest.Page{}))
+		}
+		time.Sleep(time.Minute)
+		for n, c := range clients {
+			b := total(`{"limit":%d}`, n+1)
+			b.Sub, b.Version = 1, "earlier"
+			if err := c.Subscribe(&b); err != nil {
+				t.Fatal(err)
+			}
+		}
+		time.Sleep(tabs / 4 * staggerBy)
+		if n := r.reads(); n == 0 || n > tabs/2 {
+			t.Errorf("%d of %d reads in a quarter of their time", n, tabs)
+		}
+		time.Sleep(tabs * staggerBy)
+		if n := r.reads(); n != tabs {
+			t.Errorf("%d reads, want %d", n, tabs)
+		}
+	})
+}
