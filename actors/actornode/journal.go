@@ -12,7 +12,7 @@ import (
 // be made by workers and never by an actor.
 type Journal interface {
 	shardactor.Journal
-	LoadState(shard uint16, ref id.Ref, head func(rows []journal.Row) uint64) (journal.Loaded, error)
+	Rows(shard uint16, ref id.Ref) ([]journal.Row, error)
 	EventsByPub(shard uint16, ref id.Ref, fromPub uint64, limit int) ([]journal.Event, error)
 	EventsBeforeByPub(shard uint16, ref id.Ref, beforePub uint64, limit int) ([]journal.Event, error)
 

@@ -30,19 +30,21 @@ func (n *Node) Stored(r id.Ref) (*Stored, error) {
 	return &Stored{Type: n.types[r.Kind], node: n, shard: l, ref: r}, nil
 }
 
-// LocalView returns the view of an entity as this node's replica has it, or nil if the entity is not there. Its kind must have a function
-// View. The view has no sessions. Errors: those of the journal, also if this node has no replica of the shard.
+// LocalView returns the view of an entity as this node's replica has it, or nil if the entity is not there. The view has
+// no sessions. No event is read, so the kind must have a HeadEvery of 1, and a function View.
+//
+// Errors: those of the journal, also if this node has no replica of the shard.
 func (n *Node) LocalView(r id.Ref) (event.Message, error) {
 	shard, known := n.shardOf(r)
 	if !known {
 		return nil, nil
 	}
-	stored, err := n.journal.LoadState(shard, r, entityactor.HeadSeq)
-	if err != nil || len(stored.Rows)+len(stored.Events) == 0 {
+	rows, err := n.journal.Rows(shard, r)
+	if err != nil || len(rows) == 0 {
 		return nil, err
 	}
 	kind := n.types[r.Kind]
-	state, err := entityactor.Restore(stored, kind)
+	state, err := entityactor.Restore(journal.Loaded{Rows: rows}, kind)
 	if err != nil {
 		return nil, err
 	}

@@ -26,19 +26,17 @@ func (s *Store) Load(shard uint16, e id.Ref, head func(rows []Row) uint64) (Load
 	return l, err
 }
 
-// LoadState is Load for a view: it sets only Events, and Rows without those of sessions. It needs a third of the seeks.
-func (s *Store) LoadState(shard uint16, e id.Ref, head func(rows []Row) uint64) (l Loaded, err error) {
+// Rows returns the rows of an entity without those of sessions. It takes one seek, where Load takes seven.
+func (s *Store) Rows(shard uint16, e id.Ref) ([]Row, error) {
 	if known, err := s.exists(shard, e); err != nil || !known {
-		return l, err
+		return nil, err
 	}
-	c, err := s.scan(shard, entityKeys(shard, e, SubRows, subEvents)...)
+	c, err := s.scan(shard, entityKey(shard, SubRows, e))
 	if err != nil {
-		return l, err
+		return nil, err
 	}
-	if l.Rows, err = c.rows(e, SubRows); err == nil {
-		l.Events, err = c.events(e, head(l.Rows)+1, 0)
-	}
-	return l, c.close(err)
+	rows, err := c.rows(e, SubRows)
+	return rows, c.close(err)
 }
 
 // exists reports whether the entity exists. It saves seven reads for an entity that is being created.
