@@ -85,11 +85,7 @@ func (c *Client) Subscribe(b *protocol.Subscribe) *protocol.Error {
 	s := &subscription{request: request, client: c, number: b.Sub, version: b.Version}
 	c.subscriptions[s.number] = s
 	r.metrics.subscriptions.Inc()
-	at := r.env.Now()
-	if s.version != "" && at.Sub(c.created) > renewWithin { // thousands of hidden tabs may be shown at once
-		at = r.stagger()
-	}
-	s.join(at)
+	s.join(r.env.Now())
 	return nil
 }
 
@@ -169,12 +165,22 @@ func (s *subscription) join(at time.Time) {
 	} else if key.viewer.IsZero() {
 		return // the result does not depend on the caller
 	}
-	if q := s.query; key.viewer.IsZero() && q.isCurrent() {
+	q := s.query
+	if key.viewer.IsZero() && q.isCurrent() {
 		s.send(&q.result)
-	} else {
-		q.outdated = true
-		q.schedule(at)
+		return
 	}
+	isNew := q.reads == 0 && q.due.IsZero() // otherwise a visible page may depend on it
+	if isNew && s.wasPaused() {
+		at = r.mu.shownTabs.next(at)
+	}
+	q.outdated = true
+	q.schedule(at)
+}
+
+// wasPaused reports whether the subscription renews the value of a hidden tab. Thousands may be shown at once.
+func (s *subscription) wasPaused() bool {
+	return s.version != "" && s.client.registry.env.Now().Sub(s.client.created) > renewWithin
 }
 
 func (s *subscription) leave() {

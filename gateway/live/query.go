@@ -298,7 +298,7 @@ func (q *query) planNext(o *outcome, missed []batch) {
 		}
 	}
 	if o.incomplete {
-		q.schedule(q.registry.stagger().Add(max(o.took, min(firstRetry<<min(q.failures, 16), maxRetry))))
+		q.schedule(q.registry.mu.retries.next(now).Add(max(o.took, min(firstRetry<<min(q.failures, 16), maxRetry))))
 		q.failures++
 		return
 	}

@@ -39,8 +39,9 @@ type Registry struct {
 		reading    map[*query]struct{}
 		readQueues map[readKind]*readQueue
 		held       heldRenewals
-		staggered  time.Time // the last result of stagger
-		following  bool      // followChanges runs
+		retries    pacer
+		shownTabs  pacer
+		following  bool // followChanges runs
 	}
 }
 
@@ -82,11 +83,13 @@ func (r *Registry) invalidate(b batch) {
 	}
 }
 
-// stagger returns the present time, or a later one while it is called more often than once in staggerBy.
-// Many reads fail, or are renewed, together.
-func (r *Registry) stagger() time.Time {
-	r.mu.staggered = slices.MaxFunc([]time.Time{r.mu.staggered.Add(staggerBy), r.env.Now()}, time.Time.Compare)
-	return r.mu.staggered
+// pacer spreads reads that become due together.
+type pacer struct{ last time.Time }
+
+// next returns now, or a later time while it is called more often than once in staggerBy.
+func (p *pacer) next(now time.Time) time.Time {
+	p.last = slices.MaxFunc([]time.Time{p.last.Add(staggerBy), now}, time.Time.Compare)
+	return p.last
 }
 
 // multimap has a set of values for each key.

@@ -118,3 +118,23 @@ func TestTabsThatAreShownTogetherAreReadInTurn(t *testing.T) {
 		}
 	})
 }
+
+func TestShownTabsDoNotDelayAVisiblePage(t *testing.T) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
+		visible := r.open(gatewaytest.Sofia, total(`{}`))
+		hidden := r.NewClient(gatewaytest.Sofia, &livetest.Page{})
+		time.Sleep(time.Minute)
+		r.mu.Lock()
+		r.mu.shownTabs.last = time.Now().Add(time.Minute) // as after many other tabs
+		r.mu.Unlock()
+
+		renewal := total(`{}`)
+		renewal.Sub, renewal.Version = 1, "earlier"
+		if err := hidden.Subscribe(&renewal); err != nil {
+			t.Fatal(err)
+		}
+		r.node.Begin(id.ID{1: 8}, "Dan", "Hello")
+		time.Sleep(5 * time.Second)
+		r.shows(visible, "map[total:1]")
+	})
+}
