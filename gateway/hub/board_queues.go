@@ -35,7 +35,7 @@ func withoutFigures(row protocol.QueueRow) *protocol.QueueRow {
 	return &row
 }
 
-// changedAfter reports whether a watcher needs the row who got it in a round.
+// changedAfter reports whether the row has changed since a round, for a watcher with this form.
 func (l *boardQueue) changedAfter(round uint64, form QueuesForm) bool {
 	if form.WaitingOnly {
 		return l.waitingAt > round

@@ -6,7 +6,7 @@ import (
 )
 
 // generationRows is the number of rows in each of the two generations of a rowCache.
-// 5,000 agents have about 15,000 open chats, and a row takes about 250 bytes.
+// 5,000 agents have about 15,000 open conversations, and a row takes about 250 bytes.
 const generationRows = 1 << 14
 
 // rowKey identifies the row of a conversation or an agent.
