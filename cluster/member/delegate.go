@@ -35,9 +35,21 @@ func (d *delegate) GetBroadcasts(int, int) [][]byte { return nil }
 func (d *delegate) LocalState(bool) []byte          { return nil }
 func (d *delegate) MergeRemoteState([]byte, bool)   {}
 
-func (d *delegate) NotifyJoin(n *memberlist.Node)   { d.put(n) }
 func (d *delegate) NotifyUpdate(n *memberlist.Node) { d.put(n) }
-func (d *delegate) NotifyLeave(n *memberlist.Node)  { d.r.markLost(n.Name) }
+
+func (d *delegate) NotifyJoin(n *memberlist.Node) {
+	d.put(n)
+	if n.Name != d.r.self().Name {
+		d.logger.Info("member: a node is up", "name", n.Name, "addr", n.Address())
+	}
+}
+
+func (d *delegate) NotifyLeave(n *memberlist.Node) {
+	d.r.markLost(n.Name)
+	if n.Name != d.r.self().Name {
+		d.logger.Warn("member: a node is gone", "name", n.Name, "addr", n.Address())
+	}
+}
 
 func (d *delegate) put(n *memberlist.Node) {
 	if info, err := decode(n.Name, n.Meta); err == nil {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"regexp"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -317,5 +318,22 @@ func TestValidate(t *testing.T) {
 	}
 	if _, err := decode("a", []byte("{}")); err == nil {
 		t.Error("a node without an id")
+	}
+}
+
+func TestTheLogNamesANodeThatGoesAndReturns(t *testing.T) {
+	var log bytes.Buffer
+	inBubble(t, func(w *world) {
+		o := w.options(1, 1, "a")
+		o.Logger = slog.New(slog.NewTextHandler(&log, nil))
+		w.join(o)
+		w.join(w.options(2, 2, "b", seed(1)))
+		w.net.set(2, true)
+		time.Sleep(time.Minute)
+		w.net.set(2, false)
+		time.Sleep(time.Minute)
+	})
+	if !regexp.MustCompile(`(?s)is up" name=b.*is gone" name=b.*is up" name=b`).Match(log.Bytes()) {
+		t.Error(log.String())
 	}
 }
