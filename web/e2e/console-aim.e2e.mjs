@@ -234,6 +234,20 @@ test('a conversation that is deleted while the agent writes leaves a reason and 
   await one.leave();
 });
 
+test('a reply that is on its way when the conversation is deleted stays until it is discarded', async () => {
+  const one = await place.open(talk('jurgen'));
+  await one.box.fill('Size 43, then');
+  const catchUp = one.line.lag();
+  await one.centre.agents.Ines.call('delete', { conv: one.jurgen });
+  await one.box.press('Enter');
+  catchUp();
+  const unsent = one.page.locator('.conv .empty').getByText('Size 43, then');
+  await unsent.waitFor();
+  await one.page.getByRole('button', { name: 'Discard' }).click();
+  await unsent.waitFor({ state: 'detached' });
+  await one.leave();
+});
+
 test('an error in a component leaves a way back, and the draft', async () => {
   const one = await place.open(talk('jurgen'));
   const { page, box } = one;
