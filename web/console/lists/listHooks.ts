@@ -64,13 +64,15 @@ export function useHeld(
  */
 export function useFull(me: Me | null, rows: ReadonlyMap<string, Row>): boolean {
   const [late, setLate] = useState(false);
+  const notFound = useLiveState((s) => s.notFound);
   const told = me !== null;
   useEffect(() => {
     if (!told) return;
     const timer = setTimeout(() => setLate(true), 3_000);
     return () => clearTimeout(timer);
   }, [told]);
-  return late || (told && [...(me.work ?? []), ...(me.done ?? [])].every(({ conv }) => rows.has(conv)));
+  const answered = ({ conv }: { conv: string }) => rows.has(conv) || notFound.has(conv);
+  return late || (told && [...(me.work ?? []), ...(me.done ?? [])].every(answered));
 }
 
 /**

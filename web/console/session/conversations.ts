@@ -65,7 +65,10 @@ export class Conversations {
       this.row(row);
       return this.#row(conv);
     } catch (error) {
-      if ((error as Refusal).code === 'not_found') this.hide(conv);
+      if ((error as Refusal).code === 'not_found') {
+        this.hide(conv);
+        this.#store.put('notFound', conv, true);
+      }
       throw error;
     } finally {
       this.#asking.delete(conv);

@@ -39,6 +39,23 @@ test('work that arrives brings its lines, counts what is unread, and says it was
   expect(peer.of('marks').map((f) => f.body)).toEqual([{ conv: 'cnv_1', delivered: 3, seen: 0 }]);
 });
 
+test('a done conversation that was erased is asked for once', async () => {
+  const peer = await world.connect();
+  const push = { ev: 'me', body: { presence: 'accepting', offers: [], work: [], done: [{ conv: 'cnv_1', at: 1 }] } };
+  peer.say(push);
+  await world.pass(500);
+  await vi.waitFor(() => expect(peer.of('view')).toHaveLength(1));
+  peer.refuse(peer.of('view')[0]!, 'not_found');
+  await settle();
+  expect(live.store.state.notFound.has('cnv_1')).toBe(true);
+
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  peer.say(push);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(peer.of('view')).toHaveLength(1);
+});
+
 test('a row that overtakes its events leaves no gap in what was said', async () => {
   const peer = await world.connect();
   peer.say({ ev: 'row', body: { row: row(1) } });

@@ -622,8 +622,9 @@ export class Live {
     this.#readMentions();
     for (const conv of this.#given.me(me, before)) this.#gave(conv);
     for (const act of ofMe(me, before, this.store.state.offers, this.now())) this.offers(act);
-    const { rows } = this.store.state;
-    for (const { conv } of [...(me.offers ?? []), ...(me.work ?? []), ...(me.done ?? [])]) {
+    const { rows, notFound } = this.store.state;
+    const done = (me.done ?? []).filter(({ conv }) => !notFound.has(conv));
+    for (const { conv } of [...(me.offers ?? []), ...(me.work ?? []), ...done]) {
       if (!rows.has(conv))
         setTimeout(() => this.store.state.rows.has(conv) || void this.view(conv).catch(() => {}), 250);
     }

@@ -69,6 +69,8 @@ export interface State {
   rows: ReadonlyMap<string, Row>;
   /** The conversations that the agent has ended today, as the server last listed them. */
   done: readonly ListRow[];
+  /** Conversations whose row the server has refused. `me.done` still names an erased one. */
+  notFound: ReadonlyMap<string, true>;
   /** Unread customer messages, by conversation. */
   unread: ReadonlyMap<string, number>;
   /** The conversations whose customer is typing; until = server's time at which it expires. */
@@ -142,6 +144,7 @@ export function empty(): State {
     me: null,
     rows: new Map(),
     done: [],
+    notFound: new Map(),
     unread: new Map(),
     typing: new Map(),
     peek: new Map(),
@@ -247,11 +250,7 @@ export class Store {
    * Replaces one entry of a map; undefined removes it. The map is copied once between two reads, so fifty thousand rows
    * do not cause fifty thousand copies.
    */
-  put<K extends 'rows' | 'unread' | 'typing' | 'peek' | 'streams' | 'lines' | 'viewers' | 'visits' | 'accepting'>(
-    name: K,
-    key: string,
-    value: ValueOf<State[K]> | undefined,
-  ): void {
+  put<K extends MapName>(name: K, key: string, value: ValueOf<State[K]> | undefined): void {
     const old = this.state[name] as ReadonlyMap<string, unknown>;
     if (old.get(key) === value) return;
     const next = this.#own.has(name) ? (old as Map<string, unknown>) : new Map(old);
@@ -263,6 +262,9 @@ export class Store {
     else this.#tellAside();
   }
 }
+
+type MapName =
+  'rows' | 'notFound' | 'unread' | 'typing' | 'peek' | 'streams' | 'lines' | 'viewers' | 'visits' | 'accepting';
 
 type ValueOf<M> = M extends ReadonlyMap<string, infer V> ? V : never;
 
