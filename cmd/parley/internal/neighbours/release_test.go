@@ -163,6 +163,7 @@ func (r *release) roll(pods ...int) {
 	r.t.Helper()
 	for _, pod := range pods {
 		r.awaitReplacement(pod)
+		r.awaitStatus(3, 2) // or the status from before the deletion could be taken for the last one
 		r.setReady(true, pod)
 	}
 	r.awaitStatus(3, 3)
