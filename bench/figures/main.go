@@ -20,6 +20,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"parley/bench"
 )
 
 const (
@@ -52,6 +54,7 @@ func main() {
 func run(program string, o options) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	ctx = bench.UntilHangUp(ctx)
 	if _, err := os.Stat(program); err != nil && o.parts != "none" {
 		return err
 	}
