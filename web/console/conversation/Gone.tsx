@@ -30,8 +30,12 @@ export function Gone({ conv, number }: { conv: string; number: string }) {
       <span ref={reason} tabIndex={-1} style={{ outline: 'none' }} onKeyDown={swallow}>
         {t(erased ? 'convWasErasedWhy' : onlyOffered.has(conv) ? 'convGoneOffer' : 'convGoneWhy')}
       </span>
-      {refused.map(({ key, text }) => (
-        <Unsent key={key} text={text} discard={() => outbox.discard(key)} />
+      {refused.map(({ key, text, files = [] }) => (
+        <Unsent
+          key={key}
+          text={text || files.map((file) => file.name).join(', ')}
+          discard={() => outbox.discard(key)}
+        />
       ))}
       {draft !== '' && <Unsent text={draft} discard={drop} />}
     </Empty>

@@ -39,21 +39,22 @@ test('work that arrives brings its lines, counts what is unread, and says it was
   expect(peer.of('marks').map((f) => f.body)).toEqual([{ conv: 'cnv_1', delivered: 3, seen: 0 }]);
 });
 
-test('a done conversation that was erased is asked for once', async () => {
+test('a done conversation that was erased counts as answered', async () => {
   const peer = await world.connect();
-  const push = { ev: 'me', body: { presence: 'accepting', offers: [], work: [], done: [{ conv: 'cnv_1', at: 1 }] } };
-  peer.say(push);
-  await world.pass(500);
-  await vi.waitFor(() => expect(peer.of('view')).toHaveLength(1));
+  peer.say({ ev: 'me', body: { presence: 'accepting', offers: [], work: [], done: [{ conv: 'cnv_1', at: 1 }] } });
+  await vi.waitFor(() => expect(peer.of('view')).toHaveLength(1), 5_000);
   peer.refuse(peer.of('view')[0]!, 'not_found');
   await settle();
   expect(live.store.state.notFound.has('cnv_1')).toBe(true);
+});
 
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
-  peer.say(push);
-  await vi.advanceTimersByTimeAsync(1_000);
-  expect(peer.of('view')).toHaveLength(1);
+test('a refused reply is shown when its conversation is gone and no longer open', async () => {
+  const peer = await world.connect();
+  live.outbox.post('cnv_1', { text: 'Refunded.' });
+  await settle();
+  peer.refuse(peer.of('send')[0]!, 'not_found');
+  await settle();
+  expect(live.store.state.toast?.words).toMatch(/was not sent: .?Refunded/);
 });
 
 test('a row that overtakes its events leaves no gap in what was said', async () => {

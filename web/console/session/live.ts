@@ -453,9 +453,10 @@ export class Live {
   }
 
   /** The message was refused while its author looks at something else. */
-  #notSent({ conv, error, key }: Item): void {
+  #notSent({ conv, error, key, text }: Item): void {
     const row = this.store.state.rows.get(conv);
-    if (row)
+    if (!row) this.toast(t('answerNotSent', { text }), { bad: true });
+    else
       this.toast(
         t('lineNotSent', { conv: conversationLabel(row), why: error ? refusal(new Refusal(error)).said : '' }).trim(),
         {
@@ -622,9 +623,8 @@ export class Live {
     this.#readMentions();
     for (const conv of this.#given.me(me, before)) this.#gave(conv);
     for (const act of ofMe(me, before, this.store.state.offers, this.now())) this.offers(act);
-    const { rows, notFound } = this.store.state;
-    const done = (me.done ?? []).filter(({ conv }) => !notFound.has(conv));
-    for (const { conv } of [...(me.offers ?? []), ...(me.work ?? []), ...done]) {
+    const { rows } = this.store.state;
+    for (const { conv } of [...(me.offers ?? []), ...(me.work ?? []), ...(me.done ?? [])]) {
       if (!rows.has(conv))
         setTimeout(() => this.store.state.rows.has(conv) || void this.view(conv).catch(() => {}), 250);
     }
