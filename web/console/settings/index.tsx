@@ -31,7 +31,7 @@ const ApiKeysPage = lazyPage(
 );
 const ArticlesPage = lazyPage(
   'supervise',
-  () => import('./ArticlesPage'),
+  () => import('../articles/ArticlesPage'),
   (m) => m.ArticlesPage,
 );
 const AuditPage = lazyPage(

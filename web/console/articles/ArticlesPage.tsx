@@ -13,13 +13,14 @@ import { t } from '../supervise/locales';
 import { Icon } from '../ui/Icon';
 import { usePaged } from '../ui/Pager';
 import { Empty, Skeleton } from '../ui/Placeholders';
-import { Unsaved } from './ConfirmLeave';
-import { useEditorState } from './editorContext';
-import { FormBar } from './FormBar';
-import { LanguageInput } from './LanguageInput';
-import { t as s } from './locales';
-import { managed } from './model/members';
-import { Page } from './Page';
+import { Unsaved } from '../settings/ConfirmLeave';
+import { useEditorState } from '../settings/editorContext';
+import { FormBar } from '../settings/FormBar';
+import { LanguageInput } from '../settings/LanguageInput';
+import { t as s } from '../settings/locales';
+import { managed } from '../settings/model/members';
+import { Page } from '../settings/Page';
+import { ArticleLinks } from './ArticleLinks';
 import './articles.css';
 
 /** The states of an article, from the fewest readers to the most. */
@@ -110,6 +111,7 @@ export function ArticlesPage() {
           <p className="hint" style={{ marginBottom: 12 }}>
             {t('articlesMean')}
           </p>
+          <ArticleLinks />
           <div className="article-tools">
             <input
               className="in"
