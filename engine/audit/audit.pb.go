@@ -11,6 +11,7 @@ import (
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	event "parley/engine/event"
 	agt "parley/engine/msg/agt"
+	art "parley/engine/msg/art"
 	cfg "parley/engine/msg/cfg"
 	_ "parley/engine/sensitive"
 	reflect "reflect"
@@ -38,7 +39,7 @@ const (
 	EntryKind_TAKE_OVER        EntryKind = 6  // somebody took the conversation of somebody else
 	EntryKind_REMOVAL          EntryKind = 7  // somebody deleted, restored or erased a conversation, erased a customer or set-aside e-mail, or deleted a message as a supervisor
 	EntryKind_DISPLAY          EntryKind = 8  // somebody made or ended a link for wall displays
-	EntryKind_CONTENT          EntryKind = 9  // somebody created, changed or deleted an article, a shared view or a shared canned response
+	EntryKind_CONTENT          EntryKind = 9  // somebody created, changed or deleted an article, a category, a shared view or a shared canned response
 	EntryKind_INTERVENTION     EntryKind = 10 // somebody resolved, transferred or assigned a conversation that was not theirs, or accepted set-aside e-mail
 	EntryKind_SIGN_IN          EntryKind = 11 // sign-ins, failed ones, passwords and sign-in links
 	EntryKind_BAN              EntryKind = 12 // somebody banned a customer, or lifted a ban
@@ -237,6 +238,7 @@ const (
 	Content_ARTICLE    Content_Type = 1
 	Content_VIEW       Content_Type = 2
 	Content_ANSWER     Content_Type = 3
+	Content_CATEGORY   Content_Type = 4
 )
 
 // Enum value maps for Content_Type.
@@ -246,12 +248,14 @@ var (
 		1: "ARTICLE",
 		2: "VIEW",
 		3: "ANSWER",
+		4: "CATEGORY",
 	}
 	Content_Type_value = map[string]int32{
 		"TYPE_UNSET": 0,
 		"ARTICLE":    1,
 		"VIEW":       2,
 		"ANSWER":     3,
+		"CATEGORY":   4,
 	}
 )
 
@@ -289,6 +293,7 @@ const (
 	Content_CREATED      Content_Change = 1
 	Content_CHANGED      Content_Change = 2
 	Content_DELETED      Content_Change = 3
+	Content_RESTORED     Content_Change = 4
 )
 
 // Enum value maps for Content_Change.
@@ -298,12 +303,14 @@ var (
 		1: "CREATED",
 		2: "CHANGED",
 		3: "DELETED",
+		4: "RESTORED",
 	}
 	Content_Change_value = map[string]int32{
 		"CHANGE_UNSET": 0,
 		"CREATED":      1,
 		"CHANGED":      2,
 		"DELETED":      3,
+		"RESTORED":     4,
 	}
 )
 
@@ -352,6 +359,7 @@ type Entry struct {
 	Ban           *Ban                   `protobuf:"bytes,13,opt,name=ban,proto3" json:"ban,omitempty"`                           // BAN: of the entity, a contact
 	SetAside      *SetAside              `protobuf:"bytes,14,opt,name=set_aside,json=setAside,proto3" json:"set_aside,omitempty"` // REMOVAL and INTERVENTION
 	Version       *cfg.Event             `protobuf:"bytes,15,opt,name=version,proto3" json:"version,omitempty"`                   // only in a history: the whole object after the change, without secrets
+	Article       *art.Article           `protobuf:"bytes,16,opt,name=article,proto3" json:"article,omitempty"`                   // only in a history: the article after the change, or before its deletion
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -487,6 +495,13 @@ func (x *Entry) GetSetAside() *SetAside {
 func (x *Entry) GetVersion() *cfg.Event {
 	if x != nil {
 		return x.Version
+	}
+	return nil
+}
+
+func (x *Entry) GetArticle() *art.Article {
+	if x != nil {
+		return x.Article
 	}
 	return nil
 }
@@ -671,7 +686,8 @@ type Content struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Type          Content_Type           `protobuf:"varint,1,opt,name=type,proto3,enum=parley.audit.Content_Type" json:"type,omitempty"`
 	Change        Content_Change         `protobuf:"varint,2,opt,name=change,proto3,enum=parley.audit.Content_Change" json:"change,omitempty"`
-	Name          string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"` // after the change; of a deleted one the last
+	Name          string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`     // after the change; of a deleted one the last
+	Fields        []*Content_Field       `protobuf:"bytes,4,rep,name=fields,proto3" json:"fields,omitempty"` // the changed fields of an article
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -725,6 +741,13 @@ func (x *Content) GetName() string {
 		return x.Name
 	}
 	return ""
+}
+
+func (x *Content) GetFields() []*Content_Field {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
 }
 
 // State is what an agent was doing from a time on, until the next state.
@@ -1117,11 +1140,72 @@ func (x *AgentStates) GetStates() []*State {
 	return nil
 }
 
+// Field is a changed field. The text and the example questions have no values.
+type Content_Field struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"` // as in the protocol
+	From          string                 `protobuf:"bytes,2,opt,name=from,proto3" json:"from,omitempty"`
+	To            string                 `protobuf:"bytes,3,opt,name=to,proto3" json:"to,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Content_Field) Reset() {
+	*x = Content_Field{}
+	mi := &file_engine_audit_audit_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Content_Field) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Content_Field) ProtoMessage() {}
+
+func (x *Content_Field) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_audit_audit_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Content_Field.ProtoReflect.Descriptor instead.
+func (*Content_Field) Descriptor() ([]byte, []int) {
+	return file_engine_audit_audit_proto_rawDescGZIP(), []int{4, 0}
+}
+
+func (x *Content_Field) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Content_Field) GetFrom() string {
+	if x != nil {
+		return x.From
+	}
+	return ""
+}
+
+func (x *Content_Field) GetTo() string {
+	if x != nil {
+		return x.To
+	}
+	return ""
+}
+
 var File_engine_audit_audit_proto protoreflect.FileDescriptor
 
 const file_engine_audit_audit_proto_rawDesc = "" +
 	"\n" +
-	"\x18engine/audit/audit.proto\x12\fparley.audit\x1a\x18engine/event/event.proto\x1a\x18engine/msg/agt/agt.proto\x1a\x18engine/msg/cfg/cfg.proto\x1a engine/sensitive/sensitive.proto\"\xc6\x04\n" +
+	"\x18engine/audit/audit.proto\x12\fparley.audit\x1a\x18engine/event/event.proto\x1a\x18engine/msg/agt/agt.proto\x1a\x18engine/msg/art/art.proto\x1a\x18engine/msg/cfg/cfg.proto\x1a engine/sensitive/sensitive.proto\"\xf5\x04\n" +
 	"\x05Entry\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x12\x16\n" +
 	"\x06entity\x18\x02 \x01(\fR\x06entity\x12\x10\n" +
@@ -1138,7 +1222,8 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\asign_in\x18\f \x01(\v2\x14.parley.audit.SignInR\x06signIn\x12#\n" +
 	"\x03ban\x18\r \x01(\v2\x11.parley.audit.BanR\x03ban\x123\n" +
 	"\tset_aside\x18\x0e \x01(\v2\x16.parley.audit.SetAsideR\bsetAside\x12+\n" +
-	"\aversion\x18\x0f \x01(\v2\x11.parley.cfg.EventR\aversion\"\xda\x01\n" +
+	"\aversion\x18\x0f \x01(\v2\x11.parley.cfg.EventR\aversion\x12-\n" +
+	"\aarticle\x18\x10 \x01(\v2\x13.parley.art.ArticleR\aarticle\"\xda\x01\n" +
 	"\bSetAside\x12/\n" +
 	"\x04type\x18\x01 \x01(\x0e2\x1b.parley.audit.SetAside.TypeR\x04type\x12\x14\n" +
 	"\x05count\x18\x02 \x01(\rR\x05count\x12\"\n" +
@@ -1171,23 +1256,30 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\"3\n" +
 	"\x03Ban\x12\x16\n" +
 	"\x06lifted\x18\x01 \x01(\bR\x06lifted\x12\x14\n" +
-	"\x05until\x18\x02 \x01(\x03R\x05until\"\x87\x02\n" +
+	"\x05until\x18\x02 \x01(\x03R\x05until\"\xab\x03\n" +
 	"\aContent\x12.\n" +
 	"\x04type\x18\x01 \x01(\x0e2\x1a.parley.audit.Content.TypeR\x04type\x124\n" +
 	"\x06change\x18\x02 \x01(\x0e2\x1c.parley.audit.Content.ChangeR\x06change\x12\x18\n" +
-	"\x04name\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\"9\n" +
+	"\x04name\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x123\n" +
+	"\x06fields\x18\x04 \x03(\v2\x1b.parley.audit.Content.FieldR\x06fields\x1aQ\n" +
+	"\x05Field\x12\x18\n" +
+	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x18\n" +
+	"\x04from\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04from\x12\x14\n" +
+	"\x02to\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x02to\"G\n" +
 	"\x04Type\x12\x0e\n" +
 	"\n" +
 	"TYPE_UNSET\x10\x00\x12\v\n" +
 	"\aARTICLE\x10\x01\x12\b\n" +
 	"\x04VIEW\x10\x02\x12\n" +
 	"\n" +
-	"\x06ANSWER\x10\x03\"A\n" +
+	"\x06ANSWER\x10\x03\x12\f\n" +
+	"\bCATEGORY\x10\x04\"O\n" +
 	"\x06Change\x12\x10\n" +
 	"\fCHANGE_UNSET\x10\x00\x12\v\n" +
 	"\aCREATED\x10\x01\x12\v\n" +
 	"\aCHANGED\x10\x02\x12\v\n" +
-	"\aDELETED\x10\x03\"g\n" +
+	"\aDELETED\x10\x03\x12\f\n" +
+	"\bRESTORED\x10\x04\"g\n" +
 	"\x05State\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x120\n" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +
@@ -1247,7 +1339,7 @@ func file_engine_audit_audit_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_audit_audit_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_engine_audit_audit_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
+var file_engine_audit_audit_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
 var file_engine_audit_audit_proto_goTypes = []any{
 	(EntryKind)(0),          // 0: parley.audit.EntryKind
 	(SetAside_Type)(0),      // 1: parley.audit.SetAside.Type
@@ -1265,37 +1357,41 @@ var file_engine_audit_audit_proto_goTypes = []any{
 	(*StatesQuery)(nil),     // 13: parley.audit.StatesQuery
 	(*States)(nil),          // 14: parley.audit.States
 	(*AgentStates)(nil),     // 15: parley.audit.AgentStates
-	(*event.Actor)(nil),     // 16: parley.event.Actor
-	(*cfg.Event)(nil),       // 17: parley.cfg.Event
-	(*agt.AuditAction)(nil), // 18: parley.agt.AuditAction
-	(agt.Presence)(0),       // 19: parley.agt.Presence
+	(*Content_Field)(nil),   // 16: parley.audit.Content.Field
+	(*event.Actor)(nil),     // 17: parley.event.Actor
+	(*cfg.Event)(nil),       // 18: parley.cfg.Event
+	(*agt.AuditAction)(nil), // 19: parley.agt.AuditAction
+	(*art.Article)(nil),     // 20: parley.art.Article
+	(agt.Presence)(0),       // 21: parley.agt.Presence
 }
 var file_engine_audit_audit_proto_depIdxs = []int32{
-	16, // 0: parley.audit.Entry.by:type_name -> parley.event.Actor
+	17, // 0: parley.audit.Entry.by:type_name -> parley.event.Actor
 	0,  // 1: parley.audit.Entry.kind:type_name -> parley.audit.EntryKind
-	17, // 2: parley.audit.Entry.before:type_name -> parley.cfg.Event
-	17, // 3: parley.audit.Entry.after:type_name -> parley.cfg.Event
+	18, // 2: parley.audit.Entry.before:type_name -> parley.cfg.Event
+	18, // 3: parley.audit.Entry.after:type_name -> parley.cfg.Event
 	10, // 4: parley.audit.Entry.state:type_name -> parley.audit.State
-	18, // 5: parley.audit.Entry.deed:type_name -> parley.agt.AuditAction
+	19, // 5: parley.audit.Entry.deed:type_name -> parley.agt.AuditAction
 	9,  // 6: parley.audit.Entry.content:type_name -> parley.audit.Content
 	7,  // 7: parley.audit.Entry.sign_in:type_name -> parley.audit.SignIn
 	8,  // 8: parley.audit.Entry.ban:type_name -> parley.audit.Ban
 	6,  // 9: parley.audit.Entry.set_aside:type_name -> parley.audit.SetAside
-	17, // 10: parley.audit.Entry.version:type_name -> parley.cfg.Event
-	1,  // 11: parley.audit.SetAside.type:type_name -> parley.audit.SetAside.Type
-	2,  // 12: parley.audit.SignIn.type:type_name -> parley.audit.SignIn.Type
-	3,  // 13: parley.audit.Content.type:type_name -> parley.audit.Content.Type
-	4,  // 14: parley.audit.Content.change:type_name -> parley.audit.Content.Change
-	19, // 15: parley.audit.State.presence:type_name -> parley.agt.Presence
-	0,  // 16: parley.audit.Query.kinds:type_name -> parley.audit.EntryKind
-	5,  // 17: parley.audit.Page.entries:type_name -> parley.audit.Entry
-	15, // 18: parley.audit.States.agents:type_name -> parley.audit.AgentStates
-	10, // 19: parley.audit.AgentStates.states:type_name -> parley.audit.State
-	20, // [20:20] is the sub-list for method output_type
-	20, // [20:20] is the sub-list for method input_type
-	20, // [20:20] is the sub-list for extension type_name
-	20, // [20:20] is the sub-list for extension extendee
-	0,  // [0:20] is the sub-list for field type_name
+	18, // 10: parley.audit.Entry.version:type_name -> parley.cfg.Event
+	20, // 11: parley.audit.Entry.article:type_name -> parley.art.Article
+	1,  // 12: parley.audit.SetAside.type:type_name -> parley.audit.SetAside.Type
+	2,  // 13: parley.audit.SignIn.type:type_name -> parley.audit.SignIn.Type
+	3,  // 14: parley.audit.Content.type:type_name -> parley.audit.Content.Type
+	4,  // 15: parley.audit.Content.change:type_name -> parley.audit.Content.Change
+	16, // 16: parley.audit.Content.fields:type_name -> parley.audit.Content.Field
+	21, // 17: parley.audit.State.presence:type_name -> parley.agt.Presence
+	0,  // 18: parley.audit.Query.kinds:type_name -> parley.audit.EntryKind
+	5,  // 19: parley.audit.Page.entries:type_name -> parley.audit.Entry
+	15, // 20: parley.audit.States.agents:type_name -> parley.audit.AgentStates
+	10, // 21: parley.audit.AgentStates.states:type_name -> parley.audit.State
+	22, // [22:22] is the sub-list for method output_type
+	22, // [22:22] is the sub-list for method input_type
+	22, // [22:22] is the sub-list for extension type_name
+	22, // [22:22] is the sub-list for extension extendee
+	0,  // [0:22] is the sub-list for field type_name
 }
 
 func init() { file_engine_audit_audit_proto_init() }
@@ -1309,7 +1405,7 @@ func file_engine_audit_audit_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_audit_audit_proto_rawDesc), len(file_engine_audit_audit_proto_rawDesc)),
 			NumEnums:      5,
-			NumMessages:   11,
+			NumMessages:   12,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -23,7 +23,7 @@ type AuditEntry struct {
 	Cursor string   `json:"cursor" class:"plain"`
 	At     int64    `json:"at"`
 	By     AuditWho `json:"by"`
-	Kind   string   `json:"kind" class:"plain" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban,panel" doc:"rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted; panel: a button of a panel was pressed"`
+	Kind   string   `json:"kind" class:"plain" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban,panel" doc:"rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a category of articles, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted; panel: a button of a panel was pressed"`
 
 	Object   *AuditObject  `json:"object,omitempty" doc:"of the configuration, or the content with its name at that time; of a state or a sign-in: the agent, left out if nobody has the name that was tried"`
 	State    *AgentState   `json:"state,omitempty"`
@@ -43,6 +43,7 @@ type AuditEntry struct {
 	New      bool          `json:"new,omitempty" doc:"the object was created"`
 	Changes  []AuditChange `json:"changes,omitempty" doc:"fields of the object"`
 	Version  any           `json:"version,omitempty" class:"hidden" doc:"only in a history: the whole object after the change, without secrets. Left out for deletions, content, mailboxes, channels and keys, and for roles that mask contact details"`
+	Article  *Article      `json:"article,omitempty" doc:"only in article_history: the article after the change, without its example questions. Left out for deletions"`
 }
 
 // AuditWho is who did something.
@@ -55,12 +56,13 @@ type AuditWho struct {
 
 // AuditObject is an object of the configuration with its present name.
 type AuditObject struct {
-	Kind string `json:"kind" class:"plain" enum:"settings,pool,queue,inbox,agent,team,role,label,attribute,identity_key,secret_key,sign_in,external_account,group,mail,api_key,webhook,bot,channel,panel,rule,policy,article,view,answer"`
+	Kind string `json:"kind" class:"plain" enum:"settings,pool,queue,inbox,agent,team,role,label,attribute,identity_key,secret_key,sign_in,external_account,group,mail,api_key,webhook,bot,channel,panel,rule,policy,article,article_category,view,answer"`
 	ID   string `json:"id,omitempty" class:"plain" doc:"of the inbox for identity_key and mail; left out for settings and secret_key"`
 	Name string `json:"name,omitempty" class:"name"`
 }
 
 // AuditChange is a field before and after a change, as in the command that sets it. Long texts are cut.
+// The text and the questions of an article have no values, and its category is given by name.
 type AuditChange struct {
 	Field  string `json:"field" class:"plain"`
 	From   any    `json:"from,omitempty" class:"plain" doc:"left out: it had no value"`

@@ -323,6 +323,7 @@ func (*Command_CountImpressions) isCommand_Body() {}
 type Put struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Article        *Article               `protobuf:"bytes,1,opt,name=article,proto3" json:"article,omitempty"`                                      // without an id: a new one
+	Restore        bool                   `protobuf:"varint,30,opt,name=restore,proto3" json:"restore,omitempty"`                                    // the id is that of a deleted article; since cluster version 6
 	Expect         string                 `protobuf:"bytes,2,opt,name=expect,proto3" json:"expect,omitempty"`                                        // the version that is replaced; empty = any
 	KeepVisibility bool                   `protobuf:"varint,3,opt,name=keep_visibility,json=keepVisibility,proto3" json:"keep_visibility,omitempty"` // an article that is replaced keeps its visibility
 	unknownFields  protoimpl.UnknownFields
@@ -364,6 +365,13 @@ func (x *Put) GetArticle() *Article {
 		return x.Article
 	}
 	return nil
+}
+
+func (x *Put) GetRestore() bool {
+	if x != nil {
+		return x.Restore
+	}
+	return false
 }
 
 func (x *Put) GetExpect() string {
@@ -1298,9 +1306,10 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\asuggest\x18\x05 \x01(\v2\x13.parley.art.SuggestH\x00R\asuggest\x12#\n" +
 	"\x03get\x18\x06 \x01(\v2\x0f.parley.art.GetH\x00R\x03get\x12G\n" +
 	"\x11count_impressions\x18\x84\a \x01(\v2\x17.parley.art.ImpressionsH\x00R\x10countImpressionsB\x06\n" +
-	"\x04body\"{\n" +
+	"\x04body\"\x95\x01\n" +
 	"\x03Put\x12-\n" +
-	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\x12\x1c\n" +
+	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\x12\x18\n" +
+	"\arestore\x18\x1e \x01(\bR\arestore\x12\x1c\n" +
 	"\x06expect\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06expect\x12'\n" +
 	"\x0fkeep_visibility\x18\x03 \x01(\bR\x0ekeepVisibility\"\x18\n" +
 	"\x06Remove\x12\x0e\n" +

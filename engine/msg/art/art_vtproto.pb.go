@@ -328,6 +328,18 @@ func (m *Put) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Restore {
+		i--
+		if m.Restore {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xf0
+	}
 	if m.KeepVisibility {
 		i--
 		if m.KeepVisibility {
@@ -1387,6 +1399,9 @@ func (m *Put) SizeVT() (n int) {
 	if m.KeepVisibility {
 		n += 2
 	}
+	if m.Restore {
+		n += 3
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -2425,6 +2440,26 @@ func (m *Put) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.KeepVisibility = bool(v != 0)
+		case 30:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Restore", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Restore = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
