@@ -28,6 +28,8 @@ var allowed = map[string]string{
 	"answers": "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
 	"views": "asd", "put_view": "asd", "delete_view": "asd", "set_columns": "asd",
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
+	"article_categories": "asd", "put_article_category": "sd", "delete_article_category": "sd",
+	"preview_article": "sd", "browse_articles": "c", "read_article": "c",
 	"draft_reply": "asd", "summarize": "asd", "translate": "asd", "test_assistant": "d", "assistant_usage": "d",
 	"label": "casd", "set_attributes": "casd", "put_label": "d", "put_attribute": "d", "put_identity_key": "d", "put_mail": "d", "test_mail": "d", "authorize_mail": "d", "connect_mail": "d", "preview_mail": "d", "transcript": "casd", "send_mail": "asd", "mailboxes": "sd", "test_identity": "d",
 	"contacts": "asd", "edit_contact": "asd", "put_contact": "asd", "find_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd", "export_contact": "sd",
@@ -246,7 +248,15 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.FindArticles{Query: "he"}
 	case "put_article":
 		return protocol.PutArticle{Article: protocol.Article{Title: "Hello", Text: "Hello"}}
-	case "delete_article", "solved":
+	case "preview_article":
+		return protocol.PreviewArticle{Text: "Hello"}
+	case "article_categories", "browse_articles":
+		return protocol.Empty{}
+	case "put_article_category":
+		return protocol.PutCategory{Name: "Orders"}
+	case "delete_article_category":
+		return protocol.OfCategory{Category: id.Format(id.Category, id.ID{1: 1})}
+	case "delete_article", "read_article", "solved":
 		return protocol.OfArticle{Article: id.Format(id.Articles, id.ID{1: 1})}
 	case "suggest":
 		return protocol.Suggest{Text: "Hello"}
@@ -346,7 +356,7 @@ func TestWhoMayDoWhatOverREST(t *testing.T) {
 					t.Errorf("%s as %s is refused: %d %s", c.Name, role, a.status, a.body)
 				}
 			}
-			if strings.Contains(want, "c") && !slices.Contains([]string{"start", "give_email", "ping", "suggest", "solved"}, c.Name) { // they name no conversation
+			if strings.Contains(want, "c") && !slices.Contains([]string{"start", "give_email", "ping", "suggest", "solved", "browse_articles", "read_article"}, c.Name) { // they name no conversation
 				for what, other := range map[string]string{"foreign": foreign, "unknown": id.Format(id.Conversation, id.ID{1: 99})} {
 					if a := r.call(visitor(1), c.Name, bodyOf(c.Name, other, contact)); a.code() != protocol.NotFound {
 						t.Errorf("%s to a %s conversation: %d %s", c.Name, what, a.status, a.body)

@@ -12,6 +12,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/locale"
 	"parley/engine/msg/art"
 	"parley/engine/rows"
 	"parley/engine/spelling"
@@ -19,6 +20,9 @@ import (
 
 // Base names the entity that has all articles.
 var Base = id.Ref{Kind: id.Articles}
+
+// HelpCentreSince is the cluster version that brings categories, example questions and votes.
+const HelpCentreSince = 6
 
 // Type describes the knowledge base to its host.
 func Type() entity.Type {
@@ -32,7 +36,8 @@ func Type() entity.Type {
 		Creates:    func(event.Message) bool { return false },
 		Configured: func(_ *centre.Config, i id.ID) bool { return i.IsZero() },
 		Since: entity.SinceOf(&art.Event{}, map[protoreflect.Name]uint32{
-			"article_put": 3, "article_removed": 3, "articles_counted": 3, "impressions_counted": 4}),
+			"article_put": 3, "article_removed": 3, "articles_counted": 3, "impressions_counted": 4,
+			"category_put": HelpCentreSince, "category_removed": HelpCentreSince}),
 	}
 }
 
@@ -44,20 +49,23 @@ type article struct {
 	title   string // folded
 	key     string // title and id: the order of lists, and the cursor
 	gist    string // of the title
+	written string // its language, as locale.Written returns it
 	slot    slot   // in State.index
 }
 
 // State is the knowledge base. It implements entity.Machine; make it with New.
 type State struct {
 	*rows.Store
-	all   map[id.ID]*article
-	index *index
+	all        map[id.ID]*article
+	index      *index
+	categories []*art.Category // in their order
 }
 
-// Prefixes of the rows of articles and of their counts.
+// Prefixes of the rows of articles, of their counts, and of all categories.
 const (
-	rowArticle = "a"
-	rowCounts  = "c"
+	rowArticle    = "a"
+	rowCounts     = "c"
+	rowCategories = "g"
 )
 
 // New returns a knowledge base without articles.
@@ -65,10 +73,8 @@ func New() *State {
 	s := &State{all: map[id.ID]*article{}, index: newIndex()}
 	s.Store = rows.NewStore("articles",
 		rows.TableOf(rowArticle, s.articleRow, func(_ id.ID, a *art.Article) { s.put(a) }),
-		rows.TableOf(rowCounts, s.countsRow, func(i id.ID, c *art.Counts) {
-			a := s.at(i)
-			a.counts.Suggested, a.counts.Solved = c.Suggested, c.Solved
-		}),
+		rows.TableOf(rowCounts, s.countsRow, func(i id.ID, c *art.Counts) { s.at(i).addCounts(c) }),
+		rows.TableOf(rowCategories, s.categoriesRow, func(_ id.ID, c *art.Categories) { s.categories = c.Categories }),
 	)
 	return s
 }
@@ -82,10 +88,19 @@ func (s *State) articleRow(i id.ID) *art.Article {
 
 // countsRow returns nil for an article that was never counted.
 func (s *State) countsRow(i id.ID) *art.Counts {
-	if a := s.all[i]; a != nil && a.counts.Suggested+a.counts.Solved > 0 {
+	if a := s.all[i]; a != nil && hasCounts(&a.counts) {
 		return &a.counts
 	}
 	return nil
+}
+
+func hasCounts(c *art.Counts) bool { return c.Suggested+c.Solved+c.Helpful+c.Unhelpful > 0 }
+
+func (a *article) addCounts(c *art.Counts) {
+	a.counts.Suggested += c.Suggested
+	a.counts.Solved += c.Solved
+	a.counts.Helpful += c.Helpful
+	a.counts.Unhelpful += c.Unhelpful
 }
 
 // Evolve applies one event.
@@ -104,11 +119,14 @@ func (s *State) Evolve(e *event.Event) {
 		delete(s.all, i)
 		s.Touch(rowArticle, i)
 		s.Touch(rowCounts, i)
+	case *art.Event_CategoryPut:
+		s.putCategory(ev.CategoryPut)
+	case *art.Event_CategoryRemoved:
+		s.removeCategory(ev.CategoryRemoved.Id)
 	case *art.Event_ArticlesCounted:
 		for _, c := range ev.ArticlesCounted.Counts {
 			if a := s.all[id.FromBytes(c.Id)]; a != nil {
-				a.counts.Suggested += c.Suggested
-				a.counts.Solved += c.Solved
+				a.addCounts(c)
 				s.Touch(rowCounts, id.FromBytes(c.Id))
 			}
 		}
@@ -121,6 +139,7 @@ func (s *State) put(a *art.Article) {
 	known.Article, known.version = a, versionOf(a)
 	known.title, known.gist = spelling.Search(a.Title), gist(split(a.Title))
 	known.key = known.title + "\x00" + string(a.Id)
+	known.written = locale.Written(a.Language)
 	known.slot = s.index.add(a.Title, a.Text, a.Language)
 }
 

@@ -3,21 +3,22 @@ package articles
 import (
 	"bytes"
 	"regexp"
-	"unicode/utf8"
+	"slices"
 
 	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/art"
-	"parley/engine/spelling"
 )
 
-// Bounds of the knowledge base.
+// Bounds of the knowledge base. Lengths are in code points.
 const (
-	MaxArticles = 5000
-	maxTitle    = 200
-	maxText     = 20_000
+	MaxArticles  = 5000
+	maxTitle     = 200
+	MaxText      = 20_000
+	MaxQuestions = 50 // of an article
+	MaxQuestion  = 300
 )
 
 // The refusals of the knowledge base.
@@ -43,15 +44,15 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	}
 	switch c := cmd.Body.(type) {
 	case *art.Command_Find:
-		return entity.Outcome{Reply: s.find(c.Find)}, nil
+		return entity.Outcome{Reply: s.find(c.Find, env.Config)}, nil
 	case *art.Command_Suggest:
-		return entity.Outcome{Reply: s.suggest(c.Suggest)}, nil
+		return entity.Outcome{Reply: s.suggest(c.Suggest, env.Config)}, nil
 	case *art.Command_Get:
 		a := s.all[id.FromBytes(c.Get.Id)]
 		if a == nil || a.Visibility > c.Get.UpTo {
 			return entity.Outcome{}, entity.ErrUnknownEntity
 		}
-		return entity.Outcome{Reply: &art.Reply{Found: []*art.Found{a.result()}}}, nil
+		return entity.Outcome{Reply: &art.Reply{Found: []*art.Found{s.result(a)}}}, nil
 	case *art.Command_Count:
 		if who != nil {
 			return entity.Outcome{}, entity.ErrForbidden
@@ -72,6 +73,10 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	switch c := cmd.Body.(type) {
 	case *art.Command_Put:
 		return s.decidePut(c.Put, in.By.ID, env)
+	case *art.Command_PutCategory:
+		return s.decidePutCategory(c.PutCategory, in.By.ID, env)
+	case *art.Command_RemoveCategory:
+		return s.decideRemoveCategory(c.RemoveCategory, in.By.ID, env)
 	case *art.Command_Remove:
 		switch old := s.all[id.FromBytes(c.Remove.Id)]; {
 		case old == nil:
@@ -101,13 +106,25 @@ func managedBy(a *art.Article, config *centre.Config, who id.ID) bool {
 
 func (s *State) decidePut(c *art.Put, by id.ID, env *entity.Env) (entity.Outcome, error) {
 	a, expect := c.GetArticle(), c.GetExpect()
-	a = &art.Article{Id: a.GetId(), Title: a.GetTitle(), Text: a.GetText(), Language: a.GetLanguage(), Inbox: a.GetInbox(), Visibility: a.GetVisibility()}
+	a = &art.Article{
+		Id: a.GetId(), Title: a.GetTitle(), Text: a.GetText(), Language: a.GetLanguage(),
+		Inbox: a.GetInbox(), Visibility: a.GetVisibility(), Category: a.GetCategory(), Questions: a.GetQuestions(),
+	}
+	if len(a.Category) > 0 && s.categoryIndex(a.Category) < 0 {
+		return entity.Outcome{}, entity.Invalid("category")
+	}
 	if err := check(a, env); err != nil {
 		return entity.Outcome{}, err
 	}
 	old := s.all[id.FromBytes(a.Id)]
 	if old != nil && c.KeepVisibility {
 		a.Visibility = old.Visibility
+	}
+	if old != nil && !c.SetCategory {
+		a.Category = old.Category
+	}
+	if old != nil && !c.SetQuestions {
+		a.Questions = old.Questions
 	}
 	switch {
 	case len(a.Id) > 0 && old == nil:
@@ -120,7 +137,8 @@ func (s *State) decidePut(c *art.Put, by id.ID, env *entity.Env) (entity.Outcome
 		return entity.Outcome{}, entity.Invalid("expect")
 	case expect != "" && expect != old.version:
 		return entity.Outcome{}, ErrChanged
-	case env.ClusterVersion < 3, a.Visibility != art.Visibility_PUBLISHED && env.ClusterVersion < VisibilitySince:
+	case env.ClusterVersion < 3, a.Visibility != art.Visibility_PUBLISHED && env.ClusterVersion < VisibilitySince,
+		len(a.Questions) > 0 && env.ClusterVersion < HelpCentreSince:
 		return entity.Outcome{}, entity.ErrClusterVersion
 	case old == nil && len(s.all) >= MaxArticles:
 		return entity.Outcome{}, ErrTooMany
@@ -137,10 +155,13 @@ var languages = regexp.MustCompile(`^([a-z]{2,3}(-[A-Za-z0-9]{2,8})*)?$`)
 
 func check(a *art.Article, env *entity.Env) error {
 	switch {
-	case !utf8.ValidString(a.Title), spelling.Blank(a.Title), utf8.RuneCountInString(a.Title) > maxTitle:
+	case !isText(a.Title, maxTitle):
 		return entity.Invalid("title")
-	case !utf8.ValidString(a.Text), spelling.Blank(a.Text), utf8.RuneCountInString(a.Text) > maxText:
+	case !isText(a.Text, MaxText):
 		return entity.Invalid("text")
+	case len(a.Questions) > MaxQuestions,
+		slices.ContainsFunc(a.Questions, func(q string) bool { return !isText(q, MaxQuestion) }):
+		return entity.Invalid("questions")
 	case !languages.MatchString(a.Language):
 		return entity.Invalid("language")
 	case len(a.Inbox) > 0 && env.Config.Inbox(id.FromBytes(a.Inbox)) == nil:
@@ -155,7 +176,10 @@ func check(a *art.Article, env *entity.Env) error {
 func (s *State) count(c *art.Count, env *entity.Env) entity.Outcome {
 	counted := &art.ArticlesCounted{}
 	for _, n := range c.Counts {
-		if a := s.all[id.FromBytes(n.Id)]; a != nil && a.Visibility == art.Visibility_PUBLISHED && n.Suggested+n.Solved > 0 {
+		if env.ClusterVersion < HelpCentreSince { // an older node would drop the votes from its row
+			n = &art.Counts{Id: n.Id, Suggested: n.Suggested, Solved: n.Solved, Queue: n.Queue}
+		}
+		if a := s.all[id.FromBytes(n.Id)]; a != nil && a.Visibility == art.Visibility_PUBLISHED && hasCounts(n) {
 			counted.Counts = append(counted.Counts, n)
 		}
 	}

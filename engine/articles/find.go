@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"parley/engine/centre"
+	"parley/engine/id"
 	"parley/engine/msg/art"
 	"parley/engine/spelling"
 )
@@ -14,6 +16,7 @@ import (
 const (
 	MaxFound     = 200
 	foundBytes   = 1 << 20 // a reply must fit into a message between nodes
+	briefBytes   = 1000
 	maxSuggested = 3
 	maxForModel  = 10
 )
@@ -35,46 +38,80 @@ var (
 	forSearch = cutoff{best: 0.04, share: 0.05}
 )
 
-func (a *article) result() *art.Found {
-	return &art.Found{Article: a.Article, Version: a.version, Suggested: a.counts.Suggested, Solved: a.counts.Solved, After: []byte(a.key)}
+func (s *State) result(a *article) *art.Found {
+	return &art.Found{
+		Article: a.Article, Version: a.version, Category: s.categoryOf(a), After: []byte(a.key),
+		Suggested: a.counts.Suggested, Solved: a.counts.Solved, Helpful: a.counts.Helpful, Unhelpful: a.counts.Unhelpful,
+	}
+}
+
+// brief returns what a list shows of an article.
+func (a *article) brief() *art.Article {
+	text := strings.ToValidUTF8(a.Text[:min(len(a.Text), briefBytes)], "")
+	return &art.Article{Id: a.Id, Title: a.Title, Text: text, Language: a.Language, Inbox: a.Inbox, Visibility: a.Visibility}
 }
 
 // find returns a page of the articles that fit a query, the best one first, or without a query of all articles in the order of their titles.
-func (s *State) find(c *art.Find) *art.Reply {
+func (s *State) find(c *art.Find, config *centre.Config) *art.Reply {
 	readable := s.readable(func(a *article) bool { return a.hasVisibility(c) && (len(c.Inbox) == 0 || a.isFor(c.Inbox)) })
-	var found []*article
+	reply := &art.Reply{}
+	if c.OneLanguage {
+		reply.Language, reply.Languages = chooseLanguage(readable, c.Language, config.Inbox(id.FromBytes(c.Inbox)))
+	}
+	found := inLanguage(readable, reply.Language)
+	if c.WithCategories {
+		reply.Categories = s.countByCategory(found)
+	}
+	found = s.inCategory(found, c)
 	if strings.TrimSpace(spelling.Search(c.Query)) == "" {
-		found = slices.DeleteFunc(readable, func(a *article) bool { return a.key <= string(c.After) })
+		found = slices.DeleteFunc(found, func(a *article) bool { return a.key <= string(c.After) })
 		slices.SortFunc(found, byTitle)
 	} else {
+		found = s.rank(found, c.Query, forSearch, true)
+		if len(found) == 0 && len(reply.Languages) > 1 { // the reader may search in another language
+			found = s.rank(s.inCategory(readable, c), c.Query, forSearch, true)
+		}
 		// Each change moves the scores, so the cursor names an article. If that is no longer found, the list begins again and skips nothing.
-		found = s.rank(readable, c.Query, forSearch, true)
 		found = found[1+slices.IndexFunc(found, func(a *article) bool { return bytes.HasSuffix(c.After, a.Id) }):]
 	}
-	reply, size := &art.Reply{}, 0
+	size := 0
 	for n, a := range found {
-		size += len(a.Text)
-		if reply.More = n >= int(min(c.Limit, MaxFound)) || n > 0 && size > foundBytes; reply.More {
+		result := s.result(a)
+		if c.Brief {
+			result.Article = a.brief()
+		}
+		size += result.SizeVT()
+		reply.More = n >= int(min(c.Limit, MaxFound)) || n > 0 && size > foundBytes
+		if reply.More {
 			break
 		}
-		reply.Found = append(reply.Found, a.result())
+		reply.Found = append(reply.Found, result)
 	}
 	return reply
 }
 
+// inCategory removes the articles that are not in the category of a search.
+func (s *State) inCategory(articles []*article, c *art.Find) []*article {
+	if len(c.Category) == 0 && !c.Uncategorized {
+		return articles
+	}
+	return slices.DeleteFunc(articles, func(a *article) bool { return !bytes.Equal(s.categoryOf(a), c.Category) })
+}
+
 // suggest returns the articles that probably answer a question, the best one first.
-func (s *State) suggest(c *art.Suggest) *art.Reply {
-	language := baseOf(c.Language)
-	readable := s.readable(func(a *article) bool {
-		return a.Visibility <= c.UpTo && a.isFor(c.Inbox) && (language == "" || a.Language == "" || baseOf(a.Language) == language)
-	})
+func (s *State) suggest(c *art.Suggest, config *centre.Config) *art.Reply {
+	readable := s.readable(func(a *article) bool { return a.Visibility <= c.UpTo && a.isFor(c.Inbox) })
+	if c.Language != "" {
+		language, _ := chooseLanguage(readable, c.Language, config.Inbox(id.FromBytes(c.Inbox)))
+		readable = inLanguage(readable, language)
+	}
 	least, most := forCustomer, maxSuggested
 	if c.Broad {
 		least, most = forSearch, maxForModel
 	}
 	found, reply := s.rank(readable, c.Text, least, false), &art.Reply{}
 	for _, a := range found[:min(len(found), most)] {
-		reply.Found = append(reply.Found, a.result())
+		reply.Found = append(reply.Found, s.result(a))
 	}
 	return reply
 }

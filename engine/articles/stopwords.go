@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"parley/engine/locale"
 )
 
 // Stop words say nothing about the subject of a text. In a small knowledge base they are as rare as any other word, so each question would
@@ -95,18 +97,13 @@ func (set languageSet) ignores(stopIn languageSet) bool {
 
 // languageSetOf returns the set with the language of a tag. It is empty if there is no list for the language.
 func languageSetOf(tag string) languageSet {
+	base := locale.Base(tag)
 	for i, l := range stopLists {
-		if l.language == baseOf(tag) {
+		if l.language == base {
 			return 1 << i
 		}
 	}
 	return 0
-}
-
-// baseOf returns the language of a tag without the country: en for en-GB.
-func baseOf(tag string) string {
-	base, _, _ := strings.Cut(tag, "-")
-	return strings.ToLower(base)
 }
 
 // detectWithin is the number of terms by which the language of a text is detected.

@@ -340,6 +340,7 @@ type Inbox struct {
 	Redact            []string               `protobuf:"bytes,1500,rep,name=redact,proto3" json:"redact,omitempty"`                                    // kinds of numbers, see engine/redact
 	RedactPatterns    []string               `protobuf:"bytes,1501,rep,name=redact_patterns,json=redactPatterns,proto3" json:"redact_patterns,omitempty"`
 	MailOriginals     string                 `protobuf:"bytes,1502,opt,name=mail_originals,json=mailOriginals,proto3" json:"mail_originals,omitempty"` // empty = always
+	Language          string                 `protobuf:"bytes,431,opt,name=language,proto3" json:"language,omitempty"`                                 // BCP 47; of the articles for readers whose language has none
 	Articles          bool                   `protobuf:"varint,430,opt,name=articles,proto3" json:"articles,omitempty"`                                // suggested before the conversation begins (F11)
 	NoForm            bool                   `protobuf:"varint,740,opt,name=no_form,json=noForm,proto3" json:"no_form,omitempty"`
 	NameLabel         string                 `protobuf:"bytes,741,opt,name=name_label,json=nameLabel,proto3" json:"name_label,omitempty"`
@@ -719,6 +720,13 @@ func (x *Inbox) GetRedactPatterns() []string {
 func (x *Inbox) GetMailOriginals() string {
 	if x != nil {
 		return x.MailOriginals
+	}
+	return ""
+}
+
+func (x *Inbox) GetLanguage() string {
+	if x != nil {
+		return x.Language
 	}
 	return ""
 }
@@ -3404,7 +3412,7 @@ var File_engine_centre_centre_proto protoreflect.FileDescriptor
 
 const file_engine_centre_centre_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/centre/centre.proto\x12\rparley.centre\x1a engine/sensitive/sensitive.proto\"\x85\x11\n" +
+	"\x1aengine/centre/centre.proto\x12\rparley.centre\x1a engine/sensitive/sensitive.proto\"\xa8\x11\n" +
 	"\x05Inbox\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12*\n" +
@@ -3455,7 +3463,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x0eretention_days\x18\xe0\x03 \x01(\x05R\rretentionDays\x12\x1d\n" +
 	"\x06redact\x18\xdc\v \x03(\tB\x04\x80\xb5\x18\x01R\x06redact\x12.\n" +
 	"\x0fredact_patterns\x18\xdd\v \x03(\tB\x04\x80\xb5\x18\x01R\x0eredactPatterns\x12,\n" +
-	"\x0email_originals\x18\xde\v \x01(\tB\x04\x80\xb5\x18\x01R\rmailOriginals\x12\x1b\n" +
+	"\x0email_originals\x18\xde\v \x01(\tB\x04\x80\xb5\x18\x01R\rmailOriginals\x12!\n" +
+	"\blanguage\x18\xaf\x03 \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12\x1b\n" +
 	"\barticles\x18\xae\x03 \x01(\bR\barticles\x12\x18\n" +
 	"\ano_form\x18\xe4\x05 \x01(\bR\x06noForm\x12$\n" +
 	"\n" +

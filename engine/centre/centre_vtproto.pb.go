@@ -216,6 +216,15 @@ func (m *Inbox) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0x80
 	}
+	if len(m.Language) > 0 {
+		i -= len(m.Language)
+		copy(dAtA[i:], m.Language)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Language)))
+		i--
+		dAtA[i] = 0x1a
+		i--
+		dAtA[i] = 0xfa
+	}
 	if m.Articles {
 		i--
 		if m.Articles {
@@ -3170,6 +3179,10 @@ func (m *Inbox) SizeVT() (n int) {
 	if m.Articles {
 		n += 3
 	}
+	l = len(m.Language)
+	if l > 0 {
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
 	if m.RetentionDays != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.RetentionDays))
 	}
@@ -5425,6 +5438,38 @@ func (m *Inbox) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Articles = bool(v != 0)
+		case 431:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Language", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Language = string(dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
 		case 480:
 			if wireType != 0 {
 				return fmt.Errorf("proto: wrong wireType = %d for field RetentionDays", wireType)

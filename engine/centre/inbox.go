@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"parley/engine/id"
+	"parley/engine/locale"
 	"parley/engine/redact"
 	"parley/engine/template"
 )
@@ -138,6 +139,9 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 		Section: "form", Label: "Ask for e-mail in the chat", Doc: "Ask customers without an e-mail address for one after their first message.", TakesEffect: nextConversation},
 	{Name: "articles", Type: Flag, Since: 3,
 		Section: "form", Label: "Suggest articles first", Hint: "Suggest help articles before the customer reaches an agent.", Doc: "Customers see articles that may answer their first question. They can continue to an agent at any time.", TakesEffect: atOnce},
+	{Name: "language", Type: Text, Since: 6, Max: 35, Valid: locale.Valid, None: "that of most articles",
+		Section: "form", Label: "Fallback language", TakesEffect: atOnce,
+		Doc: "Customers whose language has no articles get those in this language."},
 	{Name: "mail_unread_off", Type: Flag, Since: 3,
 		Section: "mail", Label: "Do not e-mail unread replies", Doc: "Customers who have left the chat get no e-mail with unread replies.", TakesEffect: nextMail},
 	{Name: "mail_after_ms", Type: Length, Since: 3, Min: 10 * second, Max: day, Default: 2 * minute,

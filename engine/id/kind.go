@@ -9,6 +9,7 @@ type Kind uint8
 // gathered marks, number blocks, erase receipts. Pool is no entity: its name places the queues of a pool. Mail is none either:
 // it is the target of effects that send an e-mail, with the id of the inbox. Erasure is that of effects that erase the text of their
 // own source, and Receipt that of the effect by which the register of erasures has them completed. Views are in answers.
+// A Category is a part of Articles.
 // An APIKey, a Rule, a Policy, a Role and a Team are parts of the configuration, and a Sender part of the set-aside e-mail. A Webhook, a Bot, a Channel
 // and a Panel are integrations, which are parts of the configuration and targets of effects.
 // A Resend has the id of the webhook whose events it sends again, and ResendStep is the target of its effects.
@@ -32,6 +33,7 @@ const (
 	View         Kind = 17
 	Erasure      Kind = 19
 	Articles     Kind = 18
+	Category     Kind = 20
 	Erasures     Kind = 30
 	Receipt      Kind = 31
 	APIKey       Kind = 32
@@ -71,6 +73,7 @@ var kinds = [256]struct{ name, prefix string }{
 	View:         {"view", "viw"},
 	Erasure:      {"erasure", "ers"},
 	Articles:     {"articles", "art"},
+	Category:     {"category", "cat"},
 	Erasures:     {"erasures", "erl"},
 	Receipt:      {"receipt", "rcp"},
 	APIKey:       {"api_key", "key"},

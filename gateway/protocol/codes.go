@@ -221,6 +221,7 @@ var Codes = []Code{
 	// Canned responses.
 	{"short_taken", http.StatusConflict, Fix, "Another response has this short name."},
 	{"article_changed", http.StatusConflict, Fix, "Somebody else has changed this article. Load it again."},
+	{"too_many_categories", http.StatusConflict, Fix, "A centre can have 200 categories of articles. Delete one first."},
 	{"too_many_articles", http.StatusConflict, Fix, "A centre can have 5,000 articles. Delete some that help nobody."},
 	{"too_many_answers", http.StatusConflict, Fix, "There can be 10,000 shared canned responses, and as many personal ones. Delete some that nobody uses."},
 	{"too_many_views", http.StatusConflict, Fix, "There can be 200 shared views, and as many personal ones. Delete some that nobody uses."},

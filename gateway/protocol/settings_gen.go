@@ -123,6 +123,7 @@ type InboxConfig struct {
 	ConsentLink       *string   `json:"consent_link,omitempty" class:"plain" doc:"The URL of the page that explains the consent. Up to 2000 characters. Default: none. A change without this field leaves it as it is."`
 	AskEmail          *bool     `json:"ask_email,omitempty" doc:"Ask customers without an e-mail address for one after their first message. A change without this field leaves it as it is."`
 	Articles          *bool     `json:"articles,omitempty" doc:"Customers see articles that may answer their first question. They can continue to an agent at any time. A change without this field leaves it as it is."`
+	Language          *string   `json:"language,omitempty" class:"plain" doc:"Customers whose language has no articles get those in this language. Up to 35 characters. Default: that of most articles. A change without this field leaves it as it is."`
 	MailUnreadOff     *bool     `json:"mail_unread_off,omitempty" doc:"Customers who have left the chat get no e-mail with unread replies. A change without this field leaves it as it is."`
 	MailAfterMS       *int64    `json:"mail_after_ms,omitempty" doc:"How long to wait after the customer has left the chat. 10 s to 1 d. Default: 2 min. A change without this field leaves it as it is."`
 	MailEveryMS       *int64    `json:"mail_every_ms,omitempty" doc:"The minimum time between two e-mails with unread replies to one customer. 1 min to 1 d. Default: 15 min. A change without this field leaves it as it is."`

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"google.golang.org/protobuf/proto"
+
 	"parley/engine/articles"
 	"parley/engine/centre"
 	"parley/engine/conversation"
@@ -33,7 +35,7 @@ func (svc *Service) ArticleChanges() uint64 { return svc.articles.Load() }
 
 func (svc *Service) putArticle(_ context.Context, x *service.Exec, b *protocol.PutArticle) (service.Plan, *protocol.Error) {
 	var r service.Reader
-	a := &art.Article{Title: b.Title, Text: b.Text, Language: b.Language}
+	a := &art.Article{Title: b.Title, Text: b.Text, Language: strings.ReplaceAll(b.Language, "_", "-")}
 	a.Id = r.OptionalID(id.Articles, "article", b.ID)
 	a.Inbox = r.OptionalID(id.Inbox, "inbox", b.Inbox)
 	if b.State != "" {
@@ -44,6 +46,17 @@ func (svc *Service) putArticle(_ context.Context, x *service.Exec, b *protocol.P
 		return service.Plan{}, service.Fault(entity.ErrClusterVersion)
 	}
 	put := &art.Put{Article: a, Expect: r.LimitText("expect", b.Expect, 40), KeepVisibility: b.State == ""}
+	if b.Category != nil {
+		put.SetCategory = true
+		a.Category = r.OptionalID(id.Category, "category", *b.Category)
+	}
+	if b.Questions != nil {
+		put.SetQuestions = true
+		a.Questions = *b.Questions
+	}
+	if len(a.Category) > 0 || len(a.Questions) > 0 {
+		needsHelpCentre(x, &r)
+	}
 	return service.Plan{Target: articles.Base, Body: &art.Command{Body: &art.Command_Put{Put: put}}, OK: func(reply event.Message) any {
 		svc.articles.Add(1)
 		a, _ := reply.(*art.Reply)
@@ -63,11 +76,8 @@ func (svc *Service) deleteArticle(_ context.Context, x *service.Exec, b *protoco
 func findArticles(ctx context.Context, x *service.Exec, b *protocol.FindArticles) (*protocol.ArticlesOK, *protocol.Error) {
 	var r service.Reader
 	find := &art.Find{Query: r.LimitText("query", b.Query, maxArticleQuery), Limit: uint32(r.PageLimit(b.Limit))}
-	after, err := base64.RawURLEncoding.DecodeString(b.After)
-	if err != nil {
-		r.Fail("after")
-	}
-	find.After = after
+	find.After = articleCursor(&r, b.After)
+	selectCategory(&r, find, b.Category)
 	selectStates(&r, find, b.States)
 	inbox := id.FromBytes(r.OptionalID(id.Inbox, "inbox", b.Inbox))
 	c := &art.Command{Body: &art.Command_Find{Find: find}}
@@ -100,15 +110,37 @@ func findArticles(ctx context.Context, x *service.Exec, b *protocol.FindArticles
 	}
 	ok := &protocol.ArticlesOK{Articles: []protocol.ArticleRow{}}
 	for _, f := range found.GetFound() {
-		ok.Articles = append(ok.Articles, protocol.ArticleRow{
-			ID: id.Format(id.Articles, id.FromBytes(f.Article.Id)), Version: f.Version, Suggested: f.Suggested, Solved: f.Solved, Cursor: base64.RawURLEncoding.EncodeToString(f.After),
-			Article: protocol.Article{Title: f.Article.Title, Text: f.Article.Text, Language: f.Article.Language, Inbox: id.Format(id.Inbox, id.FromBytes(f.Article.Inbox)),
-				State: protocol.Word(f.Article.Visibility.String())},
-		})
+		row := articleRow(f, x.Caller)
+		if b.Article != "" {
+			row.Document = documentOf(x.Env, f.Article)
+		}
+		ok.Articles = append(ok.Articles, row)
 	}
 	rows, cut := service.Fitting(ok.Articles, false)
 	ok.Articles, ok.More = rows, found.GetMore() || cut
 	return ok, nil
+}
+
+func articleRow(f *art.Found, reader *service.Caller) protocol.ArticleRow {
+	a := f.Article
+	row := protocol.ArticleRow{
+		ID: id.Format(id.Articles, id.FromBytes(a.Id)),
+		Article: protocol.Article{
+			Title: a.Title, Text: a.Text, Language: a.Language,
+			Inbox: id.Format(id.Inbox, id.FromBytes(a.Inbox)),
+			State: protocol.Word(a.Visibility.String()),
+		},
+		Version:   f.Version,
+		Cursor:    base64.RawURLEncoding.EncodeToString(f.After),
+		Suggested: f.Suggested, Solved: f.Solved, Helpful: f.Helpful, Unhelpful: f.Unhelpful,
+	}
+	if len(f.Category) > 0 {
+		row.Category = new(categoryID(f.Category))
+	}
+	if len(a.Questions) > 0 && reader.Can(service.ArticleEdit) {
+		row.Questions = new(slices.Clone(a.Questions))
+	}
+	return row
 }
 
 // suggest counts what it suggests to customers, so that supervisors see how often an article helps.
@@ -130,7 +162,7 @@ func (svc *Service) suggest(ctx context.Context, x *service.Exec, b *protocol.Su
 	ok := &protocol.SuggestOK{Articles: []protocol.Suggested{}}
 	for _, f := range reply.GetFound() {
 		i := id.FromBytes(f.Article.Id)
-		ok.Articles = append(ok.Articles, protocol.Suggested{ID: id.Format(id.Articles, i), Title: f.Article.Title, Text: f.Article.Text})
+		ok.Articles = append(ok.Articles, forReader(x.Env, f.Article))
 		if customer {
 			svc.addUse(articles.Base, i)
 		}
@@ -195,11 +227,13 @@ func PublicArticles(ctx context.Context, b backend.Backend, inbox id.ID, query s
 func findForInbox(ctx context.Context, b backend.Backend, inbox id.ID, asked *art.Find) (*art.Reply, *protocol.Error) {
 	all := &art.Reply{}
 	for after, limit := asked.After, min(asked.Limit+1, articles.MaxFound); ; {
-		find := &art.Find{Query: asked.Query, Inbox: inbox.Bytes(), UpTo: asked.UpTo, Only: asked.Only, After: after, Limit: limit}
+		find := proto.CloneOf(asked)
+		find.Inbox, find.After, find.Limit = inbox.Bytes(), after, limit
 		reply, err := service.AskArticles(ctx, b, &art.Command{Body: &art.Command_Find{Find: find}})
 		if err != nil {
 			return nil, err
 		}
+		all.Categories, all.Language, all.Languages = reply.GetCategories(), reply.GetLanguage(), reply.GetLanguages()
 		for _, f := range reply.GetFound() {
 			if of := id.FromBytes(f.Article.Inbox); !of.IsZero() && of != inbox {
 				continue

@@ -79,6 +79,7 @@ export const CODES: Record<string, Do> = {
   too_many_articles: 'fix',
   too_many_attachments: 'fix',
   too_many_bans: 'fix',
+  too_many_categories: 'fix',
   too_many_connections: 'retry',
   too_many_mentioned: 'fix',
   too_many_views: 'fix',

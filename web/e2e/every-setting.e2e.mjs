@@ -57,6 +57,7 @@ async function configure(boss, base, bot) {
     redact: ['card', 'iban'],
     brand: '#7a1fa2',
     logo: LOGO,
+    language: 'de',
     links: ['Returns https://shop.example/returns'],
     proactive_pages: ['/shop*'],
     proactive_agent: agent.id,

@@ -77,10 +77,12 @@ type Article struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
 	Title         string                 `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"`                                       // 1 to 200 code points
-	Text          string                 `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`                                         // 1 to 20,000 code points, in the Markdown subset of messages
+	Text          string                 `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`                                         // 1 to 20,000 code points, in Markdown
 	Language      string                 `protobuf:"bytes,4,opt,name=language,proto3" json:"language,omitempty"`                                 // BCP 47; empty = any
 	Inbox         []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`                                       // whose customers it is for; none = all
 	Visibility    Visibility             `protobuf:"varint,6,opt,name=visibility,proto3,enum=parley.art.Visibility" json:"visibility,omitempty"` // since cluster version 5
+	Category      []byte                 `protobuf:"bytes,7,opt,name=category,proto3" json:"category,omitempty"`                                 // may be deleted; since cluster version 6
+	Questions     []string               `protobuf:"bytes,8,rep,name=questions,proto3" json:"questions,omitempty"`                               // examples that an editor has approved; since cluster version 6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -157,6 +159,126 @@ func (x *Article) GetVisibility() Visibility {
 	return Visibility_PUBLISHED
 }
 
+func (x *Article) GetCategory() []byte {
+	if x != nil {
+		return x.Category
+	}
+	return nil
+}
+
+func (x *Article) GetQuestions() []string {
+	if x != nil {
+		return x.Questions
+	}
+	return nil
+}
+
+// Category is a group of articles.
+type Category struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`               // 1 to 100 code points
+	Description   string                 `protobuf:"bytes,3,opt,name=description,proto3" json:"description,omitempty"` // up to 300 code points
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Category) Reset() {
+	*x = Category{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Category) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Category) ProtoMessage() {}
+
+func (x *Category) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Category.ProtoReflect.Descriptor instead.
+func (*Category) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Category) GetId() []byte {
+	if x != nil {
+		return x.Id
+	}
+	return nil
+}
+
+func (x *Category) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Category) GetDescription() string {
+	if x != nil {
+		return x.Description
+	}
+	return ""
+}
+
+// Categories is the row of all categories, in their order.
+type Categories struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Categories    []*Category            `protobuf:"bytes,1,rep,name=categories,proto3" json:"categories,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Categories) Reset() {
+	*x = Categories{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Categories) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Categories) ProtoMessage() {}
+
+func (x *Categories) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Categories.ProtoReflect.Descriptor instead.
+func (*Categories) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Categories) GetCategories() []*Category {
+	if x != nil {
+		return x.Categories
+	}
+	return nil
+}
+
 type Command struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Body:
@@ -167,6 +289,8 @@ type Command struct {
 	//	*Command_Find
 	//	*Command_Suggest
 	//	*Command_Get
+	//	*Command_PutCategory
+	//	*Command_RemoveCategory
 	//	*Command_CountImpressions
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
@@ -175,7 +299,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[1]
+	mi := &file_engine_msg_art_art_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -187,7 +311,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[1]
+	mi := &file_engine_msg_art_art_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -200,7 +324,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{1}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Command) GetBody() isCommand_Body {
@@ -264,6 +388,24 @@ func (x *Command) GetGet() *Get {
 	return nil
 }
 
+func (x *Command) GetPutCategory() *PutCategory {
+	if x != nil {
+		if x, ok := x.Body.(*Command_PutCategory); ok {
+			return x.PutCategory
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetRemoveCategory() *Remove {
+	if x != nil {
+		if x, ok := x.Body.(*Command_RemoveCategory); ok {
+			return x.RemoveCategory
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetCountImpressions() *Impressions {
 	if x != nil {
 		if x, ok := x.Body.(*Command_CountImpressions); ok {
@@ -301,6 +443,14 @@ type Command_Get struct {
 	Get *Get `protobuf:"bytes,6,opt,name=get,proto3,oneof"` // changes nothing
 }
 
+type Command_PutCategory struct {
+	PutCategory *PutCategory `protobuf:"bytes,7,opt,name=put_category,json=putCategory,proto3,oneof"`
+}
+
+type Command_RemoveCategory struct {
+	RemoveCategory *Remove `protobuf:"bytes,8,opt,name=remove_category,json=removeCategory,proto3,oneof"`
+}
+
 type Command_CountImpressions struct {
 	CountImpressions *Impressions `protobuf:"bytes,900,opt,name=count_impressions,json=countImpressions,proto3,oneof"` // from gateways
 }
@@ -317,6 +467,10 @@ func (*Command_Suggest) isCommand_Body() {}
 
 func (*Command_Get) isCommand_Body() {}
 
+func (*Command_PutCategory) isCommand_Body() {}
+
+func (*Command_RemoveCategory) isCommand_Body() {}
+
 func (*Command_CountImpressions) isCommand_Body() {}
 
 // Put adds an article, or replaces it.
@@ -326,13 +480,15 @@ type Put struct {
 	Restore        bool                   `protobuf:"varint,30,opt,name=restore,proto3" json:"restore,omitempty"`                                    // the id is that of a deleted article; since cluster version 6
 	Expect         string                 `protobuf:"bytes,2,opt,name=expect,proto3" json:"expect,omitempty"`                                        // the version that is replaced; empty = any
 	KeepVisibility bool                   `protobuf:"varint,3,opt,name=keep_visibility,json=keepVisibility,proto3" json:"keep_visibility,omitempty"` // an article that is replaced keeps its visibility
+	SetCategory    bool                   `protobuf:"varint,4,opt,name=set_category,json=setCategory,proto3" json:"set_category,omitempty"`          // otherwise it keeps its category
+	SetQuestions   bool                   `protobuf:"varint,5,opt,name=set_questions,json=setQuestions,proto3" json:"set_questions,omitempty"`       // otherwise it keeps its questions
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Put) Reset() {
 	*x = Put{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[2]
+	mi := &file_engine_msg_art_art_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -344,7 +500,7 @@ func (x *Put) String() string {
 func (*Put) ProtoMessage() {}
 
 func (x *Put) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[2]
+	mi := &file_engine_msg_art_art_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -357,7 +513,7 @@ func (x *Put) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Put.ProtoReflect.Descriptor instead.
 func (*Put) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{2}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Put) GetArticle() *Article {
@@ -388,6 +544,73 @@ func (x *Put) GetKeepVisibility() bool {
 	return false
 }
 
+func (x *Put) GetSetCategory() bool {
+	if x != nil {
+		return x.SetCategory
+	}
+	return false
+}
+
+func (x *Put) GetSetQuestions() bool {
+	if x != nil {
+		return x.SetQuestions
+	}
+	return false
+}
+
+// PutCategory adds a category, or replaces it.
+type PutCategory struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Category      *Category              `protobuf:"bytes,1,opt,name=category,proto3" json:"category,omitempty"`  // without an id: a new one
+	Position      uint32                 `protobuf:"varint,2,opt,name=position,proto3" json:"position,omitempty"` // from 1; 0 = unchanged, or last
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PutCategory) Reset() {
+	*x = PutCategory{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PutCategory) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PutCategory) ProtoMessage() {}
+
+func (x *PutCategory) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PutCategory.ProtoReflect.Descriptor instead.
+func (*PutCategory) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *PutCategory) GetCategory() *Category {
+	if x != nil {
+		return x.Category
+	}
+	return nil
+}
+
+func (x *PutCategory) GetPosition() uint32 {
+	if x != nil {
+		return x.Position
+	}
+	return 0
+}
+
 type Remove struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -397,7 +620,7 @@ type Remove struct {
 
 func (x *Remove) Reset() {
 	*x = Remove{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[3]
+	mi := &file_engine_msg_art_art_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -409,7 +632,7 @@ func (x *Remove) String() string {
 func (*Remove) ProtoMessage() {}
 
 func (x *Remove) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[3]
+	mi := &file_engine_msg_art_art_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -422,7 +645,7 @@ func (x *Remove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remove.ProtoReflect.Descriptor instead.
 func (*Remove) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Remove) GetId() []byte {
@@ -442,7 +665,7 @@ type Count struct {
 
 func (x *Count) Reset() {
 	*x = Count{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[4]
+	mi := &file_engine_msg_art_art_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -454,7 +677,7 @@ func (x *Count) String() string {
 func (*Count) ProtoMessage() {}
 
 func (x *Count) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[4]
+	mi := &file_engine_msg_art_art_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -467,7 +690,7 @@ func (x *Count) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Count.ProtoReflect.Descriptor instead.
 func (*Count) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Count) GetCounts() []*Counts {
@@ -483,13 +706,15 @@ type Counts struct {
 	Suggested     uint64                 `protobuf:"varint,2,opt,name=suggested,proto3" json:"suggested,omitempty"` // to how many customers it was suggested
 	Solved        uint64                 `protobuf:"varint,3,opt,name=solved,proto3" json:"solved,omitempty"`       // how many needed no agent after it
 	Queue         []byte                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`          // with solved: the queue of their inbox, for the reports
+	Helpful       uint64                 `protobuf:"varint,5,opt,name=helpful,proto3" json:"helpful,omitempty"`     // votes; since cluster version 6
+	Unhelpful     uint64                 `protobuf:"varint,6,opt,name=unhelpful,proto3" json:"unhelpful,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Counts) Reset() {
 	*x = Counts{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[5]
+	mi := &file_engine_msg_art_art_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -501,7 +726,7 @@ func (x *Counts) String() string {
 func (*Counts) ProtoMessage() {}
 
 func (x *Counts) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[5]
+	mi := &file_engine_msg_art_art_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -514,7 +739,7 @@ func (x *Counts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counts.ProtoReflect.Descriptor instead.
 func (*Counts) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Counts) GetId() []byte {
@@ -545,6 +770,20 @@ func (x *Counts) GetQueue() []byte {
 	return nil
 }
 
+func (x *Counts) GetHelpful() uint64 {
+	if x != nil {
+		return x.Helpful
+	}
+	return 0
+}
+
+func (x *Counts) GetUnhelpful() uint64 {
+	if x != nil {
+		return x.Unhelpful
+	}
+	return 0
+}
+
 // Impressions says how often proactive messages were shown since a gateway last reported it.
 type Impressions struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -555,7 +794,7 @@ type Impressions struct {
 
 func (x *Impressions) Reset() {
 	*x = Impressions{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[6]
+	mi := &file_engine_msg_art_art_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -567,7 +806,7 @@ func (x *Impressions) String() string {
 func (*Impressions) ProtoMessage() {}
 
 func (x *Impressions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[6]
+	mi := &file_engine_msg_art_art_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -580,7 +819,7 @@ func (x *Impressions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Impressions.ProtoReflect.Descriptor instead.
 func (*Impressions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Impressions) GetCounts() []*Impression {
@@ -601,7 +840,7 @@ type Impression struct {
 
 func (x *Impression) Reset() {
 	*x = Impression{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[7]
+	mi := &file_engine_msg_art_art_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -613,7 +852,7 @@ func (x *Impression) String() string {
 func (*Impression) ProtoMessage() {}
 
 func (x *Impression) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[7]
+	mi := &file_engine_msg_art_art_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -626,7 +865,7 @@ func (x *Impression) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Impression.ProtoReflect.Descriptor instead.
 func (*Impression) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Impression) GetRule() []byte {
@@ -652,20 +891,27 @@ func (x *Impression) GetCount() uint64 {
 
 // Find lists articles by title, or with a query the best match first.
 type Find struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Query         string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`                                       // words or a question; empty = all
-	After         []byte                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"`                                       // folded title of the last article that is known, and its id
-	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`                                      // at most 200
-	UpTo          Visibility             `protobuf:"varint,4,opt,name=up_to,json=upTo,proto3,enum=parley.art.Visibility" json:"up_to,omitempty"` // what the reader may see; nodes of cluster version 4 ignore it
-	Inbox         []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`                                       // only the articles for it; none = all; nodes of cluster version 4 ignore it
-	Only          []Visibility           `protobuf:"varint,10,rep,packed,name=only,proto3,enum=parley.art.Visibility" json:"only,omitempty"`     // of those up to up_to; none = all; nodes of cluster version 4 ignore it
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Query string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`                                       // words or a question; empty = all
+	After []byte                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"`                                       // folded title of the last article that is known, and its id
+	Limit uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`                                      // at most 200
+	UpTo  Visibility             `protobuf:"varint,4,opt,name=up_to,json=upTo,proto3,enum=parley.art.Visibility" json:"up_to,omitempty"` // what the reader may see; nodes of cluster version 4 ignore it
+	Inbox []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`                                       // only the articles for it; none = all; nodes of cluster version 4 ignore it
+	Only  []Visibility           `protobuf:"varint,10,rep,packed,name=only,proto3,enum=parley.art.Visibility" json:"only,omitempty"`     // of those up to up_to; none = all; nodes of cluster version 4 ignore it
+	// Nodes of cluster version 5 ignore the following fields.
+	Category       []byte `protobuf:"bytes,11,opt,name=category,proto3" json:"category,omitempty"`                           // only its articles; none = all
+	Uncategorized  bool   `protobuf:"varint,12,opt,name=uncategorized,proto3" json:"uncategorized,omitempty"`                // only the articles without a category
+	OneLanguage    bool   `protobuf:"varint,13,opt,name=one_language,json=oneLanguage,proto3" json:"one_language,omitempty"` // only the articles in the language that is chosen for the reader
+	Language       string `protobuf:"bytes,14,opt,name=language,proto3" json:"language,omitempty"`                           // of the reader: a tag, or a list as in Accept-Language
+	WithCategories bool   `protobuf:"varint,15,opt,name=with_categories,json=withCategories,proto3" json:"with_categories,omitempty"`
+	Brief          bool   `protobuf:"varint,16,opt,name=brief,proto3" json:"brief,omitempty"` // results have only the beginning of their texts
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Find) Reset() {
 	*x = Find{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[8]
+	mi := &file_engine_msg_art_art_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -677,7 +923,7 @@ func (x *Find) String() string {
 func (*Find) ProtoMessage() {}
 
 func (x *Find) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[8]
+	mi := &file_engine_msg_art_art_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -690,7 +936,7 @@ func (x *Find) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Find.ProtoReflect.Descriptor instead.
 func (*Find) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Find) GetQuery() string {
@@ -735,6 +981,48 @@ func (x *Find) GetOnly() []Visibility {
 	return nil
 }
 
+func (x *Find) GetCategory() []byte {
+	if x != nil {
+		return x.Category
+	}
+	return nil
+}
+
+func (x *Find) GetUncategorized() bool {
+	if x != nil {
+		return x.Uncategorized
+	}
+	return false
+}
+
+func (x *Find) GetOneLanguage() bool {
+	if x != nil {
+		return x.OneLanguage
+	}
+	return false
+}
+
+func (x *Find) GetLanguage() string {
+	if x != nil {
+		return x.Language
+	}
+	return ""
+}
+
+func (x *Find) GetWithCategories() bool {
+	if x != nil {
+		return x.WithCategories
+	}
+	return false
+}
+
+func (x *Find) GetBrief() bool {
+	if x != nil {
+		return x.Brief
+	}
+	return false
+}
+
 // Suggest searches articles that may answer a question.
 type Suggest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -749,7 +1037,7 @@ type Suggest struct {
 
 func (x *Suggest) Reset() {
 	*x = Suggest{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[9]
+	mi := &file_engine_msg_art_art_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -761,7 +1049,7 @@ func (x *Suggest) String() string {
 func (*Suggest) ProtoMessage() {}
 
 func (x *Suggest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[9]
+	mi := &file_engine_msg_art_art_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -774,7 +1062,7 @@ func (x *Suggest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Suggest.ProtoReflect.Descriptor instead.
 func (*Suggest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Suggest) GetText() string {
@@ -822,7 +1110,7 @@ type Get struct {
 
 func (x *Get) Reset() {
 	*x = Get{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[10]
+	mi := &file_engine_msg_art_art_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -834,7 +1122,7 @@ func (x *Get) String() string {
 func (*Get) ProtoMessage() {}
 
 func (x *Get) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[10]
+	mi := &file_engine_msg_art_art_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -847,7 +1135,7 @@ func (x *Get) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Get.ProtoReflect.Descriptor instead.
 func (*Get) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Get) GetId() []byte {
@@ -866,16 +1154,19 @@ func (x *Get) GetUpTo() Visibility {
 
 type Reply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`       // Put
-	Found         []*Found               `protobuf:"bytes,2,rep,name=found,proto3" json:"found,omitempty"` // Find, Suggest, Get
-	More          bool                   `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`  // Find
+	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`                 // Put
+	Found         []*Found               `protobuf:"bytes,2,rep,name=found,proto3" json:"found,omitempty"`           // Find, Suggest, Get
+	More          bool                   `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`            // Find
+	Categories    []*CategoryCount       `protobuf:"bytes,4,rep,name=categories,proto3" json:"categories,omitempty"` // Find with with_categories
+	Language      string                 `protobuf:"bytes,5,opt,name=language,proto3" json:"language,omitempty"`     // Find with one_language: the chosen one
+	Languages     []string               `protobuf:"bytes,6,rep,name=languages,proto3" json:"languages,omitempty"`   // Find with one_language: all that have articles
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[11]
+	mi := &file_engine_msg_art_art_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -887,7 +1178,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[11]
+	mi := &file_engine_msg_art_art_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -900,7 +1191,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Reply) GetId() []byte {
@@ -924,6 +1215,79 @@ func (x *Reply) GetMore() bool {
 	return false
 }
 
+func (x *Reply) GetCategories() []*CategoryCount {
+	if x != nil {
+		return x.Categories
+	}
+	return nil
+}
+
+func (x *Reply) GetLanguage() string {
+	if x != nil {
+		return x.Language
+	}
+	return ""
+}
+
+func (x *Reply) GetLanguages() []string {
+	if x != nil {
+		return x.Languages
+	}
+	return nil
+}
+
+type CategoryCount struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Category      *Category              `protobuf:"bytes,1,opt,name=category,proto3" json:"category,omitempty"`
+	Articles      uint32                 `protobuf:"varint,2,opt,name=articles,proto3" json:"articles,omitempty"` // that the reader may see
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CategoryCount) Reset() {
+	*x = CategoryCount{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CategoryCount) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CategoryCount) ProtoMessage() {}
+
+func (x *CategoryCount) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CategoryCount.ProtoReflect.Descriptor instead.
+func (*CategoryCount) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *CategoryCount) GetCategory() *Category {
+	if x != nil {
+		return x.Category
+	}
+	return nil
+}
+
+func (x *CategoryCount) GetArticles() uint32 {
+	if x != nil {
+		return x.Articles
+	}
+	return 0
+}
+
 type Found struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Article       *Article               `protobuf:"bytes,1,opt,name=article,proto3" json:"article,omitempty"`
@@ -931,13 +1295,16 @@ type Found struct {
 	Solved        uint64                 `protobuf:"varint,3,opt,name=solved,proto3" json:"solved,omitempty"`
 	After         []byte                 `protobuf:"bytes,4,opt,name=after,proto3" json:"after,omitempty"`     // for the next Find
 	Version       string                 `protobuf:"bytes,5,opt,name=version,proto3" json:"version,omitempty"` // a hash of the article
+	Helpful       uint64                 `protobuf:"varint,6,opt,name=helpful,proto3" json:"helpful,omitempty"`
+	Unhelpful     uint64                 `protobuf:"varint,7,opt,name=unhelpful,proto3" json:"unhelpful,omitempty"`
+	Category      []byte                 `protobuf:"bytes,8,opt,name=category,proto3" json:"category,omitempty"` // that of the article, unless it is deleted
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Found) Reset() {
 	*x = Found{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[12]
+	mi := &file_engine_msg_art_art_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -949,7 +1316,7 @@ func (x *Found) String() string {
 func (*Found) ProtoMessage() {}
 
 func (x *Found) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[12]
+	mi := &file_engine_msg_art_art_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -962,7 +1329,7 @@ func (x *Found) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Found.ProtoReflect.Descriptor instead.
 func (*Found) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Found) GetArticle() *Article {
@@ -1000,6 +1367,27 @@ func (x *Found) GetVersion() string {
 	return ""
 }
 
+func (x *Found) GetHelpful() uint64 {
+	if x != nil {
+		return x.Helpful
+	}
+	return 0
+}
+
+func (x *Found) GetUnhelpful() uint64 {
+	if x != nil {
+		return x.Unhelpful
+	}
+	return 0
+}
+
+func (x *Found) GetCategory() []byte {
+	if x != nil {
+		return x.Category
+	}
+	return nil
+}
+
 type Event struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Body:
@@ -1007,6 +1395,8 @@ type Event struct {
 	//	*Event_ArticlePut
 	//	*Event_ArticleRemoved
 	//	*Event_ArticlesCounted
+	//	*Event_CategoryPut
+	//	*Event_CategoryRemoved
 	//	*Event_ImpressionsCounted
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
@@ -1015,7 +1405,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[13]
+	mi := &file_engine_msg_art_art_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1027,7 +1417,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[13]
+	mi := &file_engine_msg_art_art_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1040,7 +1430,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -1077,6 +1467,24 @@ func (x *Event) GetArticlesCounted() *ArticlesCounted {
 	return nil
 }
 
+func (x *Event) GetCategoryPut() *CategoryPut {
+	if x != nil {
+		if x, ok := x.Body.(*Event_CategoryPut); ok {
+			return x.CategoryPut
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetCategoryRemoved() *CategoryRemoved {
+	if x != nil {
+		if x, ok := x.Body.(*Event_CategoryRemoved); ok {
+			return x.CategoryRemoved
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetImpressionsCounted() *Impressions {
 	if x != nil {
 		if x, ok := x.Body.(*Event_ImpressionsCounted); ok {
@@ -1102,6 +1510,14 @@ type Event_ArticlesCounted struct {
 	ArticlesCounted *ArticlesCounted `protobuf:"bytes,3,opt,name=articles_counted,json=articlesCounted,proto3,oneof"`
 }
 
+type Event_CategoryPut struct {
+	CategoryPut *CategoryPut `protobuf:"bytes,4,opt,name=category_put,json=categoryPut,proto3,oneof"`
+}
+
+type Event_CategoryRemoved struct {
+	CategoryRemoved *CategoryRemoved `protobuf:"bytes,5,opt,name=category_removed,json=categoryRemoved,proto3,oneof"`
+}
+
 type Event_ImpressionsCounted struct {
 	ImpressionsCounted *Impressions `protobuf:"bytes,900,opt,name=impressions_counted,json=impressionsCounted,proto3,oneof"` // only for the reports
 }
@@ -1111,6 +1527,10 @@ func (*Event_ArticlePut) isEvent_Body() {}
 func (*Event_ArticleRemoved) isEvent_Body() {}
 
 func (*Event_ArticlesCounted) isEvent_Body() {}
+
+func (*Event_CategoryPut) isEvent_Body() {}
+
+func (*Event_CategoryRemoved) isEvent_Body() {}
 
 func (*Event_ImpressionsCounted) isEvent_Body() {}
 
@@ -1123,7 +1543,7 @@ type ArticlePut struct {
 
 func (x *ArticlePut) Reset() {
 	*x = ArticlePut{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[14]
+	mi := &file_engine_msg_art_art_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1135,7 +1555,7 @@ func (x *ArticlePut) String() string {
 func (*ArticlePut) ProtoMessage() {}
 
 func (x *ArticlePut) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[14]
+	mi := &file_engine_msg_art_art_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1148,7 +1568,7 @@ func (x *ArticlePut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticlePut.ProtoReflect.Descriptor instead.
 func (*ArticlePut) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ArticlePut) GetArticle() *Article {
@@ -1167,7 +1587,7 @@ type ArticleRemoved struct {
 
 func (x *ArticleRemoved) Reset() {
 	*x = ArticleRemoved{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[15]
+	mi := &file_engine_msg_art_art_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1179,7 +1599,7 @@ func (x *ArticleRemoved) String() string {
 func (*ArticleRemoved) ProtoMessage() {}
 
 func (x *ArticleRemoved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[15]
+	mi := &file_engine_msg_art_art_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1192,10 +1612,106 @@ func (x *ArticleRemoved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticleRemoved.ProtoReflect.Descriptor instead.
 func (*ArticleRemoved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ArticleRemoved) GetId() []byte {
+	if x != nil {
+		return x.Id
+	}
+	return nil
+}
+
+type CategoryPut struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Category      *Category              `protobuf:"bytes,1,opt,name=category,proto3" json:"category,omitempty"`
+	Position      uint32                 `protobuf:"varint,2,opt,name=position,proto3" json:"position,omitempty"` // from 1
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CategoryPut) Reset() {
+	*x = CategoryPut{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CategoryPut) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CategoryPut) ProtoMessage() {}
+
+func (x *CategoryPut) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CategoryPut.ProtoReflect.Descriptor instead.
+func (*CategoryPut) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *CategoryPut) GetCategory() *Category {
+	if x != nil {
+		return x.Category
+	}
+	return nil
+}
+
+func (x *CategoryPut) GetPosition() uint32 {
+	if x != nil {
+		return x.Position
+	}
+	return 0
+}
+
+type CategoryRemoved struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CategoryRemoved) Reset() {
+	*x = CategoryRemoved{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CategoryRemoved) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CategoryRemoved) ProtoMessage() {}
+
+func (x *CategoryRemoved) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CategoryRemoved.ProtoReflect.Descriptor instead.
+func (*CategoryRemoved) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *CategoryRemoved) GetId() []byte {
 	if x != nil {
 		return x.Id
 	}
@@ -1211,7 +1727,7 @@ type ArticlesCounted struct {
 
 func (x *ArticlesCounted) Reset() {
 	*x = ArticlesCounted{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[16]
+	mi := &file_engine_msg_art_art_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1223,7 +1739,7 @@ func (x *ArticlesCounted) String() string {
 func (*ArticlesCounted) ProtoMessage() {}
 
 func (x *ArticlesCounted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[16]
+	mi := &file_engine_msg_art_art_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1236,7 +1752,7 @@ func (x *ArticlesCounted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticlesCounted.ProtoReflect.Descriptor instead.
 func (*ArticlesCounted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ArticlesCounted) GetCounts() []*Counts {
@@ -1255,7 +1771,7 @@ type Head struct {
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[17]
+	mi := &file_engine_msg_art_art_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1267,7 +1783,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[17]
+	mi := &file_engine_msg_art_art_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1280,7 +1796,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{23}
 }
 
 var File_engine_msg_art_art_proto protoreflect.FileDescriptor
@@ -1288,7 +1804,7 @@ var File_engine_msg_art_art_proto protoreflect.FileDescriptor
 const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/art/art.proto\x12\n" +
-	"parley.art\x1a engine/sensitive/sensitive.proto\"\xbf\x01\n" +
+	"parley.art\x1a engine/sensitive/sensitive.proto\"\xff\x01\n" +
 	"\aArticle\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1a\n" +
 	"\x05title\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x05title\x12\x18\n" +
@@ -1297,37 +1813,57 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x05inbox\x18\x05 \x01(\fR\x05inbox\x126\n" +
 	"\n" +
 	"visibility\x18\x06 \x01(\x0e2\x16.parley.art.VisibilityR\n" +
-	"visibility\"\xd6\x02\n" +
+	"visibility\x12\x1a\n" +
+	"\bcategory\x18\a \x01(\fR\bcategory\x12\"\n" +
+	"\tquestions\x18\b \x03(\tB\x04\x80\xb5\x18\x01R\tquestions\"\\\n" +
+	"\bCategory\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
+	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12&\n" +
+	"\vdescription\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\vdescription\"B\n" +
+	"\n" +
+	"Categories\x124\n" +
+	"\n" +
+	"categories\x18\x01 \x03(\v2\x14.parley.art.CategoryR\n" +
+	"categories\"\xd3\x03\n" +
 	"\aCommand\x12#\n" +
 	"\x03put\x18\x01 \x01(\v2\x0f.parley.art.PutH\x00R\x03put\x12,\n" +
 	"\x06remove\x18\x02 \x01(\v2\x12.parley.art.RemoveH\x00R\x06remove\x12)\n" +
 	"\x05count\x18\x03 \x01(\v2\x11.parley.art.CountH\x00R\x05count\x12&\n" +
 	"\x04find\x18\x04 \x01(\v2\x10.parley.art.FindH\x00R\x04find\x12/\n" +
 	"\asuggest\x18\x05 \x01(\v2\x13.parley.art.SuggestH\x00R\asuggest\x12#\n" +
-	"\x03get\x18\x06 \x01(\v2\x0f.parley.art.GetH\x00R\x03get\x12G\n" +
+	"\x03get\x18\x06 \x01(\v2\x0f.parley.art.GetH\x00R\x03get\x12<\n" +
+	"\fput_category\x18\a \x01(\v2\x17.parley.art.PutCategoryH\x00R\vputCategory\x12=\n" +
+	"\x0fremove_category\x18\b \x01(\v2\x12.parley.art.RemoveH\x00R\x0eremoveCategory\x12G\n" +
 	"\x11count_impressions\x18\x84\a \x01(\v2\x17.parley.art.ImpressionsH\x00R\x10countImpressionsB\x06\n" +
-	"\x04body\"\x95\x01\n" +
+	"\x04body\"\xdd\x01\n" +
 	"\x03Put\x12-\n" +
 	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\x12\x18\n" +
 	"\arestore\x18\x1e \x01(\bR\arestore\x12\x1c\n" +
 	"\x06expect\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06expect\x12'\n" +
-	"\x0fkeep_visibility\x18\x03 \x01(\bR\x0ekeepVisibility\"\x18\n" +
+	"\x0fkeep_visibility\x18\x03 \x01(\bR\x0ekeepVisibility\x12!\n" +
+	"\fset_category\x18\x04 \x01(\bR\vsetCategory\x12#\n" +
+	"\rset_questions\x18\x05 \x01(\bR\fsetQuestions\"[\n" +
+	"\vPutCategory\x120\n" +
+	"\bcategory\x18\x01 \x01(\v2\x14.parley.art.CategoryR\bcategory\x12\x1a\n" +
+	"\bposition\x18\x02 \x01(\rR\bposition\"\x18\n" +
 	"\x06Remove\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\"3\n" +
 	"\x05Count\x12*\n" +
-	"\x06counts\x18\x01 \x03(\v2\x12.parley.art.CountsR\x06counts\"d\n" +
+	"\x06counts\x18\x01 \x03(\v2\x12.parley.art.CountsR\x06counts\"\x9c\x01\n" +
 	"\x06Counts\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1c\n" +
 	"\tsuggested\x18\x02 \x01(\x04R\tsuggested\x12\x16\n" +
 	"\x06solved\x18\x03 \x01(\x04R\x06solved\x12\x14\n" +
-	"\x05queue\x18\x04 \x01(\fR\x05queue\"=\n" +
+	"\x05queue\x18\x04 \x01(\fR\x05queue\x12\x18\n" +
+	"\ahelpful\x18\x05 \x01(\x04R\ahelpful\x12\x1c\n" +
+	"\tunhelpful\x18\x06 \x01(\x04R\tunhelpful\"=\n" +
 	"\vImpressions\x12.\n" +
 	"\x06counts\x18\x01 \x03(\v2\x16.parley.art.ImpressionR\x06counts\"L\n" +
 	"\n" +
 	"Impression\x12\x12\n" +
 	"\x04rule\x18\x01 \x01(\fR\x04rule\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
-	"\x05count\x18\x03 \x01(\x04R\x05count\"\xbd\x01\n" +
+	"\x05count\x18\x03 \x01(\x04R\x05count\"\x83\x03\n" +
 	"\x04Find\x12\x1a\n" +
 	"\x05query\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x05query\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\fR\x05after\x12\x14\n" +
@@ -1335,7 +1871,13 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x05up_to\x18\x04 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\x12\x14\n" +
 	"\x05inbox\x18\x05 \x01(\fR\x05inbox\x12*\n" +
 	"\x04only\x18\n" +
-	" \x03(\x0e2\x16.parley.art.VisibilityR\x04only\"\x9f\x01\n" +
+	" \x03(\x0e2\x16.parley.art.VisibilityR\x04only\x12\x1a\n" +
+	"\bcategory\x18\v \x01(\fR\bcategory\x12$\n" +
+	"\runcategorized\x18\f \x01(\bR\runcategorized\x12!\n" +
+	"\fone_language\x18\r \x01(\bR\voneLanguage\x12 \n" +
+	"\blanguage\x18\x0e \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12'\n" +
+	"\x0fwith_categories\x18\x0f \x01(\bR\x0ewithCategories\x12\x14\n" +
+	"\x05brief\x18\x10 \x01(\bR\x05brief\"\x9f\x01\n" +
 	"\aSuggest\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12 \n" +
@@ -1344,28 +1886,46 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x05up_to\x18\x04 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"B\n" +
 	"\x03Get\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12+\n" +
-	"\x05up_to\x18\x02 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"T\n" +
+	"\x05up_to\x18\x02 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"\xd5\x01\n" +
 	"\x05Reply\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12'\n" +
 	"\x05found\x18\x02 \x03(\v2\x11.parley.art.FoundR\x05found\x12\x12\n" +
-	"\x04more\x18\x03 \x01(\bR\x04more\"\xa2\x01\n" +
+	"\x04more\x18\x03 \x01(\bR\x04more\x129\n" +
+	"\n" +
+	"categories\x18\x04 \x03(\v2\x19.parley.art.CategoryCountR\n" +
+	"categories\x12 \n" +
+	"\blanguage\x18\x05 \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12\"\n" +
+	"\tlanguages\x18\x06 \x03(\tB\x04\x80\xb5\x18\x01R\tlanguages\"]\n" +
+	"\rCategoryCount\x120\n" +
+	"\bcategory\x18\x01 \x01(\v2\x14.parley.art.CategoryR\bcategory\x12\x1a\n" +
+	"\barticles\x18\x02 \x01(\rR\barticles\"\xf6\x01\n" +
 	"\x05Found\x12-\n" +
 	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\x12\x1c\n" +
 	"\tsuggested\x18\x02 \x01(\x04R\tsuggested\x12\x16\n" +
 	"\x06solved\x18\x03 \x01(\x04R\x06solved\x12\x14\n" +
 	"\x05after\x18\x04 \x01(\fR\x05after\x12\x1e\n" +
-	"\aversion\x18\x05 \x01(\tB\x04\x80\xb5\x18\x01R\aversion\"\xa8\x02\n" +
+	"\aversion\x18\x05 \x01(\tB\x04\x80\xb5\x18\x01R\aversion\x12\x18\n" +
+	"\ahelpful\x18\x06 \x01(\x04R\ahelpful\x12\x1c\n" +
+	"\tunhelpful\x18\a \x01(\x04R\tunhelpful\x12\x1a\n" +
+	"\bcategory\x18\b \x01(\fR\bcategory\"\xb0\x03\n" +
 	"\x05Event\x129\n" +
 	"\varticle_put\x18\x01 \x01(\v2\x16.parley.art.ArticlePutH\x00R\n" +
 	"articlePut\x12E\n" +
 	"\x0farticle_removed\x18\x02 \x01(\v2\x1a.parley.art.ArticleRemovedH\x00R\x0earticleRemoved\x12H\n" +
-	"\x10articles_counted\x18\x03 \x01(\v2\x1b.parley.art.ArticlesCountedH\x00R\x0farticlesCounted\x12K\n" +
+	"\x10articles_counted\x18\x03 \x01(\v2\x1b.parley.art.ArticlesCountedH\x00R\x0farticlesCounted\x12<\n" +
+	"\fcategory_put\x18\x04 \x01(\v2\x17.parley.art.CategoryPutH\x00R\vcategoryPut\x12H\n" +
+	"\x10category_removed\x18\x05 \x01(\v2\x1b.parley.art.CategoryRemovedH\x00R\x0fcategoryRemoved\x12K\n" +
 	"\x13impressions_counted\x18\x84\a \x01(\v2\x17.parley.art.ImpressionsH\x00R\x12impressionsCountedB\x06\n" +
 	"\x04body\";\n" +
 	"\n" +
 	"ArticlePut\x12-\n" +
 	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\" \n" +
 	"\x0eArticleRemoved\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\"[\n" +
+	"\vCategoryPut\x120\n" +
+	"\bcategory\x18\x01 \x01(\v2\x14.parley.art.CategoryR\bcategory\x12\x1a\n" +
+	"\bposition\x18\x02 \x01(\rR\bposition\"!\n" +
+	"\x0fCategoryRemoved\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\"=\n" +
 	"\x0fArticlesCounted\x12*\n" +
 	"\x06counts\x18\x01 \x03(\v2\x12.parley.art.CountsR\x06counts\"\x06\n" +
@@ -1389,57 +1949,72 @@ func file_engine_msg_art_art_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_art_art_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_engine_msg_art_art_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
+var file_engine_msg_art_art_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
 var file_engine_msg_art_art_proto_goTypes = []any{
 	(Visibility)(0),         // 0: parley.art.Visibility
 	(*Article)(nil),         // 1: parley.art.Article
-	(*Command)(nil),         // 2: parley.art.Command
-	(*Put)(nil),             // 3: parley.art.Put
-	(*Remove)(nil),          // 4: parley.art.Remove
-	(*Count)(nil),           // 5: parley.art.Count
-	(*Counts)(nil),          // 6: parley.art.Counts
-	(*Impressions)(nil),     // 7: parley.art.Impressions
-	(*Impression)(nil),      // 8: parley.art.Impression
-	(*Find)(nil),            // 9: parley.art.Find
-	(*Suggest)(nil),         // 10: parley.art.Suggest
-	(*Get)(nil),             // 11: parley.art.Get
-	(*Reply)(nil),           // 12: parley.art.Reply
-	(*Found)(nil),           // 13: parley.art.Found
-	(*Event)(nil),           // 14: parley.art.Event
-	(*ArticlePut)(nil),      // 15: parley.art.ArticlePut
-	(*ArticleRemoved)(nil),  // 16: parley.art.ArticleRemoved
-	(*ArticlesCounted)(nil), // 17: parley.art.ArticlesCounted
-	(*Head)(nil),            // 18: parley.art.Head
+	(*Category)(nil),        // 2: parley.art.Category
+	(*Categories)(nil),      // 3: parley.art.Categories
+	(*Command)(nil),         // 4: parley.art.Command
+	(*Put)(nil),             // 5: parley.art.Put
+	(*PutCategory)(nil),     // 6: parley.art.PutCategory
+	(*Remove)(nil),          // 7: parley.art.Remove
+	(*Count)(nil),           // 8: parley.art.Count
+	(*Counts)(nil),          // 9: parley.art.Counts
+	(*Impressions)(nil),     // 10: parley.art.Impressions
+	(*Impression)(nil),      // 11: parley.art.Impression
+	(*Find)(nil),            // 12: parley.art.Find
+	(*Suggest)(nil),         // 13: parley.art.Suggest
+	(*Get)(nil),             // 14: parley.art.Get
+	(*Reply)(nil),           // 15: parley.art.Reply
+	(*CategoryCount)(nil),   // 16: parley.art.CategoryCount
+	(*Found)(nil),           // 17: parley.art.Found
+	(*Event)(nil),           // 18: parley.art.Event
+	(*ArticlePut)(nil),      // 19: parley.art.ArticlePut
+	(*ArticleRemoved)(nil),  // 20: parley.art.ArticleRemoved
+	(*CategoryPut)(nil),     // 21: parley.art.CategoryPut
+	(*CategoryRemoved)(nil), // 22: parley.art.CategoryRemoved
+	(*ArticlesCounted)(nil), // 23: parley.art.ArticlesCounted
+	(*Head)(nil),            // 24: parley.art.Head
 }
 var file_engine_msg_art_art_proto_depIdxs = []int32{
 	0,  // 0: parley.art.Article.visibility:type_name -> parley.art.Visibility
-	3,  // 1: parley.art.Command.put:type_name -> parley.art.Put
-	4,  // 2: parley.art.Command.remove:type_name -> parley.art.Remove
-	5,  // 3: parley.art.Command.count:type_name -> parley.art.Count
-	9,  // 4: parley.art.Command.find:type_name -> parley.art.Find
-	10, // 5: parley.art.Command.suggest:type_name -> parley.art.Suggest
-	11, // 6: parley.art.Command.get:type_name -> parley.art.Get
-	7,  // 7: parley.art.Command.count_impressions:type_name -> parley.art.Impressions
-	1,  // 8: parley.art.Put.article:type_name -> parley.art.Article
-	6,  // 9: parley.art.Count.counts:type_name -> parley.art.Counts
-	8,  // 10: parley.art.Impressions.counts:type_name -> parley.art.Impression
-	0,  // 11: parley.art.Find.up_to:type_name -> parley.art.Visibility
-	0,  // 12: parley.art.Find.only:type_name -> parley.art.Visibility
-	0,  // 13: parley.art.Suggest.up_to:type_name -> parley.art.Visibility
-	0,  // 14: parley.art.Get.up_to:type_name -> parley.art.Visibility
-	13, // 15: parley.art.Reply.found:type_name -> parley.art.Found
-	1,  // 16: parley.art.Found.article:type_name -> parley.art.Article
-	15, // 17: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
-	16, // 18: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
-	17, // 19: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
-	7,  // 20: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
-	1,  // 21: parley.art.ArticlePut.article:type_name -> parley.art.Article
-	6,  // 22: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
-	23, // [23:23] is the sub-list for method output_type
-	23, // [23:23] is the sub-list for method input_type
-	23, // [23:23] is the sub-list for extension type_name
-	23, // [23:23] is the sub-list for extension extendee
-	0,  // [0:23] is the sub-list for field type_name
+	2,  // 1: parley.art.Categories.categories:type_name -> parley.art.Category
+	5,  // 2: parley.art.Command.put:type_name -> parley.art.Put
+	7,  // 3: parley.art.Command.remove:type_name -> parley.art.Remove
+	8,  // 4: parley.art.Command.count:type_name -> parley.art.Count
+	12, // 5: parley.art.Command.find:type_name -> parley.art.Find
+	13, // 6: parley.art.Command.suggest:type_name -> parley.art.Suggest
+	14, // 7: parley.art.Command.get:type_name -> parley.art.Get
+	6,  // 8: parley.art.Command.put_category:type_name -> parley.art.PutCategory
+	7,  // 9: parley.art.Command.remove_category:type_name -> parley.art.Remove
+	10, // 10: parley.art.Command.count_impressions:type_name -> parley.art.Impressions
+	1,  // 11: parley.art.Put.article:type_name -> parley.art.Article
+	2,  // 12: parley.art.PutCategory.category:type_name -> parley.art.Category
+	9,  // 13: parley.art.Count.counts:type_name -> parley.art.Counts
+	11, // 14: parley.art.Impressions.counts:type_name -> parley.art.Impression
+	0,  // 15: parley.art.Find.up_to:type_name -> parley.art.Visibility
+	0,  // 16: parley.art.Find.only:type_name -> parley.art.Visibility
+	0,  // 17: parley.art.Suggest.up_to:type_name -> parley.art.Visibility
+	0,  // 18: parley.art.Get.up_to:type_name -> parley.art.Visibility
+	17, // 19: parley.art.Reply.found:type_name -> parley.art.Found
+	16, // 20: parley.art.Reply.categories:type_name -> parley.art.CategoryCount
+	2,  // 21: parley.art.CategoryCount.category:type_name -> parley.art.Category
+	1,  // 22: parley.art.Found.article:type_name -> parley.art.Article
+	19, // 23: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
+	20, // 24: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
+	23, // 25: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
+	21, // 26: parley.art.Event.category_put:type_name -> parley.art.CategoryPut
+	22, // 27: parley.art.Event.category_removed:type_name -> parley.art.CategoryRemoved
+	10, // 28: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
+	1,  // 29: parley.art.ArticlePut.article:type_name -> parley.art.Article
+	2,  // 30: parley.art.CategoryPut.category:type_name -> parley.art.Category
+	9,  // 31: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
+	32, // [32:32] is the sub-list for method output_type
+	32, // [32:32] is the sub-list for method input_type
+	32, // [32:32] is the sub-list for extension type_name
+	32, // [32:32] is the sub-list for extension extendee
+	0,  // [0:32] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_art_art_proto_init() }
@@ -1447,19 +2022,23 @@ func file_engine_msg_art_art_proto_init() {
 	if File_engine_msg_art_art_proto != nil {
 		return
 	}
-	file_engine_msg_art_art_proto_msgTypes[1].OneofWrappers = []any{
+	file_engine_msg_art_art_proto_msgTypes[3].OneofWrappers = []any{
 		(*Command_Put)(nil),
 		(*Command_Remove)(nil),
 		(*Command_Count)(nil),
 		(*Command_Find)(nil),
 		(*Command_Suggest)(nil),
 		(*Command_Get)(nil),
+		(*Command_PutCategory)(nil),
+		(*Command_RemoveCategory)(nil),
 		(*Command_CountImpressions)(nil),
 	}
-	file_engine_msg_art_art_proto_msgTypes[13].OneofWrappers = []any{
+	file_engine_msg_art_art_proto_msgTypes[17].OneofWrappers = []any{
 		(*Event_ArticlePut)(nil),
 		(*Event_ArticleRemoved)(nil),
 		(*Event_ArticlesCounted)(nil),
+		(*Event_CategoryPut)(nil),
+		(*Event_CategoryRemoved)(nil),
 		(*Event_ImpressionsCounted)(nil),
 	}
 	type x struct{}
@@ -1468,7 +2047,7 @@ func file_engine_msg_art_art_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_art_art_proto_rawDesc), len(file_engine_msg_art_art_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   18,
+			NumMessages:   24,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

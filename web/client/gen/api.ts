@@ -184,6 +184,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/article_categories": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return the categories of articles.
+         * @description Who: agent (article.read).
+         */
+        post: operations["article_categories"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/articles": {
         parameters: {
             query?: never;
@@ -395,6 +415,26 @@ export interface paths {
          * @description Who: administrator (integration.manage).
          */
         post: operations["bots"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/browse_articles": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List or search the published articles of one's inbox.
+         * @description Who: customer.
+         */
+        post: operations["browse_articles"];
         delete?: never;
         options?: never;
         head?: never;
@@ -615,6 +655,26 @@ export interface paths {
          * @description Who: supervisor (article.edit).
          */
         post: operations["delete_article"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/delete_article_category": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Delete a category. Its articles stay, without a category.
+         * @description Who: supervisor (article.edit).
+         */
+        post: operations["delete_article_category"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1960,6 +2020,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/preview_article": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Render the text of an article without saving it.
+         * @description Who: supervisor (article.edit).
+         */
+        post: operations["preview_article"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/preview_mail": {
         parameters: {
             query?: never;
@@ -2054,6 +2134,26 @@ export interface paths {
          * @description Who: supervisor (article.edit).
          */
         post: operations["put_article"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/put_article_category": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create, change or move a category of articles.
+         * @description Who: supervisor (article.edit).
+         */
+        post: operations["put_article_category"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2474,6 +2574,26 @@ export interface paths {
          * @description Who: customer.
          */
         post: operations["rate"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/read_article": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return a published article of one's inbox.
+         * @description Who: customer.
+         */
+        post: operations["read_article"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5147,11 +5267,24 @@ export interface components {
         };
         ArticleRow: {
             article: string;
+            /** @description none when empty; unchanged when left out */
+            category?: string;
             cursor: string;
+            /** @enum {string} */
+            direction?: "ltr" | "rtl" | "auto";
+            /**
+             * Format: int64
+             * @description the number of readers who found it helpful
+             */
+            helpful?: number;
+            /** @description the addresses of pictures are relative to the server's base URL */
+            html?: string;
             /** @description whose customers it is for; all when left out */
             inbox?: string;
             /** @description of the text: en, pt-BR; any when left out */
             language?: string;
+            /** @description up to 50 example questions of 300 characters, which are searched; only those with article.edit read them; unchanged when left out */
+            questions?: string[];
             /**
              * Format: int64
              * @description how many customers needed no agent after it
@@ -5167,12 +5300,28 @@ export interface components {
              * @description to how many questions it was suggested
              */
             suggested: number;
-            /** @description 1 to 20,000 characters, formatted as messages are */
+            /** @description 1 to 20,000 characters of Markdown */
             text: string;
             /** @description 1 to 200 characters */
             title: string;
+            /**
+             * Format: int64
+             * @description the number of readers who did not
+             */
+            unhelpful?: number;
             /** @description changes with the article; for expect of put_article */
             version: string;
+        };
+        ArticleSummary: {
+            article: string;
+            category?: string;
+            cursor: string;
+            /** @enum {string} */
+            direction: "ltr" | "rtl" | "auto";
+            /** @description plain text */
+            excerpt: string;
+            language?: string;
+            title: string;
         };
         ArticlesOK: {
             articles: components["schemas"]["ArticleRow"][];
@@ -5576,6 +5725,31 @@ export interface components {
         BotsOK: {
             bots: components["schemas"]["Bot"][];
         };
+        BrowseArticles: {
+            /** @description cursor of the last article that is known */
+            after?: string;
+            /** @description only the articles of this category; none: those without one */
+            category?: string;
+            /** @description of the reader: a tag, or a list as in Accept-Language */
+            language?: string;
+            /**
+             * Format: int64
+             * @description 1 to 200, 50 when left out
+             */
+            limit?: number;
+            /** @description words or a question; without it, articles are in the order of their titles */
+            query?: string;
+        };
+        BrowseOK: {
+            articles: components["schemas"]["ArticleSummary"][];
+            /** @description those with articles in the language, in their order */
+            categories: components["schemas"]["Category"][];
+            /** @description the chosen one: the reader's, the inbox's, or that of most articles */
+            language?: string;
+            /** @description all that have articles */
+            languages: string[];
+            more: boolean;
+        };
         ByHand: {
             /** @description who did it; left out: the cluster's operator */
             by?: components["schemas"]["Named"];
@@ -5654,6 +5828,20 @@ export interface components {
             maybe_same: components["schemas"]["Row"][];
             /** @description records that agents have merged into this one, oldest first */
             merged?: components["schemas"]["MergedContact"][];
+        };
+        CategoriesOK: {
+            /** @description in their order */
+            categories: components["schemas"]["Category"][];
+        };
+        Category: {
+            /**
+             * Format: int64
+             * @description the number of its articles that the caller may read
+             */
+            articles: number;
+            category: string;
+            description?: string;
+            name: string;
         };
         Centre: {
             /**
@@ -6385,6 +6573,12 @@ export interface components {
         };
         DisplaysOK: {
             displays: components["schemas"]["DisplayLink"][];
+        };
+        Document: {
+            /** @enum {string} */
+            direction?: "ltr" | "rtl" | "auto";
+            /** @description the addresses of pictures are relative to the server's base URL */
+            html?: string;
         };
         Done: {
             /** Format: int64 */
@@ -7795,8 +7989,10 @@ export interface components {
         FindArticles: {
             /** @description cursor of the last article that is known */
             after?: string;
-            /** @description only this one, whatever the other fields say */
+            /** @description only this one, with its html, whatever the other fields say */
             article?: string;
+            /** @description only the articles of this category; none: those without one */
+            category?: string;
             /** @description only the articles for this inbox, including those for all inboxes */
             inbox?: string;
             /**
@@ -9324,6 +9520,8 @@ export interface components {
             inbox_starts?: number;
             /** @description Only tokens with this value in the claim iss are accepted. Up to 300 characters. Default: none. A change without this field leaves it as it is. */
             issuer?: string;
+            /** @description Customers whose language has no articles get those in this language. Up to 35 characters. Default: that of most articles. A change without this field leaves it as it is. */
+            language?: string;
             /** @description Shown below the notice, each as text and URL: “Returns https://shop.example/returns”. Up to 5. Default: none. A change without this field leaves it as it is. */
             links?: string[];
             /** @description Shown at the top of the chat until an agent joins: a PNG, JPEG or WebP image as a data: URL. Up to 16000 characters. Default: built-in. A change without this field leaves it as it is. */
@@ -10377,6 +10575,9 @@ export interface components {
         OfArticle: {
             article: string;
         };
+        OfCategory: {
+            category: string;
+        };
         OfContact: {
             contact: string;
         };
@@ -10791,6 +10992,10 @@ export interface components {
             id: string;
             value?: string;
         };
+        PreviewArticle: {
+            language?: string;
+            text: string;
+        };
         PreviewMail: {
             inbox: string;
             language?: string;
@@ -11131,18 +11336,22 @@ export interface components {
         PutArticle: {
             /** @description the article that is changed; none: a new one */
             article?: string;
+            /** @description none when empty; unchanged when left out */
+            category?: string;
             /** @description version of the article that was read; the change is refused with article_changed if it has another one; left out: do not check */
             expect?: string;
             /** @description whose customers it is for; all when left out */
             inbox?: string;
             /** @description of the text: en, pt-BR; any when left out */
             language?: string;
+            /** @description up to 50 example questions of 300 characters, which are searched; only those with article.edit read them; unchanged when left out */
+            questions?: string[];
             /**
              * @description who reads it: everybody, agents, or those with article.edit; when it is left out, a new article is published and another one keeps its state
              * @enum {string}
              */
             state?: "published" | "internal" | "draft";
-            /** @description 1 to 20,000 characters, formatted as messages are */
+            /** @description 1 to 20,000 characters of Markdown */
             text: string;
             /** @description 1 to 200 characters */
             title: string;
@@ -11225,6 +11434,19 @@ export interface components {
             timeout_ms?: number;
             /** @description gets the events of the bot's conversations; not with model */
             url?: string;
+        };
+        PutCategory: {
+            /** @description the category that is changed; none: a new one */
+            category?: string;
+            /** @description up to 300 characters */
+            description?: string;
+            /** @description 1 to 100 characters */
+            name: string;
+            /**
+             * Format: int64
+             * @description from 1; when left out, a new category is the last, and another one stays
+             */
+            position?: number;
         };
         PutChannel: {
             /** @description of the kind api */
@@ -11349,6 +11571,8 @@ export interface components {
             inbox_starts?: number;
             /** @description Only tokens with this value in the claim iss are accepted. Up to 300 characters. Default: none. A change without this field leaves it as it is. */
             issuer?: string;
+            /** @description Customers whose language has no articles get those in this language. Up to 35 characters. Default: that of most articles. A change without this field leaves it as it is. */
+            language?: string;
             /** @description Shown below the notice, each as text and URL: “Returns https://shop.example/returns”. Up to 5. Default: none. A change without this field leaves it as it is. */
             links?: string[];
             /** @description Shown at the top of the chat until an agent joins: a PNG, JPEG or WebP image as a data: URL. Up to 16000 characters. Default: built-in. A change without this field leaves it as it is. */
@@ -13751,6 +13975,11 @@ export interface components {
         };
         Suggested: {
             article: string;
+            /** @enum {string} */
+            direction?: "ltr" | "rtl" | "auto";
+            /** @description the addresses of pictures are relative to the server's base URL */
+            html?: string;
+            language?: string;
             text: string;
             title: string;
         };
@@ -14810,6 +15039,35 @@ export interface operations {
             default: components["responses"]["Failure"];
         };
     };
+    article_categories: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CategoriesOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
     articles: {
         parameters: {
             query?: never;
@@ -15125,6 +15383,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["BotsOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    browse_articles: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["BrowseArticles"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BrowseOK"];
                 };
             };
             default: components["responses"]["Failure"];
@@ -15447,6 +15734,37 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["OfArticle"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    delete_article_category: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfCategory"];
             };
         };
         responses: {
@@ -17522,6 +17840,35 @@ export interface operations {
             default: components["responses"]["Failure"];
         };
     };
+    preview_article: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PreviewArticle"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Document"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
     preview_mail: {
         parameters: {
             query?: never;
@@ -17668,6 +18015,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OfArticle"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    put_article_category: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PutCategory"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfCategory"];
                 };
             };
             default: components["responses"]["Failure"];
@@ -18317,6 +18695,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    read_article: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfArticle"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Suggested"];
                 };
             };
             default: components["responses"]["Failure"];

@@ -22,7 +22,7 @@ export function FormPart({ of: key }: { of: Key }) {
         <FormFields of={key} />
       </Section>
       <Section id="end" title={t('inTheChat')}>
-        <Controls of={key} names={['articles', 'ask_email', 'rating']} />
+        <Controls of={key} names={['articles', 'language', 'ask_email', 'rating']} />
       </Section>
       <Group id="topics" title={t('topics')} of={key} names={['topics']}>
         <Topics of={key} />

@@ -1,0 +1,31 @@
+package conversations
+
+import (
+	"context"
+
+	"parley/engine/articles"
+	"parley/engine/locale"
+	"parley/engine/msg/art"
+	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/document"
+)
+
+// ArticleHTML renders an article. root is the path from the reader's page to the server's base URL.
+func ArticleHTML(env *service.Env, a *art.Article, root string) string {
+	return document.HTML(a.Text, document.Options{})
+}
+
+func previewArticle(_ context.Context, x *service.Exec, b *protocol.PreviewArticle) (*protocol.Document, *protocol.Error) {
+	var r service.Reader
+	draft := &art.Article{Text: r.LimitText("text", b.Text, articles.MaxText), Language: b.Language, Visibility: art.Visibility_DRAFT}
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	preview := documentOf(x.Env, draft)
+	return &preview, nil
+}
+
+func documentOf(env *service.Env, a *art.Article) protocol.Document {
+	return protocol.Document{HTML: ArticleHTML(env, a, ""), Direction: locale.Direction(a.Language)}
+}
