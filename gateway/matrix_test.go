@@ -27,6 +27,7 @@ var allowed = map[string]string{
 	"invite_agent": "d", "accounts": "d",
 	"answers": "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
 	"views": "asd", "put_view": "asd", "delete_view": "asd", "set_columns": "asd",
+	"customer_questions": "sd", "approve_question": "sd", "dismiss_question": "sd",
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
 	"article_categories": "asd", "put_article_category": "sd", "delete_article_category": "sd",
 	"preview_article": "sd", "browse_articles": "c", "read_article": "c",
@@ -184,6 +185,12 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.Report{Metric: "volume", Until: time.Now().UnixMilli()}
 	case "reports":
 		return protocol.Reports{Metrics: []string{"volume"}, Until: time.Now().UnixMilli()}
+	case "customer_questions":
+		return protocol.CustomerQuestions{Kind: protocol.QuestionsProposed}
+	case "approve_question":
+		return protocol.ApproveQuestion{Question: "AQAAAAAAAAAAAAAAAAAAAA", Article: id.Format(id.Articles, id.ID{1: 1}), Text: "Why?"}
+	case "dismiss_question":
+		return protocol.DismissQuestion{Question: "AQAAAAAAAAAAAAAAAAAAAA"}
 	case "search":
 		return protocol.Search{Query: "hello"}
 	case "states":

@@ -39,6 +39,14 @@ var Search = &Query[*listing.Search, *listing.Found]{
 	},
 }
 
+// Questions returns what customers have asked in a sample of conversations. It is answered by index/search.
+var Questions = &Query[*listing.QuestionsQuery, *listing.Questions]{
+	name: "questions", kind: 2240, firstShard: 1, within: 10 * time.Second,
+	empty: empty[listing.QuestionsQuery, listing.Questions],
+	valid: func(q *listing.QuestionsQuery) bool { return q.PerShard >= 1 && q.PerShard <= listing.MaxSample },
+	merge: listing.MergeQuestions,
+}
+
 // Scan returns a page of the ids of all entities of a kind. It is answered from the journal, at the same cost for each page.
 var Scan = &Query[*listing.Scan, *listing.Scanned]{
 	name: "scan", kind: 1550, firstShard: 1, within: 10 * time.Second,

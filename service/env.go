@@ -99,6 +99,11 @@ func (x *Exec) View(ctx context.Context, c id.ID) (*conv.View, *protocol.Error) 
 // MessageLimit returns how many code points the text of a message can have.
 func (e *Env) MessageLimit() int { return min(e.TextLimit, conversation.MaxText) }
 
+// ArticleURL returns the address of the public page of an article.
+func (e *Env) ArticleURL(inbox, article id.ID) string {
+	return e.PublicURL + "/articles/" + id.Format(id.Inbox, inbox) + "/" + id.Format(id.Articles, article)
+}
+
 // Masker returns what masks the texts of a conversation that do not pass through its entity.
 func (e *Env) Masker(v *conv.View) *redact.Masker {
 	return e.Backend.Config().Masker(id.FromBytes(v.GetInbox()))

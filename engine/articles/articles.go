@@ -37,7 +37,7 @@ func Type() entity.Type {
 		Configured: func(_ *centre.Config, i id.ID) bool { return i.IsZero() },
 		Since: entity.SinceOf(&art.Event{}, map[protoreflect.Name]uint32{
 			"article_put": 3, "article_removed": 3, "articles_counted": 3, "impressions_counted": 4,
-			"category_put": HelpCentreSince, "category_removed": HelpCentreSince}),
+			"question_reviewed": HelpCentreSince, "category_put": HelpCentreSince, "category_removed": HelpCentreSince}),
 	}
 }
 
@@ -58,6 +58,7 @@ type State struct {
 	*rows.Store
 	all        map[id.ID]*article
 	index      *index
+	reviewed   reviews
 	categories []*art.Category // in their order
 }
 
@@ -73,6 +74,7 @@ func New() *State {
 	s := &State{all: map[id.ID]*article{}, index: newIndex()}
 	s.Store = rows.NewStore("articles",
 		rows.TableOf(rowArticle, s.articleRow, func(_ id.ID, a *art.Article) { s.put(a) }),
+		s.reviewsTable(),
 		rows.TableOf(rowCounts, s.countsRow, func(i id.ID, c *art.Counts) { s.at(i).addCounts(c) }),
 		rows.TableOf(rowCategories, s.categoriesRow, func(_ id.ID, c *art.Categories) { s.categories = c.Categories }),
 	)
@@ -123,6 +125,8 @@ func (s *State) Evolve(e *event.Event) {
 		s.putCategory(ev.CategoryPut)
 	case *art.Event_CategoryRemoved:
 		s.removeCategory(ev.CategoryRemoved.Id)
+	case *art.Event_QuestionReviewed:
+		s.applyReviewed(ev.QuestionReviewed, e.Seq)
 	case *art.Event_ArticlesCounted:
 		for _, c := range ev.ArticlesCounted.Counts {
 			if a := s.all[id.FromBytes(c.Id)]; a != nil {

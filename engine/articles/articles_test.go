@@ -194,6 +194,8 @@ func TestGolden(t *testing.T) {
 	j := do(t, s, event.Agent(sofia), put(&art.Article{Title: "Invoices", Text: "14 days."})).Id
 	do(t, s, event.System, counted(&art.Counts{Id: i, Suggested: 3, Solved: 1}))
 	do(t, s, event.Agent(sofia), remove(j))
+	review := &art.ReviewQuestion{Keys: [][]byte{j}, Article: i, Text: "Can I swap it?"}
+	do(t, s, event.Agent(sofia), &art.Command{Body: &art.Command_ReviewQuestion{ReviewQuestion: review}})
 	shown := &art.Impressions{Counts: []*art.Impression{{Rule: i, Queue: j, Count: 7}}}
 	do(t, s, event.System, &art.Command{Body: &art.Command_CountImpressions{CountImpressions: shown}})
 	s.Golden(t, "articles")

@@ -77,6 +77,10 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		return s.decidePutCategory(c.PutCategory, in.By.ID, env)
 	case *art.Command_RemoveCategory:
 		return s.decideRemoveCategory(c.RemoveCategory, in.By.ID, env)
+	case *art.Command_ReviewQuestion:
+		return s.decideReview(c.ReviewQuestion, in.By.ID, env)
+	case *art.Command_FilterQuestions:
+		return entity.Outcome{Reply: s.filterQuestions(c.FilterQuestions, in.By.ID, env.Config)}, nil
 	case *art.Command_Remove:
 		switch old := s.all[id.FromBytes(c.Remove.Id)]; {
 		case old == nil:

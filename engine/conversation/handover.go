@@ -89,7 +89,7 @@ func (d *draft) asksForAgent(p *conv.Post) bool {
 		return false // the words of a button and the answers in a form are for the bot
 	}
 	isSign := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
-	text := strings.TrimRightFunc(ownLines(&conv.Posted{Text: p.Text, Additions: p.Additions}), isSign)
+	text := strings.TrimRightFunc(OwnLines(&conv.Posted{Text: p.Text, Additions: p.Additions}), isSign)
 	last := text[strings.LastIndexByte(text, '\n')+1:] // a connector may put a quotation before it
 	return slices.Contains(agentWords, spelling.Phrase(strings.TrimLeftFunc(last, isSign)))
 }

@@ -81,8 +81,13 @@ func (d *draft) moved(a *entity.Answered) error {
 // agentPost handles an agent's message or note. The assignee, invited agents, programs and the bot write to the customer. Members and supervisors write notes,
 // also after the end of the conversation (F43).
 //
-// Errors: what checkStaffPost returns, ErrNotOwner, ErrNotMember, ErrEnded, those of checkWhisper, checkChoices and copiesOf.
+// Errors: what checkStaffPost returns, ErrNotOwner, ErrNotMember, ErrEnded, those of withArticleLink,
+// checkWhisper, checkChoices and copiesOf.
 func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
+	p, err := d.withArticleLink(p)
+	if err != nil {
+		return err
+	}
 	if err := checkStaffPost(p, d.env.Config); err != nil {
 		return err
 	}
@@ -107,6 +112,7 @@ func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 	}
 	e := posted(p)
 	e.GetPosted().People, e.GetPosted().Choices, e.GetPosted().Template = copies, p.Choices, p.Template
+	e.GetPosted().Article = p.Article
 	if d.env.ClusterVersion >= 3 {
 		e.GetPosted().Answer = idOf(p.Answer).Bytes()
 		e.GetPosted().Mailed = !p.Note && d.expectsMail()

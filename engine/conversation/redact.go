@@ -111,6 +111,7 @@ func Redacted(e *event.Event, r *conv.Redaction) *conv.Event {
 		for field, text := range textsOf(body.GetPosted()) {
 			*text = maskRanges(*text, field, r)
 		}
+		dropRedactedCard(body.GetPosted())
 	case body.GetPosted() != nil:
 		for _, a := range body.GetPosted().Additions {
 			if a.Seq == seq {

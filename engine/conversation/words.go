@@ -12,10 +12,10 @@ import (
 // OwnWords returns what the author of a message has written, for everything that acts on its meaning: rules, the word that asks for a
 // person, and the search for articles. It has no formatting marks, nothing that a channel has added, and no quoted lines of an e-mail. Each
 // run of white space is one space.
-func OwnWords(p *conv.Posted) string { return strings.Join(strings.Fields(ownLines(p)), " ") }
+func OwnWords(p *conv.Posted) string { return strings.Join(strings.Fields(OwnLines(p)), " ") }
 
-// ownLines is OwnWords with the white space as it was written.
-func ownLines(p *conv.Posted) string {
+// OwnLines is OwnWords with the white space as it was written.
+func OwnLines(p *conv.Posted) string {
 	text := p.Words()
 	if !channel.Of(p.GetVia()).Live && strings.Contains(text, ">") { // an e-mail that answers between the lines has quotations in its text
 		text = strings.Join(slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool { return strings.HasPrefix(line, ">") }), "\n")

@@ -84,11 +84,13 @@ type Ticket struct {
 // Send sends a message or a note.
 type Send struct {
 	Conv  string `json:"conv"`
-	Text  string `json:"text" required:"false" doc:"1 to 10,000 characters unless there are files or a choice"`
+	Text  string `json:"text" required:"false" doc:"1 to 10,000 characters unless there are files, a choice or an article"`
 	Files []File `json:"files,omitempty"`
 
 	Choices []Choice `json:"choices,omitempty" doc:"agents and programs: at most 10 buttons below the message"`
 	Choice  *Chosen  `json:"choice,omitempty" doc:"customers: the button that was pressed. Its label replaces text"`
+
+	Article string `json:"article,omitempty" doc:"agents and programs: a published article of the conversation's inbox, which is sent as a card below the text. Not in a note"`
 
 	Answer string `json:"answer,omitempty" doc:"agents: the canned response that the text came from, to count its uses. Its actions run only if they are in actions"`
 	To     string `json:"to,omitempty" doc:"note: the agent who has the conversation or takes part. Only that agent and supervisors read it. From supervisors only"`

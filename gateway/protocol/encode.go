@@ -176,6 +176,9 @@ func (w *writer) message(m *PublicMessage) {
 		w.value(`,"choices":`, m.Choices)
 	}
 	w.optional(`,"value":`, m.Value)
+	if m.Article != nil {
+		w.value(`,"article":`, m.Article)
+	}
 	w.flag(`,"deleted":`, m.Deleted)
 }
 

@@ -59,6 +59,8 @@ type PublicMessage struct {
 	Choices []Choice `json:"choices,omitempty" public:"true" doc:"buttons below the message"`
 	Value   string   `json:"value,omitempty" class:"plain" public:"true" doc:"of the choice that the customer has pressed; text is its label"`
 
+	Article *ArticleCard `json:"article,omitempty" public:"true" doc:"the article that was sent. The last line of text has its title and link; leave that line out if you show a card"`
+
 	Deleted bool `json:"deleted,omitempty" public:"true" doc:"only supervisors still get the text"`
 }
 

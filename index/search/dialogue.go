@@ -25,10 +25,13 @@ type dialogue struct {
 	readers  []id.ID // agents who may read it because they took part, were mentioned or are asked
 	agents   []id.ID // agents who had it or wrote in it
 	mentions []id.ID // agents whom notes mention
+	articles []id.ID // that agents have sent as cards
 	messages []message
 	lostText bool // a message was deleted, erased or redacted
 
 	masked bool // it is read for a viewer from whom contact details are hidden
+	// onMessage is called for each of messages. It may be nil.
+	onMessage func(event.Event, *conv.Posted)
 }
 
 type message struct {
@@ -86,6 +89,12 @@ func (d *dialogue) replay(events []journal.Event, config *centre.Config) {
 		p := body.GetPosted()
 		if p == nil || e.IsTombstone() || slices.Contains(d.view.Deleted, e.Seq) || len(p.To) > 0 { // a note to one agent is for fewer people than the conversation
 			continue
+		}
+		if p.Article != nil && e.By.IsAgent() {
+			d.articles = add(d.articles, id.FromBytes(p.Article.Id))
+		}
+		if d.onMessage != nil {
+			d.onMessage(e, p)
 		}
 		if d.masked {
 			p.Quoted = contactmask.Text(p.Quoted)

@@ -36,6 +36,7 @@ const (
 	traitKind      = 'k'
 	traitMentioned = 'm'
 	traitShard     = 'h'
+	traitArticle   = 'c' // with the id of an article that was sent, and without one for any
 )
 
 func trait(of byte, value ...byte) string { return string(append([]byte{of}, value...)) }
@@ -200,6 +201,9 @@ func (f *fields) addDetails(d *dialogue) {
 	}
 	for _, a := range d.mentions {
 		traits.add(trait(traitMentioned, a[:]...))
+	}
+	for _, a := range d.articles {
+		traits.add(trait(traitArticle), trait(traitArticle, a[:]...))
 	}
 	for _, l := range d.view.Labels {
 		traits.add(trait(traitLabel, l...))

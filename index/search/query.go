@@ -206,7 +206,9 @@ func (m *matcher) scan(p *plan, may *access, fresh *overlay, top *page) {
 	}
 	found.AndNot(m.replaced(fresh, found))
 	top.total += int(found.GetCardinality())
-	if !top.isFullAfter(m.latest()) {
+	if top.sample != nil {
+		m.offerSample(top.sample, found)
+	} else if !top.isFullAfter(m.latest()) {
 		m.offerLatest(top, byActive.whole(), found)
 	}
 }
@@ -239,6 +241,7 @@ type page struct {
 	most    int
 	records []record
 	total   int
+	sample  *sample // if it is set, it gets the hits, and records stays empty
 }
 
 func (r *record) position() *listing.Position {
@@ -261,6 +264,10 @@ func (p *page) isFullAfter(at int64) bool {
 
 // offer adds a hit if it belongs on the page.
 func (p *page) offer(r *record) {
+	if p.sample != nil {
+		p.sample.offer(r)
+		return
+	}
 	if a := p.search.After; a != nil && compare(*r, record{active: -a.Rank, id: id.FromBytes(a.Conversation)}) <= 0 {
 		return
 	}

@@ -99,7 +99,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) error {
 		add(c.reports, index.Report.Handler(c.reports.Report))
 	}
 	if c.Search != nil {
-		add(c.Search, index.Search.Handler(c.Search.Search))
+		add(c.Search, index.Search.Handler(c.Search.Search), index.Questions.Handler(c.Search.Questions))
 	}
 	if auditLog != nil {
 		add(auditLog, index.Audit.Handler(auditLog.Audit), index.States.Handler(auditLog.States))

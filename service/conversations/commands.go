@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"parley/engine/articles"
 	"parley/engine/contact"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -189,6 +190,13 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewRead(service.Command{Name: "suggest", Customers: true, Needs: service.ArticleRead, Query: true,
 			Summary: "Find articles that may answer a question."}, svc.suggest),
 		service.NewRead(service.Command{Name: "solved", Customers: true, Summary: "Say that a suggested article has answered the question, so that no agent is needed."}, solved),
+		service.NewRead(service.Command{Name: "customer_questions", Needs: service.ArticleEdit, Also: needsRead, Scope: service.ByResult,
+			Query: true, Since: articles.HelpCentreSince,
+			Summary: "List questions that agents have answered with an article, or that find none. Also needs conversation.read."}, customerQuestions),
+		service.NewWrite[protocol.ApproveQuestion, protocol.Empty](service.Command{Name: "approve_question", Needs: service.ArticleEdit,
+			Since: articles.HelpCentreSince, Summary: "Add a question of customers to the example questions of an article."}, svc.approveQuestion),
+		service.NewWrite[protocol.DismissQuestion, protocol.Empty](service.Command{Name: "dismiss_question", Needs: service.ArticleEdit,
+			Since: articles.HelpCentreSince, Summary: "Stop listing a question of customers, or undo that."}, dismissQuestion),
 		service.NewRead(service.Command{Name: "views", Needs: service.AccountUse,
 			Summary: "Return the saved views that one has, and the columns of one's lists."}, readSavedViews),
 		service.NewWrite[protocol.PutView, protocol.OfView](service.Command{Name: "put_view", Needs: service.AccountUse, Also: needsForView,

@@ -119,10 +119,15 @@ func (svc *Service) post(ctx context.Context, x *service.Exec, b *protocol.Send,
 		pressed, r.Err = readChosen(ctx, x, target, b.Choice)
 		p = newPost(x, pressed.GetLabel())
 		p.Value = pressed.GetValue()
+	} else if b.Article != "" {
+		p = newPost(x, b.Text) // attachArticle checks the text
 	} else {
 		p = newPost(x, r.Text(b.Text, len(b.Files)+len(x.Inbound.GetAttachments()), x.TextLimit))
 	}
 	p.Note = p.Note || note
+	if r.Err == nil && b.Article != "" {
+		r.Err = attachArticle(ctx, x, target.ID, p, b.Article)
+	}
 	if r.Err == nil && len(b.Choices) > 0 {
 		p.Choices, r.Err = readChoices(x, b.Choices, p.Note)
 	}
@@ -195,10 +200,12 @@ func (svc *Service) carry(x *service.Exec, from id.ID, named []*conv.Attachment)
 	}
 }
 
-// messageBlocks reports whether a message has files, a choice or a transfer, for which the files, the log and the queue are read.
+// messageBlocks reports whether a message has files, a choice, an article or a transfer, for which
+// the files, the log, the knowledge base and the queue are read.
 func messageBlocks(_ *service.Exec, body any) bool {
 	b := body.(*protocol.Send)
-	return len(b.Files) > 0 || b.Choice != nil || slices.ContainsFunc(b.Actions, func(a protocol.Action) bool { return a.Do == "transfer" })
+	return len(b.Files) > 0 || b.Choice != nil || b.Article != "" ||
+		slices.ContainsFunc(b.Actions, func(a protocol.Action) bool { return a.Do == "transfer" })
 }
 
 func giveEmail(_ context.Context, x *service.Exec, b *protocol.GiveEmail) (service.Plan, *protocol.Error) {

@@ -112,7 +112,7 @@ func message(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
 		m.From.Name = s.publicName()
 	}
 	if !m.Deleted {
-		m.Files = files(b.Attachments)
+		m.Files, m.Article = files(b.Attachments), articleCard(b.Article)
 	}
 	if !m.Deleted || s.Original {
 		m.Text, m.Choices, m.Value = b.Text, choices(b.Choices), b.Value
@@ -140,6 +140,14 @@ func Author(s *Scope, w event.Author) protocol.Who {
 	default:
 		return protocol.Who{Kind: "system"}
 	}
+}
+
+func articleCard(c *conv.ArticleCard) *protocol.ArticleCard {
+	if c == nil {
+		return nil
+	}
+	name := id.Format(id.Articles, id.FromBytes(c.Id))
+	return &protocol.ArticleCard{Article: name, Title: c.Title, URL: c.Url}
 }
 
 func files(as []*conv.Attachment) []protocol.File {

@@ -286,6 +286,8 @@ type Command struct {
 	//	*Command_Put
 	//	*Command_Remove
 	//	*Command_Count
+	//	*Command_ReviewQuestion
+	//	*Command_FilterQuestions
 	//	*Command_Find
 	//	*Command_Suggest
 	//	*Command_Get
@@ -361,6 +363,24 @@ func (x *Command) GetCount() *Count {
 	return nil
 }
 
+func (x *Command) GetReviewQuestion() *ReviewQuestion {
+	if x != nil {
+		if x, ok := x.Body.(*Command_ReviewQuestion); ok {
+			return x.ReviewQuestion
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetFilterQuestions() *FilterQuestions {
+	if x != nil {
+		if x, ok := x.Body.(*Command_FilterQuestions); ok {
+			return x.FilterQuestions
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetFind() *Find {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Find); ok {
@@ -431,6 +451,14 @@ type Command_Count struct {
 	Count *Count `protobuf:"bytes,3,opt,name=count,proto3,oneof"` // from gateways
 }
 
+type Command_ReviewQuestion struct {
+	ReviewQuestion *ReviewQuestion `protobuf:"bytes,40,opt,name=review_question,json=reviewQuestion,proto3,oneof"`
+}
+
+type Command_FilterQuestions struct {
+	FilterQuestions *FilterQuestions `protobuf:"bytes,41,opt,name=filter_questions,json=filterQuestions,proto3,oneof"` // changes nothing
+}
+
 type Command_Find struct {
 	Find *Find `protobuf:"bytes,4,opt,name=find,proto3,oneof"` // changes nothing
 }
@@ -460,6 +488,10 @@ func (*Command_Put) isCommand_Body() {}
 func (*Command_Remove) isCommand_Body() {}
 
 func (*Command_Count) isCommand_Body() {}
+
+func (*Command_ReviewQuestion) isCommand_Body() {}
+
+func (*Command_FilterQuestions) isCommand_Body() {}
 
 func (*Command_Find) isCommand_Body() {}
 
@@ -784,6 +816,240 @@ func (x *Counts) GetUnhelpful() uint64 {
 	return 0
 }
 
+// ReviewQuestion takes a question of customers off the lists, and may add it to an article.
+type ReviewQuestion struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Keys          [][]byte               `protobuf:"bytes,1,rep,name=keys,proto3" json:"keys,omitempty"`       // keyed hashes of its wordings
+	Article       []byte                 `protobuf:"bytes,2,opt,name=article,proto3" json:"article,omitempty"` // none = the question is dismissed
+	Text          string                 `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`       // with article: the new example question
+	Undo          bool                   `protobuf:"varint,4,opt,name=undo,proto3" json:"undo,omitempty"`      // without article: the question is listed again
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReviewQuestion) Reset() {
+	*x = ReviewQuestion{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReviewQuestion) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReviewQuestion) ProtoMessage() {}
+
+func (x *ReviewQuestion) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReviewQuestion.ProtoReflect.Descriptor instead.
+func (*ReviewQuestion) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *ReviewQuestion) GetKeys() [][]byte {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
+func (x *ReviewQuestion) GetArticle() []byte {
+	if x != nil {
+		return x.Article
+	}
+	return nil
+}
+
+func (x *ReviewQuestion) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *ReviewQuestion) GetUndo() bool {
+	if x != nil {
+		return x.Undo
+	}
+	return false
+}
+
+// FilterQuestions asks which questions the sender still has to review.
+type FilterQuestions struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Candidates    []*CandidateQuestion   `protobuf:"bytes,1,rep,name=candidates,proto3" json:"candidates,omitempty"`
+	Limit         uint32                 `protobuf:"varint,2,opt,name=limit,proto3" json:"limit,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FilterQuestions) Reset() {
+	*x = FilterQuestions{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FilterQuestions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FilterQuestions) ProtoMessage() {}
+
+func (x *FilterQuestions) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FilterQuestions.ProtoReflect.Descriptor instead.
+func (*FilterQuestions) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *FilterQuestions) GetCandidates() []*CandidateQuestion {
+	if x != nil {
+		return x.Candidates
+	}
+	return nil
+}
+
+func (x *FilterQuestions) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+type CandidateQuestion struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Keys          [][]byte               `protobuf:"bytes,1,rep,name=keys,proto3" json:"keys,omitempty"`                         // as in ReviewQuestion
+	Article       []byte                 `protobuf:"bytes,2,opt,name=article,proto3" json:"article,omitempty"`                   // for which it is proposed; may be none
+	TextHash      []byte                 `protobuf:"bytes,3,opt,name=text_hash,json=textHash,proto3" json:"text_hash,omitempty"` // with article: articles.TextHash of the question
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CandidateQuestion) Reset() {
+	*x = CandidateQuestion{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CandidateQuestion) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CandidateQuestion) ProtoMessage() {}
+
+func (x *CandidateQuestion) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CandidateQuestion.ProtoReflect.Descriptor instead.
+func (*CandidateQuestion) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *CandidateQuestion) GetKeys() [][]byte {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
+func (x *CandidateQuestion) GetArticle() []byte {
+	if x != nil {
+		return x.Article
+	}
+	return nil
+}
+
+func (x *CandidateQuestion) GetTextHash() []byte {
+	if x != nil {
+		return x.TextHash
+	}
+	return nil
+}
+
+type OpenQuestion struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Candidate     uint32                 `protobuf:"varint,1,opt,name=candidate,proto3" json:"candidate,omitempty"` // index in FilterQuestions.candidates
+	Title         string                 `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"`          // of its article
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OpenQuestion) Reset() {
+	*x = OpenQuestion{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OpenQuestion) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OpenQuestion) ProtoMessage() {}
+
+func (x *OpenQuestion) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OpenQuestion.ProtoReflect.Descriptor instead.
+func (*OpenQuestion) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *OpenQuestion) GetCandidate() uint32 {
+	if x != nil {
+		return x.Candidate
+	}
+	return 0
+}
+
+func (x *OpenQuestion) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
 // Impressions says how often proactive messages were shown since a gateway last reported it.
 type Impressions struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -794,7 +1060,7 @@ type Impressions struct {
 
 func (x *Impressions) Reset() {
 	*x = Impressions{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[9]
+	mi := &file_engine_msg_art_art_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -806,7 +1072,7 @@ func (x *Impressions) String() string {
 func (*Impressions) ProtoMessage() {}
 
 func (x *Impressions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[9]
+	mi := &file_engine_msg_art_art_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -819,7 +1085,7 @@ func (x *Impressions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Impressions.ProtoReflect.Descriptor instead.
 func (*Impressions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Impressions) GetCounts() []*Impression {
@@ -840,7 +1106,7 @@ type Impression struct {
 
 func (x *Impression) Reset() {
 	*x = Impression{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[10]
+	mi := &file_engine_msg_art_art_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -852,7 +1118,7 @@ func (x *Impression) String() string {
 func (*Impression) ProtoMessage() {}
 
 func (x *Impression) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[10]
+	mi := &file_engine_msg_art_art_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -865,7 +1131,7 @@ func (x *Impression) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Impression.ProtoReflect.Descriptor instead.
 func (*Impression) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Impression) GetRule() []byte {
@@ -911,7 +1177,7 @@ type Find struct {
 
 func (x *Find) Reset() {
 	*x = Find{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[11]
+	mi := &file_engine_msg_art_art_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -923,7 +1189,7 @@ func (x *Find) String() string {
 func (*Find) ProtoMessage() {}
 
 func (x *Find) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[11]
+	mi := &file_engine_msg_art_art_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -936,7 +1202,7 @@ func (x *Find) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Find.ProtoReflect.Descriptor instead.
 func (*Find) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Find) GetQuery() string {
@@ -1037,7 +1303,7 @@ type Suggest struct {
 
 func (x *Suggest) Reset() {
 	*x = Suggest{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[12]
+	mi := &file_engine_msg_art_art_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1049,7 +1315,7 @@ func (x *Suggest) String() string {
 func (*Suggest) ProtoMessage() {}
 
 func (x *Suggest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[12]
+	mi := &file_engine_msg_art_art_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1062,7 +1328,7 @@ func (x *Suggest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Suggest.ProtoReflect.Descriptor instead.
 func (*Suggest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Suggest) GetText() string {
@@ -1110,7 +1376,7 @@ type Get struct {
 
 func (x *Get) Reset() {
 	*x = Get{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[13]
+	mi := &file_engine_msg_art_art_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1122,7 +1388,7 @@ func (x *Get) String() string {
 func (*Get) ProtoMessage() {}
 
 func (x *Get) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[13]
+	mi := &file_engine_msg_art_art_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1135,7 +1401,7 @@ func (x *Get) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Get.ProtoReflect.Descriptor instead.
 func (*Get) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Get) GetId() []byte {
@@ -1154,19 +1420,20 @@ func (x *Get) GetUpTo() Visibility {
 
 type Reply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`                 // Put
-	Found         []*Found               `protobuf:"bytes,2,rep,name=found,proto3" json:"found,omitempty"`           // Find, Suggest, Get
-	More          bool                   `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`            // Find
-	Categories    []*CategoryCount       `protobuf:"bytes,4,rep,name=categories,proto3" json:"categories,omitempty"` // Find with with_categories
-	Language      string                 `protobuf:"bytes,5,opt,name=language,proto3" json:"language,omitempty"`     // Find with one_language: the chosen one
-	Languages     []string               `protobuf:"bytes,6,rep,name=languages,proto3" json:"languages,omitempty"`   // Find with one_language: all that have articles
+	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`                                             // Put
+	OpenQuestions []*OpenQuestion        `protobuf:"bytes,40,rep,name=open_questions,json=openQuestions,proto3" json:"open_questions,omitempty"` // FilterQuestions
+	Found         []*Found               `protobuf:"bytes,2,rep,name=found,proto3" json:"found,omitempty"`                                       // Find, Suggest, Get
+	More          bool                   `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`                                        // Find
+	Categories    []*CategoryCount       `protobuf:"bytes,4,rep,name=categories,proto3" json:"categories,omitempty"`                             // Find with with_categories
+	Language      string                 `protobuf:"bytes,5,opt,name=language,proto3" json:"language,omitempty"`                                 // Find with one_language: the chosen one
+	Languages     []string               `protobuf:"bytes,6,rep,name=languages,proto3" json:"languages,omitempty"`                               // Find with one_language: all that have articles
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[14]
+	mi := &file_engine_msg_art_art_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1178,7 +1445,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[14]
+	mi := &file_engine_msg_art_art_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1191,12 +1458,19 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Reply) GetId() []byte {
 	if x != nil {
 		return x.Id
+	}
+	return nil
+}
+
+func (x *Reply) GetOpenQuestions() []*OpenQuestion {
+	if x != nil {
+		return x.OpenQuestions
 	}
 	return nil
 }
@@ -1246,7 +1520,7 @@ type CategoryCount struct {
 
 func (x *CategoryCount) Reset() {
 	*x = CategoryCount{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[15]
+	mi := &file_engine_msg_art_art_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1258,7 +1532,7 @@ func (x *CategoryCount) String() string {
 func (*CategoryCount) ProtoMessage() {}
 
 func (x *CategoryCount) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[15]
+	mi := &file_engine_msg_art_art_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1271,7 +1545,7 @@ func (x *CategoryCount) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CategoryCount.ProtoReflect.Descriptor instead.
 func (*CategoryCount) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *CategoryCount) GetCategory() *Category {
@@ -1304,7 +1578,7 @@ type Found struct {
 
 func (x *Found) Reset() {
 	*x = Found{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[16]
+	mi := &file_engine_msg_art_art_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1316,7 +1590,7 @@ func (x *Found) String() string {
 func (*Found) ProtoMessage() {}
 
 func (x *Found) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[16]
+	mi := &file_engine_msg_art_art_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1329,7 +1603,7 @@ func (x *Found) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Found.ProtoReflect.Descriptor instead.
 func (*Found) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Found) GetArticle() *Article {
@@ -1394,6 +1668,7 @@ type Event struct {
 	//
 	//	*Event_ArticlePut
 	//	*Event_ArticleRemoved
+	//	*Event_QuestionReviewed
 	//	*Event_ArticlesCounted
 	//	*Event_CategoryPut
 	//	*Event_CategoryRemoved
@@ -1405,7 +1680,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[17]
+	mi := &file_engine_msg_art_art_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1417,7 +1692,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[17]
+	mi := &file_engine_msg_art_art_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1430,7 +1705,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -1453,6 +1728,15 @@ func (x *Event) GetArticleRemoved() *ArticleRemoved {
 	if x != nil {
 		if x, ok := x.Body.(*Event_ArticleRemoved); ok {
 			return x.ArticleRemoved
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetQuestionReviewed() *QuestionReviewed {
+	if x != nil {
+		if x, ok := x.Body.(*Event_QuestionReviewed); ok {
+			return x.QuestionReviewed
 		}
 	}
 	return nil
@@ -1506,6 +1790,10 @@ type Event_ArticleRemoved struct {
 	ArticleRemoved *ArticleRemoved `protobuf:"bytes,2,opt,name=article_removed,json=articleRemoved,proto3,oneof"`
 }
 
+type Event_QuestionReviewed struct {
+	QuestionReviewed *QuestionReviewed `protobuf:"bytes,40,opt,name=question_reviewed,json=questionReviewed,proto3,oneof"`
+}
+
 type Event_ArticlesCounted struct {
 	ArticlesCounted *ArticlesCounted `protobuf:"bytes,3,opt,name=articles_counted,json=articlesCounted,proto3,oneof"`
 }
@@ -1526,6 +1814,8 @@ func (*Event_ArticlePut) isEvent_Body() {}
 
 func (*Event_ArticleRemoved) isEvent_Body() {}
 
+func (*Event_QuestionReviewed) isEvent_Body() {}
+
 func (*Event_ArticlesCounted) isEvent_Body() {}
 
 func (*Event_CategoryPut) isEvent_Body() {}
@@ -1543,7 +1833,7 @@ type ArticlePut struct {
 
 func (x *ArticlePut) Reset() {
 	*x = ArticlePut{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[18]
+	mi := &file_engine_msg_art_art_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1555,7 +1845,7 @@ func (x *ArticlePut) String() string {
 func (*ArticlePut) ProtoMessage() {}
 
 func (x *ArticlePut) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[18]
+	mi := &file_engine_msg_art_art_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1568,7 +1858,7 @@ func (x *ArticlePut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticlePut.ProtoReflect.Descriptor instead.
 func (*ArticlePut) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ArticlePut) GetArticle() *Article {
@@ -1576,6 +1866,103 @@ func (x *ArticlePut) GetArticle() *Article {
 		return x.Article
 	}
 	return nil
+}
+
+type QuestionReviewed struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Keys          [][]byte               `protobuf:"bytes,1,rep,name=keys,proto3" json:"keys,omitempty"`
+	Undo          bool                   `protobuf:"varint,2,opt,name=undo,proto3" json:"undo,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *QuestionReviewed) Reset() {
+	*x = QuestionReviewed{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[23]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *QuestionReviewed) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*QuestionReviewed) ProtoMessage() {}
+
+func (x *QuestionReviewed) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[23]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use QuestionReviewed.ProtoReflect.Descriptor instead.
+func (*QuestionReviewed) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{23}
+}
+
+func (x *QuestionReviewed) GetKeys() [][]byte {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
+func (x *QuestionReviewed) GetUndo() bool {
+	if x != nil {
+		return x.Undo
+	}
+	return false
+}
+
+// ReviewedKey is the row of one key of a reviewed question.
+type ReviewedKey struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"` // of the event
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReviewedKey) Reset() {
+	*x = ReviewedKey{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReviewedKey) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReviewedKey) ProtoMessage() {}
+
+func (x *ReviewedKey) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReviewedKey.ProtoReflect.Descriptor instead.
+func (*ReviewedKey) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *ReviewedKey) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
 }
 
 type ArticleRemoved struct {
@@ -1587,7 +1974,7 @@ type ArticleRemoved struct {
 
 func (x *ArticleRemoved) Reset() {
 	*x = ArticleRemoved{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[19]
+	mi := &file_engine_msg_art_art_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1599,7 +1986,7 @@ func (x *ArticleRemoved) String() string {
 func (*ArticleRemoved) ProtoMessage() {}
 
 func (x *ArticleRemoved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[19]
+	mi := &file_engine_msg_art_art_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1612,7 +1999,7 @@ func (x *ArticleRemoved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticleRemoved.ProtoReflect.Descriptor instead.
 func (*ArticleRemoved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ArticleRemoved) GetId() []byte {
@@ -1632,7 +2019,7 @@ type CategoryPut struct {
 
 func (x *CategoryPut) Reset() {
 	*x = CategoryPut{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[20]
+	mi := &file_engine_msg_art_art_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1644,7 +2031,7 @@ func (x *CategoryPut) String() string {
 func (*CategoryPut) ProtoMessage() {}
 
 func (x *CategoryPut) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[20]
+	mi := &file_engine_msg_art_art_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1657,7 +2044,7 @@ func (x *CategoryPut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CategoryPut.ProtoReflect.Descriptor instead.
 func (*CategoryPut) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *CategoryPut) GetCategory() *Category {
@@ -1683,7 +2070,7 @@ type CategoryRemoved struct {
 
 func (x *CategoryRemoved) Reset() {
 	*x = CategoryRemoved{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[21]
+	mi := &file_engine_msg_art_art_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1695,7 +2082,7 @@ func (x *CategoryRemoved) String() string {
 func (*CategoryRemoved) ProtoMessage() {}
 
 func (x *CategoryRemoved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[21]
+	mi := &file_engine_msg_art_art_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1708,7 +2095,7 @@ func (x *CategoryRemoved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CategoryRemoved.ProtoReflect.Descriptor instead.
 func (*CategoryRemoved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *CategoryRemoved) GetId() []byte {
@@ -1727,7 +2114,7 @@ type ArticlesCounted struct {
 
 func (x *ArticlesCounted) Reset() {
 	*x = ArticlesCounted{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[22]
+	mi := &file_engine_msg_art_art_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1739,7 +2126,7 @@ func (x *ArticlesCounted) String() string {
 func (*ArticlesCounted) ProtoMessage() {}
 
 func (x *ArticlesCounted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[22]
+	mi := &file_engine_msg_art_art_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1752,7 +2139,7 @@ func (x *ArticlesCounted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticlesCounted.ProtoReflect.Descriptor instead.
 func (*ArticlesCounted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *ArticlesCounted) GetCounts() []*Counts {
@@ -1771,7 +2158,7 @@ type Head struct {
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[23]
+	mi := &file_engine_msg_art_art_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1783,7 +2170,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[23]
+	mi := &file_engine_msg_art_art_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1796,7 +2183,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{29}
 }
 
 var File_engine_msg_art_art_proto protoreflect.FileDescriptor
@@ -1824,11 +2211,13 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"Categories\x124\n" +
 	"\n" +
 	"categories\x18\x01 \x03(\v2\x14.parley.art.CategoryR\n" +
-	"categories\"\xd3\x03\n" +
+	"categories\"\xe4\x04\n" +
 	"\aCommand\x12#\n" +
 	"\x03put\x18\x01 \x01(\v2\x0f.parley.art.PutH\x00R\x03put\x12,\n" +
 	"\x06remove\x18\x02 \x01(\v2\x12.parley.art.RemoveH\x00R\x06remove\x12)\n" +
-	"\x05count\x18\x03 \x01(\v2\x11.parley.art.CountH\x00R\x05count\x12&\n" +
+	"\x05count\x18\x03 \x01(\v2\x11.parley.art.CountH\x00R\x05count\x12E\n" +
+	"\x0freview_question\x18( \x01(\v2\x1a.parley.art.ReviewQuestionH\x00R\x0ereviewQuestion\x12H\n" +
+	"\x10filter_questions\x18) \x01(\v2\x1b.parley.art.FilterQuestionsH\x00R\x0ffilterQuestions\x12&\n" +
 	"\x04find\x18\x04 \x01(\v2\x10.parley.art.FindH\x00R\x04find\x12/\n" +
 	"\asuggest\x18\x05 \x01(\v2\x13.parley.art.SuggestH\x00R\asuggest\x12#\n" +
 	"\x03get\x18\x06 \x01(\v2\x0f.parley.art.GetH\x00R\x03get\x12<\n" +
@@ -1856,7 +2245,24 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x06solved\x18\x03 \x01(\x04R\x06solved\x12\x14\n" +
 	"\x05queue\x18\x04 \x01(\fR\x05queue\x12\x18\n" +
 	"\ahelpful\x18\x05 \x01(\x04R\ahelpful\x12\x1c\n" +
-	"\tunhelpful\x18\x06 \x01(\x04R\tunhelpful\"=\n" +
+	"\tunhelpful\x18\x06 \x01(\x04R\tunhelpful\"l\n" +
+	"\x0eReviewQuestion\x12\x12\n" +
+	"\x04keys\x18\x01 \x03(\fR\x04keys\x12\x18\n" +
+	"\aarticle\x18\x02 \x01(\fR\aarticle\x12\x18\n" +
+	"\x04text\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x12\n" +
+	"\x04undo\x18\x04 \x01(\bR\x04undo\"f\n" +
+	"\x0fFilterQuestions\x12=\n" +
+	"\n" +
+	"candidates\x18\x01 \x03(\v2\x1d.parley.art.CandidateQuestionR\n" +
+	"candidates\x12\x14\n" +
+	"\x05limit\x18\x02 \x01(\rR\x05limit\"^\n" +
+	"\x11CandidateQuestion\x12\x12\n" +
+	"\x04keys\x18\x01 \x03(\fR\x04keys\x12\x18\n" +
+	"\aarticle\x18\x02 \x01(\fR\aarticle\x12\x1b\n" +
+	"\ttext_hash\x18\x03 \x01(\fR\btextHash\"H\n" +
+	"\fOpenQuestion\x12\x1c\n" +
+	"\tcandidate\x18\x01 \x01(\rR\tcandidate\x12\x1a\n" +
+	"\x05title\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x05title\"=\n" +
 	"\vImpressions\x12.\n" +
 	"\x06counts\x18\x01 \x03(\v2\x16.parley.art.ImpressionR\x06counts\"L\n" +
 	"\n" +
@@ -1886,9 +2292,10 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x05up_to\x18\x04 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"B\n" +
 	"\x03Get\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12+\n" +
-	"\x05up_to\x18\x02 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"\xd5\x01\n" +
+	"\x05up_to\x18\x02 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"\x96\x02\n" +
 	"\x05Reply\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\x12'\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12?\n" +
+	"\x0eopen_questions\x18( \x03(\v2\x18.parley.art.OpenQuestionR\ropenQuestions\x12'\n" +
 	"\x05found\x18\x02 \x03(\v2\x11.parley.art.FoundR\x05found\x12\x12\n" +
 	"\x04more\x18\x03 \x01(\bR\x04more\x129\n" +
 	"\n" +
@@ -1907,11 +2314,12 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\aversion\x18\x05 \x01(\tB\x04\x80\xb5\x18\x01R\aversion\x12\x18\n" +
 	"\ahelpful\x18\x06 \x01(\x04R\ahelpful\x12\x1c\n" +
 	"\tunhelpful\x18\a \x01(\x04R\tunhelpful\x12\x1a\n" +
-	"\bcategory\x18\b \x01(\fR\bcategory\"\xb0\x03\n" +
+	"\bcategory\x18\b \x01(\fR\bcategory\"\xfd\x03\n" +
 	"\x05Event\x129\n" +
 	"\varticle_put\x18\x01 \x01(\v2\x16.parley.art.ArticlePutH\x00R\n" +
 	"articlePut\x12E\n" +
-	"\x0farticle_removed\x18\x02 \x01(\v2\x1a.parley.art.ArticleRemovedH\x00R\x0earticleRemoved\x12H\n" +
+	"\x0farticle_removed\x18\x02 \x01(\v2\x1a.parley.art.ArticleRemovedH\x00R\x0earticleRemoved\x12K\n" +
+	"\x11question_reviewed\x18( \x01(\v2\x1c.parley.art.QuestionReviewedH\x00R\x10questionReviewed\x12H\n" +
 	"\x10articles_counted\x18\x03 \x01(\v2\x1b.parley.art.ArticlesCountedH\x00R\x0farticlesCounted\x12<\n" +
 	"\fcategory_put\x18\x04 \x01(\v2\x17.parley.art.CategoryPutH\x00R\vcategoryPut\x12H\n" +
 	"\x10category_removed\x18\x05 \x01(\v2\x1b.parley.art.CategoryRemovedH\x00R\x0fcategoryRemoved\x12K\n" +
@@ -1919,7 +2327,12 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x04body\";\n" +
 	"\n" +
 	"ArticlePut\x12-\n" +
-	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\" \n" +
+	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\":\n" +
+	"\x10QuestionReviewed\x12\x12\n" +
+	"\x04keys\x18\x01 \x03(\fR\x04keys\x12\x12\n" +
+	"\x04undo\x18\x02 \x01(\bR\x04undo\"\x1f\n" +
+	"\vReviewedKey\x12\x10\n" +
+	"\x03seq\x18\x01 \x01(\x04R\x03seq\" \n" +
 	"\x0eArticleRemoved\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\"[\n" +
 	"\vCategoryPut\x120\n" +
@@ -1949,33 +2362,39 @@ func file_engine_msg_art_art_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_art_art_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_engine_msg_art_art_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
+var file_engine_msg_art_art_proto_msgTypes = make([]protoimpl.MessageInfo, 30)
 var file_engine_msg_art_art_proto_goTypes = []any{
-	(Visibility)(0),         // 0: parley.art.Visibility
-	(*Article)(nil),         // 1: parley.art.Article
-	(*Category)(nil),        // 2: parley.art.Category
-	(*Categories)(nil),      // 3: parley.art.Categories
-	(*Command)(nil),         // 4: parley.art.Command
-	(*Put)(nil),             // 5: parley.art.Put
-	(*PutCategory)(nil),     // 6: parley.art.PutCategory
-	(*Remove)(nil),          // 7: parley.art.Remove
-	(*Count)(nil),           // 8: parley.art.Count
-	(*Counts)(nil),          // 9: parley.art.Counts
-	(*Impressions)(nil),     // 10: parley.art.Impressions
-	(*Impression)(nil),      // 11: parley.art.Impression
-	(*Find)(nil),            // 12: parley.art.Find
-	(*Suggest)(nil),         // 13: parley.art.Suggest
-	(*Get)(nil),             // 14: parley.art.Get
-	(*Reply)(nil),           // 15: parley.art.Reply
-	(*CategoryCount)(nil),   // 16: parley.art.CategoryCount
-	(*Found)(nil),           // 17: parley.art.Found
-	(*Event)(nil),           // 18: parley.art.Event
-	(*ArticlePut)(nil),      // 19: parley.art.ArticlePut
-	(*ArticleRemoved)(nil),  // 20: parley.art.ArticleRemoved
-	(*CategoryPut)(nil),     // 21: parley.art.CategoryPut
-	(*CategoryRemoved)(nil), // 22: parley.art.CategoryRemoved
-	(*ArticlesCounted)(nil), // 23: parley.art.ArticlesCounted
-	(*Head)(nil),            // 24: parley.art.Head
+	(Visibility)(0),           // 0: parley.art.Visibility
+	(*Article)(nil),           // 1: parley.art.Article
+	(*Category)(nil),          // 2: parley.art.Category
+	(*Categories)(nil),        // 3: parley.art.Categories
+	(*Command)(nil),           // 4: parley.art.Command
+	(*Put)(nil),               // 5: parley.art.Put
+	(*PutCategory)(nil),       // 6: parley.art.PutCategory
+	(*Remove)(nil),            // 7: parley.art.Remove
+	(*Count)(nil),             // 8: parley.art.Count
+	(*Counts)(nil),            // 9: parley.art.Counts
+	(*ReviewQuestion)(nil),    // 10: parley.art.ReviewQuestion
+	(*FilterQuestions)(nil),   // 11: parley.art.FilterQuestions
+	(*CandidateQuestion)(nil), // 12: parley.art.CandidateQuestion
+	(*OpenQuestion)(nil),      // 13: parley.art.OpenQuestion
+	(*Impressions)(nil),       // 14: parley.art.Impressions
+	(*Impression)(nil),        // 15: parley.art.Impression
+	(*Find)(nil),              // 16: parley.art.Find
+	(*Suggest)(nil),           // 17: parley.art.Suggest
+	(*Get)(nil),               // 18: parley.art.Get
+	(*Reply)(nil),             // 19: parley.art.Reply
+	(*CategoryCount)(nil),     // 20: parley.art.CategoryCount
+	(*Found)(nil),             // 21: parley.art.Found
+	(*Event)(nil),             // 22: parley.art.Event
+	(*ArticlePut)(nil),        // 23: parley.art.ArticlePut
+	(*QuestionReviewed)(nil),  // 24: parley.art.QuestionReviewed
+	(*ReviewedKey)(nil),       // 25: parley.art.ReviewedKey
+	(*ArticleRemoved)(nil),    // 26: parley.art.ArticleRemoved
+	(*CategoryPut)(nil),       // 27: parley.art.CategoryPut
+	(*CategoryRemoved)(nil),   // 28: parley.art.CategoryRemoved
+	(*ArticlesCounted)(nil),   // 29: parley.art.ArticlesCounted
+	(*Head)(nil),              // 30: parley.art.Head
 }
 var file_engine_msg_art_art_proto_depIdxs = []int32{
 	0,  // 0: parley.art.Article.visibility:type_name -> parley.art.Visibility
@@ -1983,38 +2402,43 @@ var file_engine_msg_art_art_proto_depIdxs = []int32{
 	5,  // 2: parley.art.Command.put:type_name -> parley.art.Put
 	7,  // 3: parley.art.Command.remove:type_name -> parley.art.Remove
 	8,  // 4: parley.art.Command.count:type_name -> parley.art.Count
-	12, // 5: parley.art.Command.find:type_name -> parley.art.Find
-	13, // 6: parley.art.Command.suggest:type_name -> parley.art.Suggest
-	14, // 7: parley.art.Command.get:type_name -> parley.art.Get
-	6,  // 8: parley.art.Command.put_category:type_name -> parley.art.PutCategory
-	7,  // 9: parley.art.Command.remove_category:type_name -> parley.art.Remove
-	10, // 10: parley.art.Command.count_impressions:type_name -> parley.art.Impressions
-	1,  // 11: parley.art.Put.article:type_name -> parley.art.Article
-	2,  // 12: parley.art.PutCategory.category:type_name -> parley.art.Category
-	9,  // 13: parley.art.Count.counts:type_name -> parley.art.Counts
-	11, // 14: parley.art.Impressions.counts:type_name -> parley.art.Impression
-	0,  // 15: parley.art.Find.up_to:type_name -> parley.art.Visibility
-	0,  // 16: parley.art.Find.only:type_name -> parley.art.Visibility
-	0,  // 17: parley.art.Suggest.up_to:type_name -> parley.art.Visibility
-	0,  // 18: parley.art.Get.up_to:type_name -> parley.art.Visibility
-	17, // 19: parley.art.Reply.found:type_name -> parley.art.Found
-	16, // 20: parley.art.Reply.categories:type_name -> parley.art.CategoryCount
-	2,  // 21: parley.art.CategoryCount.category:type_name -> parley.art.Category
-	1,  // 22: parley.art.Found.article:type_name -> parley.art.Article
-	19, // 23: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
-	20, // 24: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
-	23, // 25: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
-	21, // 26: parley.art.Event.category_put:type_name -> parley.art.CategoryPut
-	22, // 27: parley.art.Event.category_removed:type_name -> parley.art.CategoryRemoved
-	10, // 28: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
-	1,  // 29: parley.art.ArticlePut.article:type_name -> parley.art.Article
-	2,  // 30: parley.art.CategoryPut.category:type_name -> parley.art.Category
-	9,  // 31: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
-	32, // [32:32] is the sub-list for method output_type
-	32, // [32:32] is the sub-list for method input_type
-	32, // [32:32] is the sub-list for extension type_name
-	32, // [32:32] is the sub-list for extension extendee
-	0,  // [0:32] is the sub-list for field type_name
+	10, // 5: parley.art.Command.review_question:type_name -> parley.art.ReviewQuestion
+	11, // 6: parley.art.Command.filter_questions:type_name -> parley.art.FilterQuestions
+	16, // 7: parley.art.Command.find:type_name -> parley.art.Find
+	17, // 8: parley.art.Command.suggest:type_name -> parley.art.Suggest
+	18, // 9: parley.art.Command.get:type_name -> parley.art.Get
+	6,  // 10: parley.art.Command.put_category:type_name -> parley.art.PutCategory
+	7,  // 11: parley.art.Command.remove_category:type_name -> parley.art.Remove
+	14, // 12: parley.art.Command.count_impressions:type_name -> parley.art.Impressions
+	1,  // 13: parley.art.Put.article:type_name -> parley.art.Article
+	2,  // 14: parley.art.PutCategory.category:type_name -> parley.art.Category
+	9,  // 15: parley.art.Count.counts:type_name -> parley.art.Counts
+	12, // 16: parley.art.FilterQuestions.candidates:type_name -> parley.art.CandidateQuestion
+	15, // 17: parley.art.Impressions.counts:type_name -> parley.art.Impression
+	0,  // 18: parley.art.Find.up_to:type_name -> parley.art.Visibility
+	0,  // 19: parley.art.Find.only:type_name -> parley.art.Visibility
+	0,  // 20: parley.art.Suggest.up_to:type_name -> parley.art.Visibility
+	0,  // 21: parley.art.Get.up_to:type_name -> parley.art.Visibility
+	13, // 22: parley.art.Reply.open_questions:type_name -> parley.art.OpenQuestion
+	21, // 23: parley.art.Reply.found:type_name -> parley.art.Found
+	20, // 24: parley.art.Reply.categories:type_name -> parley.art.CategoryCount
+	2,  // 25: parley.art.CategoryCount.category:type_name -> parley.art.Category
+	1,  // 26: parley.art.Found.article:type_name -> parley.art.Article
+	23, // 27: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
+	26, // 28: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
+	24, // 29: parley.art.Event.question_reviewed:type_name -> parley.art.QuestionReviewed
+	29, // 30: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
+	27, // 31: parley.art.Event.category_put:type_name -> parley.art.CategoryPut
+	28, // 32: parley.art.Event.category_removed:type_name -> parley.art.CategoryRemoved
+	14, // 33: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
+	1,  // 34: parley.art.ArticlePut.article:type_name -> parley.art.Article
+	2,  // 35: parley.art.CategoryPut.category:type_name -> parley.art.Category
+	9,  // 36: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
+	37, // [37:37] is the sub-list for method output_type
+	37, // [37:37] is the sub-list for method input_type
+	37, // [37:37] is the sub-list for extension type_name
+	37, // [37:37] is the sub-list for extension extendee
+	0,  // [0:37] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_art_art_proto_init() }
@@ -2026,6 +2450,8 @@ func file_engine_msg_art_art_proto_init() {
 		(*Command_Put)(nil),
 		(*Command_Remove)(nil),
 		(*Command_Count)(nil),
+		(*Command_ReviewQuestion)(nil),
+		(*Command_FilterQuestions)(nil),
 		(*Command_Find)(nil),
 		(*Command_Suggest)(nil),
 		(*Command_Get)(nil),
@@ -2033,9 +2459,10 @@ func file_engine_msg_art_art_proto_init() {
 		(*Command_RemoveCategory)(nil),
 		(*Command_CountImpressions)(nil),
 	}
-	file_engine_msg_art_art_proto_msgTypes[17].OneofWrappers = []any{
+	file_engine_msg_art_art_proto_msgTypes[21].OneofWrappers = []any{
 		(*Event_ArticlePut)(nil),
 		(*Event_ArticleRemoved)(nil),
+		(*Event_QuestionReviewed)(nil),
 		(*Event_ArticlesCounted)(nil),
 		(*Event_CategoryPut)(nil),
 		(*Event_CategoryRemoved)(nil),
@@ -2047,7 +2474,7 @@ func file_engine_msg_art_art_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_art_art_proto_rawDesc), len(file_engine_msg_art_art_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   24,
+			NumMessages:   30,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1117,7 +1117,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107, 0}
 }
 
 type Attachment struct {
@@ -3545,6 +3545,7 @@ type Post struct {
 	Beside        [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`                                    // to a closed conversation: resolved ones that do not keep a new one from beginning
 	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                                    // the canned response that an agent's text came from
 	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`                               // of a message to the customer: at most 10 buttons (F87)
+	Article       *ArticleCard           `protobuf:"bytes,2200,opt,name=article,proto3" json:"article,omitempty"`                               // of a message to the customer; the conversation adds its link to text
 	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                                   // of a customer's message: the value of the choice that was pressed; text is its label
 	ReplyToSeq    uint64                 `protobuf:"varint,1010,opt,name=reply_to_seq,json=replyToSeq,proto3" json:"reply_to_seq,omitempty"`    // of a bot: the last message that it knows; 0 = no condition
 	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                                        // the channel of a customer's message (channel.Channel.Via); empty = the chat
@@ -3635,6 +3636,13 @@ func (x *Post) GetAnswer() []byte {
 func (x *Post) GetChoices() []*Choice {
 	if x != nil {
 		return x.Choices
+	}
+	return nil
+}
+
+func (x *Post) GetArticle() *ArticleCard {
+	if x != nil {
+		return x.Article
 	}
 	return nil
 }
@@ -3904,6 +3912,67 @@ func (x *Choice) GetValue() string {
 	return ""
 }
 
+// ArticleCard is an article as it was when it was sent. It shows what the customer asked about.
+type ArticleCard struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Title         string                 `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"`
+	Url           string                 `protobuf:"bytes,3,opt,name=url,proto3" json:"url,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ArticleCard) Reset() {
+	*x = ArticleCard{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ArticleCard) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ArticleCard) ProtoMessage() {}
+
+func (x *ArticleCard) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ArticleCard.ProtoReflect.Descriptor instead.
+func (*ArticleCard) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+}
+
+func (x *ArticleCard) GetId() []byte {
+	if x != nil {
+		return x.Id
+	}
+	return nil
+}
+
+func (x *ArticleCard) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
+func (x *ArticleCard) GetUrl() string {
+	if x != nil {
+		return x.Url
+	}
+	return ""
+}
+
 // ExternalAddress identifies a customer in a messaging channel. One of the two identifiers may be missing.
 type ExternalAddress struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3916,7 +3985,7 @@ type ExternalAddress struct {
 
 func (x *ExternalAddress) Reset() {
 	*x = ExternalAddress{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3928,7 +3997,7 @@ func (x *ExternalAddress) String() string {
 func (*ExternalAddress) ProtoMessage() {}
 
 func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3941,7 +4010,7 @@ func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExternalAddress.ProtoReflect.Descriptor instead.
 func (*ExternalAddress) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ExternalAddress) GetChannel() []byte {
@@ -3977,7 +4046,7 @@ type Receive struct {
 
 func (x *Receive) Reset() {
 	*x = Receive{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3989,7 +4058,7 @@ func (x *Receive) String() string {
 func (*Receive) ProtoMessage() {}
 
 func (x *Receive) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4002,7 +4071,7 @@ func (x *Receive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receive.ProtoReflect.Descriptor instead.
 func (*Receive) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Receive) GetMessage() *Post {
@@ -4049,7 +4118,7 @@ type Delivery struct {
 
 func (x *Delivery) Reset() {
 	*x = Delivery{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4061,7 +4130,7 @@ func (x *Delivery) String() string {
 func (*Delivery) ProtoMessage() {}
 
 func (x *Delivery) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4074,7 +4143,7 @@ func (x *Delivery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delivery.ProtoReflect.Descriptor instead.
 func (*Delivery) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Delivery) GetSeq() uint64 {
@@ -4179,7 +4248,7 @@ type DeliveryReport struct {
 
 func (x *DeliveryReport) Reset() {
 	*x = DeliveryReport{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4191,7 +4260,7 @@ func (x *DeliveryReport) String() string {
 func (*DeliveryReport) ProtoMessage() {}
 
 func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4204,7 +4273,7 @@ func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveryReport.ProtoReflect.Descriptor instead.
 func (*DeliveryReport) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *DeliveryReport) GetChannel() []byte {
@@ -4237,7 +4306,7 @@ type Resend struct {
 
 func (x *Resend) Reset() {
 	*x = Resend{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4249,7 +4318,7 @@ func (x *Resend) String() string {
 func (*Resend) ProtoMessage() {}
 
 func (x *Resend) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4262,7 +4331,7 @@ func (x *Resend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resend.ProtoReflect.Descriptor instead.
 func (*Resend) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Resend) GetSeq() uint64 {
@@ -4284,7 +4353,7 @@ type Messaging struct {
 
 func (x *Messaging) Reset() {
 	*x = Messaging{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4296,7 +4365,7 @@ func (x *Messaging) String() string {
 func (*Messaging) ProtoMessage() {}
 
 func (x *Messaging) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4309,7 +4378,7 @@ func (x *Messaging) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Messaging.ProtoReflect.Descriptor instead.
 func (*Messaging) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Messaging) GetCustomer() *ExternalAddress {
@@ -4349,7 +4418,7 @@ type MailPeople struct {
 
 func (x *MailPeople) Reset() {
 	*x = MailPeople{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4361,7 +4430,7 @@ func (x *MailPeople) String() string {
 func (*MailPeople) ProtoMessage() {}
 
 func (x *MailPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4374,7 +4443,7 @@ func (x *MailPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPeople.ProtoReflect.Descriptor instead.
 func (*MailPeople) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *MailPeople) GetFrom() string {
@@ -4437,7 +4506,7 @@ type Forward struct {
 
 func (x *Forward) Reset() {
 	*x = Forward{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4449,7 +4518,7 @@ func (x *Forward) String() string {
 func (*Forward) ProtoMessage() {}
 
 func (x *Forward) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4462,7 +4531,7 @@ func (x *Forward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forward.ProtoReflect.Descriptor instead.
 func (*Forward) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Forward) GetAgent() []byte {
@@ -4493,7 +4562,7 @@ type PostWithActions struct {
 
 func (x *PostWithActions) Reset() {
 	*x = PostWithActions{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4505,7 +4574,7 @@ func (x *PostWithActions) String() string {
 func (*PostWithActions) ProtoMessage() {}
 
 func (x *PostWithActions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4518,7 +4587,7 @@ func (x *PostWithActions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PostWithActions.ProtoReflect.Descriptor instead.
 func (*PostWithActions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *PostWithActions) GetPost() *Post {
@@ -4561,7 +4630,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4573,7 +4642,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4586,7 +4655,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Offer) GetR() []byte {
@@ -4626,7 +4695,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4638,7 +4707,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4651,7 +4720,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Accept) GetR() []byte {
@@ -4671,7 +4740,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4683,7 +4752,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4696,7 +4765,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Decline) GetR() []byte {
@@ -4723,7 +4792,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4735,7 +4804,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4748,7 +4817,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Holds) GetR() []byte {
@@ -4775,7 +4844,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4787,7 +4856,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4800,7 +4869,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -4829,7 +4898,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4841,7 +4910,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4854,7 +4923,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -4894,7 +4963,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4906,7 +4975,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4919,7 +4988,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -4937,7 +5006,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4949,7 +5018,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4962,7 +5031,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 type Resolve struct {
@@ -4975,7 +5044,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4987,7 +5056,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5000,7 +5069,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -5025,7 +5094,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5037,7 +5106,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5050,7 +5119,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 type End struct {
@@ -5061,7 +5130,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5073,7 +5142,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5086,7 +5155,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -5098,7 +5167,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5110,7 +5179,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5123,7 +5192,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 type Restore struct {
@@ -5134,7 +5203,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5146,7 +5215,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5159,7 +5228,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 // Erase is both the command and its event.
@@ -5172,7 +5241,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5184,7 +5253,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5197,7 +5266,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -5217,7 +5286,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5229,7 +5298,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5242,7 +5311,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -5267,7 +5336,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5279,7 +5348,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5292,7 +5361,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 type Transfer struct {
@@ -5307,7 +5376,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5319,7 +5388,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5332,7 +5401,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -5375,7 +5444,7 @@ type HandOver struct {
 
 func (x *HandOver) Reset() {
 	*x = HandOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5387,7 +5456,7 @@ func (x *HandOver) String() string {
 func (*HandOver) ProtoMessage() {}
 
 func (x *HandOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5400,7 +5469,7 @@ func (x *HandOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandOver.ProtoReflect.Descriptor instead.
 func (*HandOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *HandOver) GetSummary() string {
@@ -5434,7 +5503,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5446,7 +5515,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5459,7 +5528,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -5485,7 +5554,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5497,7 +5566,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5510,7 +5579,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -5530,7 +5599,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5542,7 +5611,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5555,7 +5624,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -5581,7 +5650,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5593,7 +5662,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5606,7 +5675,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -5626,7 +5695,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5638,7 +5707,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5651,7 +5720,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -5670,7 +5739,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5682,7 +5751,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5695,7 +5764,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Mute) GetOff() bool {
@@ -5714,7 +5783,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5726,7 +5795,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5739,7 +5808,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Transcript) GetTo() string {
@@ -5757,7 +5826,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5769,7 +5838,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5782,7 +5851,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 type Announce struct {
@@ -5796,7 +5865,7 @@ type Announce struct {
 
 func (x *Announce) Reset() {
 	*x = Announce{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5808,7 +5877,7 @@ func (x *Announce) String() string {
 func (*Announce) ProtoMessage() {}
 
 func (x *Announce) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5821,7 +5890,7 @@ func (x *Announce) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announce.ProtoReflect.Descriptor instead.
 func (*Announce) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Announce) GetText() string {
@@ -5856,7 +5925,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5868,7 +5937,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5881,7 +5950,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -5926,7 +5995,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5938,7 +6007,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5951,7 +6020,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -6051,7 +6120,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6063,7 +6132,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6076,7 +6145,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -6117,7 +6186,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6129,7 +6198,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6142,7 +6211,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -6168,7 +6237,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6180,7 +6249,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6193,7 +6262,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -6213,7 +6282,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6225,7 +6294,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6238,7 +6307,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -6276,7 +6345,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6288,7 +6357,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6301,7 +6370,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -6454,7 +6523,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6466,7 +6535,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6479,7 +6548,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -7332,7 +7401,7 @@ type BotAssigned struct {
 
 func (x *BotAssigned) Reset() {
 	*x = BotAssigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7344,7 +7413,7 @@ func (x *BotAssigned) String() string {
 func (*BotAssigned) ProtoMessage() {}
 
 func (x *BotAssigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7357,7 +7426,7 @@ func (x *BotAssigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotAssigned.ProtoReflect.Descriptor instead.
 func (*BotAssigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *BotAssigned) GetBot() []byte {
@@ -7406,7 +7475,7 @@ type HandedOver struct {
 
 func (x *HandedOver) Reset() {
 	*x = HandedOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7418,7 +7487,7 @@ func (x *HandedOver) String() string {
 func (*HandedOver) ProtoMessage() {}
 
 func (x *HandedOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7431,7 +7500,7 @@ func (x *HandedOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandedOver.ProtoReflect.Descriptor instead.
 func (*HandedOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *HandedOver) GetBot() []byte {
@@ -7473,7 +7542,7 @@ type BotState struct {
 
 func (x *BotState) Reset() {
 	*x = BotState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7485,7 +7554,7 @@ func (x *BotState) String() string {
 func (*BotState) ProtoMessage() {}
 
 func (x *BotState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7498,7 +7567,7 @@ func (x *BotState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotState.ProtoReflect.Descriptor instead.
 func (*BotState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *BotState) GetId() []byte {
@@ -7625,7 +7694,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7637,7 +7706,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7650,7 +7719,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -7683,7 +7752,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7695,7 +7764,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7708,7 +7777,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -7732,7 +7801,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7744,7 +7813,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7757,7 +7826,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -7809,7 +7878,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7821,7 +7890,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7834,7 +7903,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -7885,7 +7954,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7897,7 +7966,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7910,7 +7979,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -7951,7 +8020,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7963,7 +8032,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7976,7 +8045,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -8027,7 +8096,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8039,7 +8108,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8052,7 +8121,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Started) GetContact() []byte {
@@ -8252,7 +8321,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8264,7 +8333,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8277,7 +8346,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -8326,7 +8395,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8338,7 +8407,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8351,7 +8420,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -8378,7 +8447,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8390,7 +8459,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8403,7 +8472,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -8423,7 +8492,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8435,7 +8504,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8448,7 +8517,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -8467,6 +8536,7 @@ type Posted struct {
 	SentBy        []byte                 `protobuf:"bytes,1620,opt,name=sent_by,json=sentBy,proto3" json:"sent_by,omitempty"` // of a bulk reply, whose actor is the system: who has sent it. It changes no state, so it needs no cluster version
 	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                  // the canned response that the text came from; customers never get it
 	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`             // as in Post, since cluster version 4
+	Article       *ArticleCard           `protobuf:"bytes,2200,opt,name=article,proto3" json:"article,omitempty"`             // the last line of text is its link. Since cluster version 6
 	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                 // as in Post, since cluster version 4
 	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                      // as in Post; customers get none of the four
 	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`
@@ -8494,7 +8564,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8506,7 +8576,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8519,7 +8589,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Posted) GetText() string {
@@ -8567,6 +8637,13 @@ func (x *Posted) GetAnswer() []byte {
 func (x *Posted) GetChoices() []*Choice {
 	if x != nil {
 		return x.Choices
+	}
+	return nil
+}
+
+func (x *Posted) GetArticle() *ArticleCard {
+	if x != nil {
+		return x.Article
 	}
 	return nil
 }
@@ -8734,7 +8811,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8746,7 +8823,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8759,7 +8836,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -8828,7 +8905,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8840,7 +8917,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8853,7 +8930,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -8882,7 +8959,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8894,7 +8971,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8907,7 +8984,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Offered) GetR() []byte {
@@ -8949,7 +9026,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8961,7 +9038,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8974,7 +9051,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -9014,7 +9091,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9026,7 +9103,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9039,7 +9116,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -9114,7 +9191,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9126,7 +9203,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9139,7 +9216,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -9208,7 +9285,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9220,7 +9297,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9233,7 +9310,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -9263,7 +9340,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9275,7 +9352,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9288,7 +9365,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -9338,7 +9415,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9350,7 +9427,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9363,7 +9440,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -9405,7 +9482,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9417,7 +9494,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9430,7 +9507,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -9465,7 +9542,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9477,7 +9554,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9490,7 +9567,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -9523,7 +9600,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9535,7 +9612,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9548,7 +9625,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -9569,7 +9646,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9581,7 +9658,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9594,7 +9671,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -9626,7 +9703,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9638,7 +9715,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9651,7 +9728,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 type Rated struct {
@@ -9664,7 +9741,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9676,7 +9753,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9689,7 +9766,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -9715,7 +9792,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9727,7 +9804,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9740,7 +9817,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -9759,7 +9836,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9771,7 +9848,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9784,7 +9861,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -9803,7 +9880,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9815,7 +9892,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9828,7 +9905,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -9846,7 +9923,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9858,7 +9935,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9871,7 +9948,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 type StatusSet struct {
@@ -9886,7 +9963,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9898,7 +9975,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9911,7 +9988,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -9951,7 +10028,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9963,7 +10040,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9976,7 +10053,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -9997,7 +10074,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10009,7 +10086,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10022,7 +10099,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -10050,7 +10127,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10062,7 +10139,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10075,7 +10152,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *Muted) GetOff() bool {
@@ -10108,7 +10185,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10120,7 +10197,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10133,7 +10210,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -10189,7 +10266,7 @@ type Redaction struct {
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10201,7 +10278,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10214,7 +10291,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -10243,7 +10320,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10255,7 +10332,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10268,7 +10345,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -10302,7 +10379,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10314,7 +10391,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10327,7 +10404,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -10362,7 +10439,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10374,7 +10451,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10387,7 +10464,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -10466,7 +10543,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10478,7 +10555,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10491,7 +10568,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -10539,7 +10616,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10551,7 +10628,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10564,7 +10641,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -10584,7 +10661,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10596,7 +10673,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10609,7 +10686,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Joined) GetR() []byte {
@@ -10637,7 +10714,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10649,7 +10726,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10662,7 +10739,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Left) GetR() []byte {
@@ -10695,7 +10772,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10707,7 +10784,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10720,7 +10797,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -10739,7 +10816,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10751,7 +10828,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10764,7 +10841,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -10784,7 +10861,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10796,7 +10873,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10809,7 +10886,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -10907,7 +10984,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10919,7 +10996,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10932,7 +11009,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *View) GetId() []byte {
@@ -11534,7 +11611,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11546,7 +11623,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11559,7 +11636,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -12171,7 +12248,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12183,7 +12260,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12196,7 +12273,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -12294,7 +12371,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12306,7 +12383,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12319,7 +12396,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -12550,14 +12627,15 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Record\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
-	"\x05email\x18\x03 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"\xc4\x06\n" +
+	"\x05email\x18\x03 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"\xf9\x06\n" +
 	"\x04Post\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
 	"\x04note\x18\x03 \x01(\bR\x04note\x12\x16\n" +
 	"\x06beside\x18\x04 \x03(\fR\x06beside\x12\x16\n" +
 	"\x06answer\x18\x05 \x01(\fR\x06answer\x12.\n" +
-	"\achoices\x18\x90\b \x03(\v2\x13.parley.conv.ChoiceR\achoices\x12\x1b\n" +
+	"\achoices\x18\x90\b \x03(\v2\x13.parley.conv.ChoiceR\achoices\x123\n" +
+	"\aarticle\x18\x98\x11 \x01(\v2\x18.parley.conv.ArticleCardR\aarticle\x12\x1b\n" +
 	"\x05value\x18\x91\b \x01(\tB\x04\x80\xb5\x18\x04R\x05value\x12!\n" +
 	"\freply_to_seq\x18\xf2\a \x01(\x04R\n" +
 	"replyToSeq\x12\x17\n" +
@@ -12603,7 +12681,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06SYSTEM\x10\v:\x04\x80\xb5\x18\x01\"F\n" +
 	"\x06Choice\x12\x1a\n" +
 	"\x05label\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x05label\x12\x1a\n" +
-	"\x05value\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\x05value:\x04\x80\xb5\x18\x01\"]\n" +
+	"\x05value\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\x05value:\x04\x80\xb5\x18\x01\"W\n" +
+	"\vArticleCard\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1a\n" +
+	"\x05title\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\x05title\x12\x16\n" +
+	"\x03url\x18\x03 \x01(\tB\x04\x80\xb5\x18\x04R\x03url:\x04\x80\xb5\x18\x01\"]\n" +
 	"\x0fExternalAddress\x12\x18\n" +
 	"\achannel\x18\x01 \x01(\fR\achannel\x12\x14\n" +
 	"\x02id\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x02id\x12\x1a\n" +
@@ -12956,7 +13038,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\x8f\a\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xc4\a\n" +
 	"\x06Posted\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -12964,7 +13046,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x18\n" +
 	"\asent_by\x18\xd4\f \x01(\fR\x06sentBy\x12\x16\n" +
 	"\x06answer\x18\x05 \x01(\fR\x06answer\x12.\n" +
-	"\achoices\x18\x90\b \x03(\v2\x13.parley.conv.ChoiceR\achoices\x12\x1b\n" +
+	"\achoices\x18\x90\b \x03(\v2\x13.parley.conv.ChoiceR\achoices\x123\n" +
+	"\aarticle\x18\x98\x11 \x01(\v2\x18.parley.conv.ArticleCardR\aarticle\x12\x1b\n" +
 	"\x05value\x18\x91\b \x01(\tB\x04\x80\xb5\x18\x04R\x05value\x12\x17\n" +
 	"\x03via\x18\x82\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x03via\x12\x1d\n" +
 	"\x06quoted\x18\x83\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x06quoted\x12\x1b\n" +
@@ -13491,7 +13574,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 19)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 121)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 122)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -13534,351 +13617,354 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*Post)(nil),                 // 38: parley.conv.Post
 	(*Addition)(nil),             // 39: parley.conv.Addition
 	(*Choice)(nil),               // 40: parley.conv.Choice
-	(*ExternalAddress)(nil),      // 41: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 42: parley.conv.Receive
-	(*Delivery)(nil),             // 43: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 44: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 45: parley.conv.Resend
-	(*Messaging)(nil),            // 46: parley.conv.Messaging
-	(*MailPeople)(nil),           // 47: parley.conv.MailPeople
-	(*Forward)(nil),              // 48: parley.conv.Forward
-	(*PostWithActions)(nil),      // 49: parley.conv.PostWithActions
-	(*Offer)(nil),                // 50: parley.conv.Offer
-	(*Accept)(nil),               // 51: parley.conv.Accept
-	(*Decline)(nil),              // 52: parley.conv.Decline
-	(*Holds)(nil),                // 53: parley.conv.Holds
-	(*Withdraw)(nil),             // 54: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 55: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 56: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 57: parley.conv.Reroute
-	(*Resolve)(nil),              // 58: parley.conv.Resolve
-	(*Reopen)(nil),               // 59: parley.conv.Reopen
-	(*End)(nil),                  // 60: parley.conv.End
-	(*Delete)(nil),               // 61: parley.conv.Delete
-	(*Restore)(nil),              // 62: parley.conv.Restore
-	(*Erase)(nil),                // 63: parley.conv.Erase
-	(*Assign)(nil),               // 64: parley.conv.Assign
-	(*Unassign)(nil),             // 65: parley.conv.Unassign
-	(*Transfer)(nil),             // 66: parley.conv.Transfer
-	(*HandOver)(nil),             // 67: parley.conv.HandOver
-	(*Invite)(nil),               // 68: parley.conv.Invite
-	(*Leave)(nil),                // 69: parley.conv.Leave
-	(*SetStatus)(nil),            // 70: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 71: parley.conv.SetPriority
-	(*Skills)(nil),               // 72: parley.conv.Skills
-	(*Mute)(nil),                 // 73: parley.conv.Mute
-	(*Transcript)(nil),           // 74: parley.conv.Transcript
-	(*SendMail)(nil),             // 75: parley.conv.SendMail
-	(*Announce)(nil),             // 76: parley.conv.Announce
-	(*MailFailed)(nil),           // 77: parley.conv.MailFailed
-	(*Mail)(nil),                 // 78: parley.conv.Mail
-	(*Banned)(nil),               // 79: parley.conv.Banned
-	(*Rate)(nil),                 // 80: parley.conv.Rate
-	(*Connected)(nil),            // 81: parley.conv.Connected
-	(*Disconnected)(nil),         // 82: parley.conv.Disconnected
-	(*Reply)(nil),                // 83: parley.conv.Reply
-	(*Event)(nil),                // 84: parley.conv.Event
-	(*BotAssigned)(nil),          // 85: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 86: parley.conv.HandedOver
-	(*BotState)(nil),             // 87: parley.conv.BotState
-	(*RuleTimer)(nil),            // 88: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 89: parley.conv.RuleActed
-	(*RuleState)(nil),            // 90: parley.conv.RuleState
-	(*Clock)(nil),                // 91: parley.conv.Clock
-	(*Targets)(nil),              // 92: parley.conv.Targets
-	(*TargetsSet)(nil),           // 93: parley.conv.TargetsSet
-	(*Started)(nil),              // 94: parley.conv.Started
-	(*KindSet)(nil),              // 95: parley.conv.KindSet
-	(*Unattended)(nil),           // 96: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 97: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 98: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 99: parley.conv.Posted
-	(*Queued)(nil),               // 100: parley.conv.Queued
-	(*Overflow)(nil),             // 101: parley.conv.Overflow
-	(*Offered)(nil),              // 102: parley.conv.Offered
-	(*OfferEnded)(nil),           // 103: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 104: parley.conv.Assigned
-	(*Seeking)(nil),              // 105: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 106: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 107: parley.conv.Resolved
-	(*Reopened)(nil),             // 108: parley.conv.Reopened
-	(*Closed)(nil),               // 109: parley.conv.Closed
-	(*Unassigned)(nil),           // 110: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 111: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 112: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 113: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 114: parley.conv.Rated
-	(*NotHeld)(nil),              // 115: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 116: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 117: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 118: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 119: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 120: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 121: parley.conv.ActionRefused
-	(*Muted)(nil),                // 122: parley.conv.Muted
-	(*MessageRef)(nil),           // 123: parley.conv.MessageRef
-	(*Redaction)(nil),            // 124: parley.conv.Redaction
-	(*TextRange)(nil),            // 125: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 126: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 127: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 128: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 129: parley.conv.MailPlanned
-	(*Joined)(nil),               // 130: parley.conv.Joined
-	(*Left)(nil),                 // 131: parley.conv.Left
-	(*Transferred)(nil),          // 132: parley.conv.Transferred
-	(*Marks)(nil),                // 133: parley.conv.Marks
-	(*Mark)(nil),                 // 134: parley.conv.Mark
-	(*View)(nil),                 // 135: parley.conv.View
-	(*State)(nil),                // 136: parley.conv.State
-	(*MailLedger)(nil),           // 137: parley.conv.MailLedger
-	(*MailRange)(nil),            // 138: parley.conv.MailRange
-	nil,                          // 139: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 140: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 141: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 142: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 143: parley.event.Actor
-	(*centre.Value)(nil),         // 144: parley.centre.Value
-	(centre.Style)(0),            // 145: parley.centre.Style
-	(*act.Action)(nil),           // 146: parley.act.Action
+	(*ArticleCard)(nil),          // 41: parley.conv.ArticleCard
+	(*ExternalAddress)(nil),      // 42: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 43: parley.conv.Receive
+	(*Delivery)(nil),             // 44: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 45: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 46: parley.conv.Resend
+	(*Messaging)(nil),            // 47: parley.conv.Messaging
+	(*MailPeople)(nil),           // 48: parley.conv.MailPeople
+	(*Forward)(nil),              // 49: parley.conv.Forward
+	(*PostWithActions)(nil),      // 50: parley.conv.PostWithActions
+	(*Offer)(nil),                // 51: parley.conv.Offer
+	(*Accept)(nil),               // 52: parley.conv.Accept
+	(*Decline)(nil),              // 53: parley.conv.Decline
+	(*Holds)(nil),                // 54: parley.conv.Holds
+	(*Withdraw)(nil),             // 55: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 56: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 57: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 58: parley.conv.Reroute
+	(*Resolve)(nil),              // 59: parley.conv.Resolve
+	(*Reopen)(nil),               // 60: parley.conv.Reopen
+	(*End)(nil),                  // 61: parley.conv.End
+	(*Delete)(nil),               // 62: parley.conv.Delete
+	(*Restore)(nil),              // 63: parley.conv.Restore
+	(*Erase)(nil),                // 64: parley.conv.Erase
+	(*Assign)(nil),               // 65: parley.conv.Assign
+	(*Unassign)(nil),             // 66: parley.conv.Unassign
+	(*Transfer)(nil),             // 67: parley.conv.Transfer
+	(*HandOver)(nil),             // 68: parley.conv.HandOver
+	(*Invite)(nil),               // 69: parley.conv.Invite
+	(*Leave)(nil),                // 70: parley.conv.Leave
+	(*SetStatus)(nil),            // 71: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 72: parley.conv.SetPriority
+	(*Skills)(nil),               // 73: parley.conv.Skills
+	(*Mute)(nil),                 // 74: parley.conv.Mute
+	(*Transcript)(nil),           // 75: parley.conv.Transcript
+	(*SendMail)(nil),             // 76: parley.conv.SendMail
+	(*Announce)(nil),             // 77: parley.conv.Announce
+	(*MailFailed)(nil),           // 78: parley.conv.MailFailed
+	(*Mail)(nil),                 // 79: parley.conv.Mail
+	(*Banned)(nil),               // 80: parley.conv.Banned
+	(*Rate)(nil),                 // 81: parley.conv.Rate
+	(*Connected)(nil),            // 82: parley.conv.Connected
+	(*Disconnected)(nil),         // 83: parley.conv.Disconnected
+	(*Reply)(nil),                // 84: parley.conv.Reply
+	(*Event)(nil),                // 85: parley.conv.Event
+	(*BotAssigned)(nil),          // 86: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 87: parley.conv.HandedOver
+	(*BotState)(nil),             // 88: parley.conv.BotState
+	(*RuleTimer)(nil),            // 89: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 90: parley.conv.RuleActed
+	(*RuleState)(nil),            // 91: parley.conv.RuleState
+	(*Clock)(nil),                // 92: parley.conv.Clock
+	(*Targets)(nil),              // 93: parley.conv.Targets
+	(*TargetsSet)(nil),           // 94: parley.conv.TargetsSet
+	(*Started)(nil),              // 95: parley.conv.Started
+	(*KindSet)(nil),              // 96: parley.conv.KindSet
+	(*Unattended)(nil),           // 97: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 98: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 99: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 100: parley.conv.Posted
+	(*Queued)(nil),               // 101: parley.conv.Queued
+	(*Overflow)(nil),             // 102: parley.conv.Overflow
+	(*Offered)(nil),              // 103: parley.conv.Offered
+	(*OfferEnded)(nil),           // 104: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 105: parley.conv.Assigned
+	(*Seeking)(nil),              // 106: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 107: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 108: parley.conv.Resolved
+	(*Reopened)(nil),             // 109: parley.conv.Reopened
+	(*Closed)(nil),               // 110: parley.conv.Closed
+	(*Unassigned)(nil),           // 111: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 112: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 113: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 114: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 115: parley.conv.Rated
+	(*NotHeld)(nil),              // 116: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 117: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 118: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 119: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 120: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 121: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 122: parley.conv.ActionRefused
+	(*Muted)(nil),                // 123: parley.conv.Muted
+	(*MessageRef)(nil),           // 124: parley.conv.MessageRef
+	(*Redaction)(nil),            // 125: parley.conv.Redaction
+	(*TextRange)(nil),            // 126: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 127: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 128: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 129: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 130: parley.conv.MailPlanned
+	(*Joined)(nil),               // 131: parley.conv.Joined
+	(*Left)(nil),                 // 132: parley.conv.Left
+	(*Transferred)(nil),          // 133: parley.conv.Transferred
+	(*Marks)(nil),                // 134: parley.conv.Marks
+	(*Mark)(nil),                 // 135: parley.conv.Mark
+	(*View)(nil),                 // 136: parley.conv.View
+	(*State)(nil),                // 137: parley.conv.State
+	(*MailLedger)(nil),           // 138: parley.conv.MailLedger
+	(*MailRange)(nil),            // 139: parley.conv.MailRange
+	nil,                          // 140: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 141: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 142: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 143: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 144: parley.event.Actor
+	(*centre.Value)(nil),         // 145: parley.centre.Value
+	(centre.Style)(0),            // 146: parley.centre.Style
+	(*act.Action)(nil),           // 147: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	140, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	141, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
 	22,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
 	29,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
 	24,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
 	38,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	50,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	51,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	52,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	53,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	54,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	55,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	58,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	59,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	60,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	64,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	65,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	80,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	81,  // 17: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	82,  // 18: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	56,  // 19: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	57,  // 20: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	141, // 21: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	142, // 22: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	66,  // 23: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	67,  // 24: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	70,  // 25: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	71,  // 26: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	49,  // 27: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	72,  // 28: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	73,  // 29: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	68,  // 30: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	69,  // 31: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	51,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	52,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	53,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	54,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	55,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	56,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	59,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	60,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	61,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	65,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	66,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	81,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	82,  // 17: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	83,  // 18: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	57,  // 19: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	58,  // 20: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	142, // 21: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	143, // 22: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	67,  // 23: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	68,  // 24: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	71,  // 25: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	72,  // 26: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	50,  // 27: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	73,  // 28: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	74,  // 29: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	69,  // 30: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	70,  // 31: parley.conv.Command.leave:type_name -> parley.conv.Leave
 	36,  // 32: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	123, // 33: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	124, // 34: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	79,  // 35: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	124, // 33: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	125, // 34: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	80,  // 35: parley.conv.Command.banned:type_name -> parley.conv.Banned
 	34,  // 36: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	74,  // 37: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	77,  // 38: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	75,  // 39: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	76,  // 40: parley.conv.Command.announce:type_name -> parley.conv.Announce
-	42,  // 41: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	44,  // 42: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	45,  // 43: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	75,  // 37: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	78,  // 38: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	76,  // 39: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	77,  // 40: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	43,  // 41: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	45,  // 42: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	46,  // 43: parley.conv.Command.resend:type_name -> parley.conv.Resend
 	20,  // 44: parley.conv.Command.keep_original:type_name -> parley.conv.Original
 	33,  // 45: parley.conv.Command.link:type_name -> parley.conv.Link
 	31,  // 46: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	61,  // 47: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	62,  // 48: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	62,  // 47: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	63,  // 48: parley.conv.Command.restore:type_name -> parley.conv.Restore
 	35,  // 49: parley.conv.Command.live:type_name -> parley.conv.Live
-	63,  // 50: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	64,  // 50: parley.conv.Command.erase:type_name -> parley.conv.Erase
 	30,  // 51: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
 	28,  // 52: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	94,  // 53: parley.conv.Import.started:type_name -> parley.conv.Started
+	95,  // 53: parley.conv.Import.started:type_name -> parley.conv.Started
 	25,  // 54: parley.conv.Import.events:type_name -> parley.conv.PastEvent
 	26,  // 55: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	143, // 56: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	84,  // 57: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	144, // 58: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	114, // 59: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	140, // 60: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	145, // 61: parley.conv.Start.style:type_name -> parley.centre.Style
+	144, // 56: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	85,  // 57: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	145, // 58: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	115, // 59: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	141, // 60: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	146, // 61: parley.conv.Start.style:type_name -> parley.centre.Style
 	38,  // 62: parley.conv.Start.message:type_name -> parley.conv.Post
-	144, // 63: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	145, // 63: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 64: parley.conv.Start.kind:type_name -> parley.conv.Kind
 	32,  // 65: parley.conv.Start.created:type_name -> parley.conv.Creation
-	144, // 66: parley.conv.Start.form:type_name -> parley.centre.Value
-	144, // 67: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	144, // 68: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	145, // 66: parley.conv.Start.form:type_name -> parley.centre.Value
+	145, // 67: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	145, // 68: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
 	8,   // 69: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
 	33,  // 70: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	8,   // 71: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
 	4,   // 72: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 73: parley.conv.Link.status:type_name -> parley.conv.Status
 	38,  // 74: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	144, // 75: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	144, // 76: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	145, // 75: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	145, // 76: parley.conv.Ticket.form:type_name -> parley.centre.Value
 	37,  // 77: parley.conv.SetContact.record:type_name -> parley.conv.Record
 	19,  // 78: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
 	40,  // 79: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	41,  // 80: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	47,  // 81: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	48,  // 82: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	39,  // 83: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	17,  // 84: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	38,  // 85: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 86: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	43,  // 87: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	41,  // 88: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	43,  // 89: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	38,  // 90: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	146, // 91: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	121, // 92: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 93: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 94: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	140, // 95: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 96: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 97: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	146, // 98: parley.conv.Reply.action:type_name -> parley.act.Action
-	94,  // 99: parley.conv.Event.started:type_name -> parley.conv.Started
-	99,  // 100: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	100, // 101: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	102, // 102: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	103, // 103: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	104, // 104: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	105, // 105: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	106, // 106: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	107, // 107: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	108, // 108: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	109, // 109: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	110, // 110: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	111, // 111: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	112, // 112: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	113, // 113: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	114, // 114: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	115, // 115: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	116, // 116: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	126, // 117: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	117, // 118: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	118, // 119: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	141, // 120: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	142, // 121: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	119, // 122: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	120, // 123: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	121, // 124: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	72,  // 125: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	122, // 126: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	127, // 127: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	128, // 128: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	130, // 129: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	131, // 130: parley.conv.Event.left:type_name -> parley.conv.Left
-	85,  // 131: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	86,  // 132: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	132, // 133: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	36,  // 134: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	123, // 135: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	124, // 136: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	79,  // 137: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	95,  // 138: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	129, // 139: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	78,  // 140: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	43,  // 141: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	20,  // 142: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	33,  // 143: parley.conv.Event.linked:type_name -> parley.conv.Link
-	96,  // 144: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	98,  // 145: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	97,  // 146: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	61,  // 147: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	62,  // 148: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	63,  // 149: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	30,  // 150: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	88,  // 151: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	89,  // 152: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	93,  // 153: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 154: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 155: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	88,  // 156: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	144, // 157: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	14,  // 158: parley.conv.Clock.target:type_name -> parley.conv.Target
-	15,  // 159: parley.conv.Clock.result:type_name -> parley.conv.Result
-	91,  // 160: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	91,  // 161: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	92,  // 162: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	91,  // 163: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	145, // 164: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 165: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	33,  // 166: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 167: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	16,  // 168: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 169: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	145, // 170: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	19,  // 171: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	40,  // 172: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	41,  // 173: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	47,  // 174: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	39,  // 175: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	21,  // 176: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	101, // 177: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 178: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 179: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 180: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 181: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 182: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 183: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 184: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	146, // 185: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	123, // 186: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	125, // 187: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	18,  // 188: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 189: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 190: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	139, // 191: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	145, // 192: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 193: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 194: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 195: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 196: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	27,  // 197: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	99,  // 198: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 199: parley.conv.View.kind:type_name -> parley.conv.Kind
-	33,  // 200: parley.conv.View.links:type_name -> parley.conv.Link
-	21,  // 201: parley.conv.View.rank:type_name -> parley.conv.Rank
-	133, // 202: parley.conv.View.marks:type_name -> parley.conv.Marks
-	144, // 203: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 204: parley.conv.View.channel:type_name -> parley.conv.Channel
-	46,  // 205: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	87,  // 206: parley.conv.View.bot:type_name -> parley.conv.BotState
-	127, // 207: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	37,  // 208: parley.conv.View.record:type_name -> parley.conv.Record
-	92,  // 209: parley.conv.View.targets:type_name -> parley.conv.Targets
-	145, // 210: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 211: parley.conv.State.kind:type_name -> parley.conv.Kind
-	33,  // 212: parley.conv.State.links:type_name -> parley.conv.Link
-	27,  // 213: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 214: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 215: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 216: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 217: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	21,  // 218: parley.conv.State.rank:type_name -> parley.conv.Rank
-	105, // 219: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	99,  // 220: parley.conv.State.last:type_name -> parley.conv.Posted
-	144, // 221: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 222: parley.conv.State.channel:type_name -> parley.conv.Channel
-	46,  // 223: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	87,  // 224: parley.conv.State.bot:type_name -> parley.conv.BotState
-	127, // 225: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	37,  // 226: parley.conv.State.record:type_name -> parley.conv.Record
-	137, // 227: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	92,  // 228: parley.conv.State.targets:type_name -> parley.conv.Targets
-	90,  // 229: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	138, // 230: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	134, // 231: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	232, // [232:232] is the sub-list for method output_type
-	232, // [232:232] is the sub-list for method input_type
-	232, // [232:232] is the sub-list for extension type_name
-	232, // [232:232] is the sub-list for extension extendee
-	0,   // [0:232] is the sub-list for field type_name
+	41,  // 80: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	42,  // 81: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	48,  // 82: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	49,  // 83: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	39,  // 84: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	17,  // 85: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	38,  // 86: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 87: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	44,  // 88: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	42,  // 89: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	44,  // 90: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	38,  // 91: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	147, // 92: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	122, // 93: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 94: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 95: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	141, // 96: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 97: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 98: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	147, // 99: parley.conv.Reply.action:type_name -> parley.act.Action
+	95,  // 100: parley.conv.Event.started:type_name -> parley.conv.Started
+	100, // 101: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	101, // 102: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	103, // 103: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	104, // 104: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	105, // 105: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	106, // 106: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	107, // 107: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	108, // 108: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	109, // 109: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	110, // 110: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	111, // 111: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	112, // 112: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	113, // 113: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	114, // 114: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	115, // 115: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	116, // 116: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	117, // 117: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	127, // 118: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	118, // 119: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	119, // 120: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	142, // 121: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	143, // 122: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	120, // 123: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	121, // 124: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	122, // 125: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	73,  // 126: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	123, // 127: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	128, // 128: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	129, // 129: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	131, // 130: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	132, // 131: parley.conv.Event.left:type_name -> parley.conv.Left
+	86,  // 132: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	87,  // 133: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	133, // 134: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	36,  // 135: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	124, // 136: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	125, // 137: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	80,  // 138: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	96,  // 139: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	130, // 140: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	79,  // 141: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	44,  // 142: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	20,  // 143: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	33,  // 144: parley.conv.Event.linked:type_name -> parley.conv.Link
+	97,  // 145: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	99,  // 146: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	98,  // 147: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	62,  // 148: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	63,  // 149: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	64,  // 150: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	30,  // 151: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	89,  // 152: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	90,  // 153: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	94,  // 154: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 155: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 156: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	89,  // 157: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	145, // 158: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	14,  // 159: parley.conv.Clock.target:type_name -> parley.conv.Target
+	15,  // 160: parley.conv.Clock.result:type_name -> parley.conv.Result
+	92,  // 161: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	92,  // 162: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	93,  // 163: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	92,  // 164: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	146, // 165: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 166: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	33,  // 167: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 168: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	16,  // 169: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 170: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	146, // 171: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	19,  // 172: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	40,  // 173: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	41,  // 174: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	42,  // 175: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	48,  // 176: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	39,  // 177: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	21,  // 178: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	102, // 179: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 180: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 181: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 182: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 183: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 184: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 185: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 186: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	147, // 187: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	124, // 188: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	126, // 189: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	18,  // 190: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 191: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 192: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	140, // 193: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	146, // 194: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 195: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 196: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 197: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 198: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	27,  // 199: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	100, // 200: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 201: parley.conv.View.kind:type_name -> parley.conv.Kind
+	33,  // 202: parley.conv.View.links:type_name -> parley.conv.Link
+	21,  // 203: parley.conv.View.rank:type_name -> parley.conv.Rank
+	134, // 204: parley.conv.View.marks:type_name -> parley.conv.Marks
+	145, // 205: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 206: parley.conv.View.channel:type_name -> parley.conv.Channel
+	47,  // 207: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	88,  // 208: parley.conv.View.bot:type_name -> parley.conv.BotState
+	128, // 209: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	37,  // 210: parley.conv.View.record:type_name -> parley.conv.Record
+	93,  // 211: parley.conv.View.targets:type_name -> parley.conv.Targets
+	146, // 212: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 213: parley.conv.State.kind:type_name -> parley.conv.Kind
+	33,  // 214: parley.conv.State.links:type_name -> parley.conv.Link
+	27,  // 215: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 216: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 217: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 218: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 219: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	21,  // 220: parley.conv.State.rank:type_name -> parley.conv.Rank
+	106, // 221: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	100, // 222: parley.conv.State.last:type_name -> parley.conv.Posted
+	145, // 223: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 224: parley.conv.State.channel:type_name -> parley.conv.Channel
+	47,  // 225: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	88,  // 226: parley.conv.State.bot:type_name -> parley.conv.BotState
+	128, // 227: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	37,  // 228: parley.conv.State.record:type_name -> parley.conv.Record
+	138, // 229: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	93,  // 230: parley.conv.State.targets:type_name -> parley.conv.Targets
+	91,  // 231: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	139, // 232: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	135, // 233: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	234, // [234:234] is the sub-list for method output_type
+	234, // [234:234] is the sub-list for method input_type
+	234, // [234:234] is the sub-list for extension type_name
+	234, // [234:234] is the sub-list for extension extendee
+	0,   // [0:234] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -13938,7 +14024,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Erase)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[65].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[66].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -14001,7 +14087,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      19,
-			NumMessages:   121,
+			NumMessages:   122,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

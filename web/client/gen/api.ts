@@ -184,6 +184,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/approve_question": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add a question of customers to the example questions of an article.
+         * @description Who: supervisor (article.edit).
+         */
+        post: operations["approve_question"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/article_categories": {
         parameters: {
             query?: never;
@@ -581,6 +601,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/customer_questions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List questions that agents have answered with an article, or that find none. Also needs conversation.read.
+         * @description Who: supervisor (article.edit).
+         */
+        post: operations["customer_questions"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/decline": {
         parameters: {
             query?: never;
@@ -775,6 +815,26 @@ export interface paths {
          * @description Who: agent (account.use).
          */
         post: operations["delete_view"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/dismiss_question": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Stop listing a question of customers, or undo that.
+         * @description Who: supervisor (article.edit).
+         */
+        post: operations["dismiss_question"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5105,6 +5165,13 @@ export interface components {
             answers: components["schemas"]["Canned"][];
             more: boolean;
         };
+        ApproveQuestion: {
+            article: string;
+            /** @description from customer_questions; it is not listed again */
+            question: string;
+            /** @description the example question. It is then a part of the article, and stays when the customer is erased */
+            text: string;
+        };
         ArchivedAddress: {
             /** @description a second id, such as the phone number beside a user id */
             alias?: string;
@@ -5264,6 +5331,31 @@ export interface components {
             name: string;
             /** @description as in put_view, with names and logins in place of ids */
             query?: string;
+        };
+        Article: {
+            /** @description none when empty; unchanged when left out */
+            category?: string;
+            /** @description whose customers it is for; all when left out */
+            inbox?: string;
+            /** @description of the text: en, pt-BR; any when left out */
+            language?: string;
+            /** @description up to 50 example questions of 300 characters, which are searched; only those with article.edit read them; unchanged when left out */
+            questions?: string[];
+            /**
+             * @description who reads it: everybody, agents, or those with article.edit; when it is left out, a new article is published and another one keeps its state
+             * @enum {string}
+             */
+            state?: "published" | "internal" | "draft";
+            /** @description 1 to 20,000 characters of Markdown */
+            text: string;
+            /** @description 1 to 200 characters */
+            title: string;
+        };
+        ArticleCard: {
+            article: string;
+            title: string;
+            /** @description of its public page */
+            url: string;
         };
         ArticleRow: {
             article: string;
@@ -5463,6 +5555,8 @@ export interface components {
         AuditEntry: {
             /** @description from which somebody signed in, or made the last attempt; left out for the server's own machine */
             address?: string;
+            /** @description only in article_history: the article after the change, without its example questions. Left out for deletions */
+            article?: components["schemas"]["Article"];
             /** Format: int64 */
             at: number;
             /**
@@ -5492,7 +5586,7 @@ export interface components {
             /** @description name of an export */
             file?: string;
             /**
-             * @description rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted; panel: a button of a panel was pressed
+             * @description rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a category of articles, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted; panel: a button of a panel was pressed
              * @enum {string}
              */
             kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content" | "sign_in" | "ban" | "panel";
@@ -5530,7 +5624,7 @@ export interface components {
             /** @description of the inbox for identity_key and mail; left out for settings and secret_key */
             id?: string;
             /** @enum {string} */
-            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "team" | "role" | "label" | "attribute" | "identity_key" | "secret_key" | "sign_in" | "external_account" | "group" | "mail" | "api_key" | "webhook" | "bot" | "channel" | "panel" | "rule" | "policy" | "article" | "view" | "answer";
+            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "team" | "role" | "label" | "attribute" | "identity_key" | "secret_key" | "sign_in" | "external_account" | "group" | "mail" | "api_key" | "webhook" | "bot" | "channel" | "panel" | "rule" | "policy" | "article" | "article_category" | "view" | "answer";
             name?: string;
         };
         AuditWho: {
@@ -6300,6 +6394,68 @@ export interface components {
             /** @description time zone of the centre */
             zone: string;
         };
+        CustomerQuestion: {
+            /** @description proposed: the article that was sent */
+            article?: string;
+            /** @description the conversation from which text is taken */
+            conv: string;
+            /**
+             * Format: int64
+             * @description in how many of the conversations that were read it was asked
+             */
+            count: number;
+            /** @description of that conversation */
+            inbox: string;
+            /** @description of that conversation */
+            language?: string;
+            /**
+             * Format: int64
+             * @description of that conversation
+             */
+            number: number;
+            /** @description for approve_question and dismiss_question */
+            question: string;
+            /** @description up to three other wordings */
+            similar?: string[];
+            /** @description the most frequent wording, without e-mail addresses and phone numbers */
+            text: string;
+            /** @description of that article */
+            title?: string;
+        };
+        CustomerQuestions: {
+            /** @description proposed: only those for this article */
+            article?: string;
+            /**
+             * Format: int64
+             * @description only the conversations with a message in so many days; 1 to 366, 30 when left out
+             */
+            days?: number;
+            /** @description only the conversations of this inbox */
+            inbox?: string;
+            /**
+             * @description proposed: an agent has answered it with an article; unanswered: its words find no article
+             * @enum {string}
+             */
+            kind: "proposed" | "unanswered";
+        };
+        CustomerQuestionsOK: {
+            /** @description others follow when these are approved or dismissed */
+            more: boolean;
+            /** @description a node did not answer, or its search index is behind */
+            partial?: boolean;
+            /** @description at most 50 that nobody has approved or dismissed, the most frequent first */
+            questions: components["schemas"]["CustomerQuestion"][];
+            /**
+             * Format: int64
+             * @description how many of them were read: all, or an even sample of about 2,000
+             */
+            read: number;
+            /**
+             * Format: int64
+             * @description how many conversations the request selects
+             */
+            total: number;
+        };
         DataBan: {
             /** @description the address from which the customer wrote last too */
             address?: boolean;
@@ -6492,6 +6648,12 @@ export interface components {
              * @enum {string}
              */
             status: "pending" | "unknown" | "sent" | "failed" | "delivered" | "read";
+        };
+        DismissQuestion: {
+            /** @description from customer_questions */
+            question: string;
+            /** @description list it again */
+            undo?: boolean;
         };
         Display: {
             /** @description of make_display, for the same name and queues */
@@ -9082,6 +9244,8 @@ export interface components {
             actor?: components["schemas"]["Who"];
             /** @description the parts of text that the customer's channel has added, in their order */
             additions?: components["schemas"]["Addition"][];
+            /** @description the article that was sent. The last line of text has its title and link; leave that line out if you show a card */
+            article?: components["schemas"]["ArticleCard"];
             /** @description buttons below the message */
             choices?: components["schemas"]["Choice"][];
             conv: string;
@@ -10463,6 +10627,8 @@ export interface components {
         MessageBody: {
             /** @description the parts of text that the customer's channel has added, in their order */
             additions?: components["schemas"]["Addition"][];
+            /** @description the article that was sent. The last line of text has its title and link; leave that line out if you show a card */
+            article?: components["schemas"]["ArticleCard"];
             /** @description buttons below the message */
             choices?: components["schemas"]["Choice"][];
             /** @description only supervisors still get the text */
@@ -13384,6 +13550,8 @@ export interface components {
             actions?: components["schemas"]["Action"][];
             /** @description agents: the canned response that the text came from, to count its uses. Its actions run only if they are in actions */
             answer?: string;
+            /** @description agents and programs: a published article of the conversation's inbox, which is sent as a card below the text. Not in a note */
+            article?: string;
             /** @description agents: who gets a copy of the reply to a ticket. Only addresses that have been in copy of its e-mails, such as copies of the row */
             cc?: string[];
             /** @description customers: the button that was pressed. Its label replaces text */
@@ -13404,7 +13572,7 @@ export interface components {
              * @description after_ms for an action that resolves, as in resolve
              */
             resolve_after_ms?: number;
-            /** @description 1 to 10,000 characters unless there are files or a choice */
+            /** @description 1 to 10,000 characters unless there are files, a choice or an article */
             text?: string;
             /** @description note: the agent who has the conversation or takes part. Only that agent and supervisors read it. From supervisors only */
             to?: string;
@@ -15039,6 +15207,37 @@ export interface operations {
             default: components["responses"]["Failure"];
         };
     };
+    approve_question: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ApproveQuestion"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
     article_categories: {
         parameters: {
             query?: never;
@@ -15626,6 +15825,35 @@ export interface operations {
             default: components["responses"]["Failure"];
         };
     };
+    customer_questions: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CustomerQuestions"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CustomerQuestionsOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
     decline: {
         parameters: {
             query?: never;
@@ -15920,6 +16148,37 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["OfView"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    dismiss_question: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DismissQuestion"];
             };
         };
         responses: {
