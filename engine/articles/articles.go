@@ -144,12 +144,12 @@ func (s *State) put(a *art.Article) {
 	known.title, known.gist = spelling.Search(a.Title), gist(split(a.Title))
 	known.key = known.title + "\x00" + string(a.Id)
 	known.written = locale.Written(a.Language)
-	known.slot = s.index.add(a.Title, a.Text, a.Language)
+	known.slot = s.index.add(a.Title, a.Text, a.Language, a.Questions...)
 }
 
 func (s *State) unindex(a *article) {
 	if a != nil && a.Article != nil {
-		s.index.remove(a.slot, a.Title, a.Text)
+		s.index.remove(a.slot, a.Title, a.Text, a.Questions)
 	}
 }
 

@@ -113,13 +113,14 @@ func TestSuggest(t *testing.T) {
 func TestFindAndCount(t *testing.T) {
 	s := base(t)
 	first := do(t, s, event.Agent(ana), find("account", nil, 1))
-	if titles(first) != "Changing your password" || !first.More {
+	if titles(first) != "Returning an item" || !first.More {
 		t.Errorf("%v", first)
 	}
-	if next := do(t, s, event.Agent(ana), find("account", first.Found[0].After, 1)); titles(next) != "Returning an item" || next.More {
+	next := do(t, s, event.Agent(ana), find("account", first.Found[0].After, 1))
+	if titles(next) != "Changing your password" || next.More {
 		t.Errorf("%v", next)
 	}
-	i := first.Found[0].Article.Id
+	i := next.Found[0].Article.Id
 	do(t, s, event.System, counted(&art.Counts{Id: i, Suggested: 3, Solved: 1}, &art.Counts{Id: ana.Bytes(), Solved: 9}))
 	do(t, s, event.System, counted(&art.Counts{Id: i, Suggested: 1}))
 	do(t, s, event.Agent(sofia), put(&art.Article{Id: i, Title: "Passwords", Text: "x"}))
@@ -198,5 +199,10 @@ func TestGolden(t *testing.T) {
 	do(t, s, event.Agent(sofia), &art.Command{Body: &art.Command_ReviewQuestion{ReviewQuestion: review}})
 	shown := &art.Impressions{Counts: []*art.Impression{{Rule: i, Queue: j, Count: 7}}}
 	do(t, s, event.System, &art.Command{Body: &art.Command_CountImpressions{CountImpressions: shown}})
+	orders := do(t, s, event.Agent(sofia), putCategory(nil, "Orders", 0)).Id
+	account := do(t, s, event.Agent(sofia), putCategory(nil, "Account", 1)).Id
+	do(t, s, event.Agent(sofia), put(&art.Article{Title: "Tracking", Text: "By e-mail.", Category: orders, Questions: []string{"Where is it?"}}))
+	do(t, s, event.Agent(sofia), removeCategory(account))
+	do(t, s, event.System, counted(&art.Counts{Id: i, Helpful: 2, Unhelpful: 1}))
 	s.Golden(t, "articles")
 }

@@ -33,9 +33,11 @@ const nearlyBest = 0.5
 
 var (
 	// A suggestion that does not help costs the customer time.
-	forCustomer = cutoff{score: 0.21, share: nearlyBest}
-	// A person who searches and a model judge the results themselves. They get none if only a few letters match.
-	forSearch = cutoff{best: 0.04, share: 0.05}
+	forCustomer = cutoff{best: 0.19, share: nearlyBest}
+	// A person who searches judges the results, but wants none that only shares a few letters.
+	forSearch = cutoff{best: 0.08, score: 0.06, share: 0.1}
+	// A model reads weak results at no cost to the customer.
+	forModel = cutoff{best: 0.04, share: 0.05}
 )
 
 func (s *State) result(a *article) *art.Found {
@@ -107,7 +109,7 @@ func (s *State) suggest(c *art.Suggest, config *centre.Config) *art.Reply {
 	}
 	least, most := forCustomer, maxSuggested
 	if c.Broad {
-		least, most = forSearch, maxForModel
+		least, most = forModel, maxForModel
 	}
 	found, reply := s.rank(readable, c.Text, least, false), &art.Reply{}
 	for _, a := range found[:min(len(found), most)] {

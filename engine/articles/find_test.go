@@ -123,6 +123,29 @@ func TestLongArticlesAreSuggested(t *testing.T) {
 	wantFirst(t, s, "How long is the warranty on my phone?", "Warranty")
 }
 
+func TestWeakMatches(t *testing.T) {
+	s := base(t)
+	if found := searches(t, s, "data retention"); found[0] != "" || found[2] != "" {
+		t.Errorf("a few shared letters find %q", found)
+	}
+	if found := searches(t, s, "Which record label has signed the band?"); found[0] != "" || found[2] == "" {
+		t.Errorf("one shared word finds %q", found)
+	}
+}
+
+func TestExampleQuestionsAreSearched(t *testing.T) {
+	s := base(t)
+	a := &art.Article{Title: "Refunds", Text: "They take five days.", Questions: []string{"When do I get my money?"}}
+	refunds := do(t, s, event.Agent(sofia), put(a)).Id
+	replace := put(&art.Article{Id: refunds, Title: "Refunds", Text: "They take six days."})
+	do(t, s, event.Agent(sofia), replace)
+	wantFirst(t, s, "Where is my money?", "Refunds")
+
+	replace.GetPut().SetQuestions = true
+	do(t, s, event.Agent(sofia), replace)
+	wantFirst(t, s, "money", "")
+}
+
 func TestOneArticle(t *testing.T) {
 	s := newStage()
 	wantFirst(t, s, "refund", "")

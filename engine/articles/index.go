@@ -9,12 +9,13 @@ import (
 // index finds the documents that have a term, and the terms that are spelled alike. A change costs as much as its document is long, and
 // nothing in the index depends on the other documents.
 type index struct {
-	entries   map[string]*entry
-	numbered  []*entry // nil at the numbers in spare
-	spare     []number
-	spelled   map[trigram][]number // words and signs
-	languages []languageSet        // of the document in each slot
-	free      []slot
+	entries       map[string]*entry
+	numbered      []*entry // nil at the numbers in spare
+	spare         []number
+	spelled       map[trigram][]number // words and signs
+	titles, leads gramIndex
+	languages     []languageSet // of the document in each slot
+	free          []slot
 }
 
 // slot is the number of a document in an index. MaxArticles is far below its limit.
@@ -26,11 +27,11 @@ type number int32
 // entry is a term that at least one document has.
 type entry struct {
 	term
-	number number
-	in     []posting // in no order
-	size   int32     // the number of its trigrams
-	stopIn languageSet
-	tally  int32 // counts within add, and is zero otherwise
+	number    number
+	in        []posting // in no order
+	size      int32     // the number of its trigrams
+	stopIn    languageSet
+	frequency float32 // counts within addTerms, and is zero otherwise
 }
 
 // posting says how much a document is about a term, from 0 for a stop word to nearly fullStrength.
@@ -42,7 +43,7 @@ type posting struct {
 const fullStrength = math.MaxUint16
 
 func newIndex() *index {
-	return &index{entries: map[string]*entry{}, spelled: map[trigram][]number{}}
+	return &index{entries: map[string]*entry{}, spelled: map[trigram][]number{}, titles: gramIndex{}, leads: gramIndex{}}
 }
 
 // The strength of a term grows with its frequency and saturates, as in BM25F.
@@ -57,12 +58,22 @@ func dilution(keywords int) float64 {
 	return min(4, 0.25+0.75*math.Sqrt(float64(keywords)/20))
 }
 
+// document has the terms of each field of an article.
+type document struct {
+	title, text, questions []term
+	source                 string // of text
+}
+
+func documentOf(title, text string, questions []string) document {
+	return document{split(title), split(text), split(strings.Join(questions, "\n")), text}
+}
+
 // add indexes a document. Without a language tag, the language is detected.
-func (x *index) add(title, text, language string) slot {
-	head, body := split(title), split(text)
+func (x *index) add(title, text, language string, questions ...string) slot {
+	d := documentOf(title, text, questions)
 	languages := languageSetOf(language)
 	if language == "" {
-		languages = detect(slices.Concat(head, body[:min(len(body), detectWithin)]), 0)
+		languages = detect(slices.Concat(d.title, d.text[:min(len(d.text), detectWithin)]), 0)
 	}
 	at := slot(len(x.languages))
 	if n := len(x.free); n > 0 {
@@ -72,32 +83,44 @@ func (x *index) add(title, text, language string) slot {
 		x.languages = append(x.languages, languages)
 	}
 
+	x.addTerms(at, d)
+	x.titles.add(at, d.titleGrams())
+	x.leads.add(at, d.lead())
+	return at
+}
+
+func (x *index) addTerms(at slot, d document) {
+	languages := x.languages[at]
 	var distinct []*entry
-	const inTitle = 1 << 20 // the bits below count the text
-	count := func(terms []term, unit int32) (keywords int) {
-		for _, t := range terms {
-			e := x.entry(t)
-			if e.tally == 0 {
-				distinct = append(distinct, e)
-			}
-			e.tally += unit
-			if !languages.ignores(e.stopIn) {
+	count := func(field []term, weight func(keywords int) float64) {
+		entries := make([]*entry, len(field))
+		keywords := 0
+		for i, t := range field {
+			entries[i] = x.entry(t)
+			if !languages.ignores(entries[i].stopIn) {
 				keywords++
 			}
 		}
-		return keywords
+		each := float32(weight(keywords))
+		for _, e := range entries {
+			if e.frequency == 0 {
+				distinct = append(distinct, e)
+			}
+			e.frequency += each
+		}
 	}
-	count(head, inTitle)
-	diluted := dilution(count(body, 1))
+	diluted := func(keywords int) float64 { return 1 / dilution(keywords) }
+	count(d.title, func(int) float64 { return titleWeight })
+	count(d.text, diluted)
+	count(d.questions, diluted)
 	for _, e := range distinct {
 		p := posting{slot: at}
 		if !languages.ignores(e.stopIn) {
-			frequency := float64(titleWeight*(e.tally/inTitle)) + float64(e.tally%inTitle)/diluted
-			p.strength = uint16(fullStrength * frequency / (frequency + saturation))
+			p.strength = uint16(fullStrength * e.frequency / (e.frequency + saturation))
 		}
-		e.in, e.tally = append(e.in, p), 0
+		e.in = append(e.in, p)
+		e.frequency = 0
 	}
-	return at
 }
 
 // entry returns the entry of a term, and makes one for a new term.
@@ -120,27 +143,36 @@ func (x *index) entry(t term) *entry {
 	return e
 }
 
-// remove takes out a document that was added with this title and text.
-func (x *index) remove(at slot, title, text string) {
+// remove takes out a document that was added with these fields.
+func (x *index) remove(at slot, title, text string, questions []string) {
+	d := documentOf(title, text, questions)
+	x.titles.remove(at, d.titleGrams())
+	x.leads.remove(at, d.lead())
 	x.free = append(x.free, at)
 	done := map[string]bool{}
-	for _, t := range append(split(text), split(title)...) {
+	for _, t := range slices.Concat(d.title, d.text, d.questions) {
 		if done[t.text] {
 			continue
 		}
 		done[t.text] = true
 		e := x.entries[t.text]
-		if e.in = without(e.in, slices.IndexFunc(e.in, func(p posting) bool { return p.slot == at })); len(e.in) > 0 {
+		e.in = withoutSlot(e.in, at)
+		if len(e.in) > 0 {
 			continue
 		}
 		delete(x.entries, e.text)
 		x.numbered[e.number], x.spare = nil, append(x.spare, e.number)
 		for _, g := range e.trigrams() {
-			if x.spelled[g] = without(x.spelled[g], slices.Index(x.spelled[g], e.number)); len(x.spelled[g]) == 0 {
+			x.spelled[g] = without(x.spelled[g], slices.Index(x.spelled[g], e.number))
+			if len(x.spelled[g]) == 0 {
 				delete(x.spelled, g)
 			}
 		}
 	}
+}
+
+func withoutSlot(postings []posting, at slot) []posting {
+	return without(postings, slices.IndexFunc(postings, func(p posting) bool { return p.slot == at }))
 }
 
 // without replaces an element by the last one.

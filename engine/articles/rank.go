@@ -42,11 +42,37 @@ const leastLength = 0.5
 // words somewhere, so that otherwise no word of a title would be rare among them.
 const inPassing = fullStrength * 3 / 10
 
-// scores returns by slot how well each document fits a question: 0 if it has nothing of it, and about 0.5 if the question is one rare word
-// of its title. Each keyword adds its best match in the document, times its rarity. The sum is divided by the length of the question as a
-// vector of rarities, so a keyword that no document has counts against all.
+// The weights of the parts of a score.
+const (
+	keywordWeight     = 0.3
+	coverageWeight    = 0.16
+	titleCosineWeight = 0.15
+	leadCosineWeight  = 0.45
+)
+
+// scores returns by slot how well each document fits a question: 0 if it has no
+// keyword of it, and about 0.5 if the question is one rare word of its title.
 func (s *scope) scores(question []term) []float64 {
-	scores, length := make([]float64, len(s.has)), leastLength
+	scores, coverage := s.matchKeywords(question)
+	titles := s.cosines(s.titles, question)
+	leads := s.cosines(s.leads, question)
+	for at := range scores {
+		if scores[at] > 0 {
+			scores[at] = keywordWeight*scores[at] + coverageWeight*coverage[at] +
+				titleCosineWeight*titles[at] + leadCosineWeight*leads[at]
+		}
+	}
+	return scores
+}
+
+// matchKeywords returns two figures by slot. For scores, each keyword adds its best
+// match in the document, times its rarity. The sum is divided by the length of the
+// question as a vector of rarities, so a keyword that no document has counts against
+// all. coverage is the share of the question that the document has anywhere.
+func (s *scope) matchKeywords(question []term) (scores, coverage []float64) {
+	scores = make([]float64, len(s.has))
+	coverage = make([]float64, len(s.has))
+	length := leastLength
 	// match is the best term of a document for a keyword. It has integers, so that no sum depends on the order of the documents.
 	type match struct{ likeness, strength uint32 }
 	best, matched := make([]match, len(s.has)), make([]slot, 0, s.size)
@@ -71,6 +97,7 @@ func (s *scope) scores(question []term) []float64 {
 		rarity := s.rarity(float64(having) / (identical * identical))
 		for _, at := range matched {
 			scores[at] += rarity * float64(best[at].strength)
+			coverage[at] += rarity * rarity * float64(best[at].likeness)
 			best[at] = match{}
 		}
 		length, matched = length+rarity*rarity, matched[:0]
@@ -78,8 +105,9 @@ func (s *scope) scores(question []term) []float64 {
 	unit := 1 / (math.Sqrt(length) * identical * fullStrength)
 	for at := range scores {
 		scores[at] *= unit
+		coverage[at] /= length * identical
 	}
-	return scores
+	return scores, coverage
 }
 
 // rarity is BM25's inverse frequency of a word that a number of documents have. It is 1 for a word of one document or of none, whatever the
@@ -152,6 +180,11 @@ func (s *scope) alike(t term, inexact bool) iter.Seq2[*entry, uint32] {
 		if s.size > manyDocuments {
 			least, leastShared = plain, uint8(min(2, len(trigrams)))
 		}
+		stem := ""
+		if isArabic(t.text) {
+			stem = arabicStem(t.text)
+			leastShared = 1
+		}
 		var sharing []number
 		clear(s.shared)
 		for _, g := range trigrams {
@@ -163,7 +196,11 @@ func (s *scope) alike(t term, inexact bool) iter.Seq2[*entry, uint32] {
 		}
 		for _, n := range sharing {
 			e := s.numbered[n]
-			if likeness := likenessOf(e, t.text, int32(len(trigrams)), int32(s.shared[n]), code); likeness >= least && !yield(e, likeness) {
+			likeness := likenessOf(e, t.text, int32(len(trigrams)), int32(s.shared[n]), code)
+			if stem != "" && strings.Contains(e.text, stem) && arabicStem(e.text) == stem {
+				likeness = identical
+			}
+			if likeness >= least && !yield(e, likeness) {
 				return
 			}
 		}
