@@ -111,6 +111,7 @@ type SessionPair struct {
 }
 
 // Files stores attachments outside the log. All methods may wait for other nodes.
+// The zero id in place of a conversation is that of the knowledge base, which has pictures.
 type Files interface {
 	// Put stores a file, and returns when the object store has it, or without one a majority of the conversation's replicas. Errors:
 	// ErrDiskFull, ErrStoreUnavailable, ErrBusy (too few replicas were reachable; the same file can be stored again), those of r, and

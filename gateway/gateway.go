@@ -158,6 +158,7 @@ func New(o Options) *Gateway {
 	})
 	g.mux.Handle("/ws", g.sessions)
 	g.mux.Handle("/api/", g.api)
+	g.mux.Handle("GET /pictures/{article}/{name}", newPictures(g.service.Conversations, l.PagesMinute))
 	g.mux.Handle(accounts.SCIMPath+"/", scim.Handler(g.service.Accounts, o.Rand))
 	g.mux.HandleFunc("GET /proactive.js", g.proactive)
 	g.mux.HandleFunc("GET /proactive-visit.js", g.proactiveVisit)
@@ -183,7 +184,7 @@ func (g *Gateway) newServices(store *files.Store) *commands.Services {
 	closing, stop := context.WithCancel(context.Background())
 	g.endWaits = stop
 	return commands.New(env, commands.Options{
-		Conversations: conversations.Options{Files: store, StartsHour: o.Limits.StartsHour},
+		Conversations: conversations.Options{Files: store, Pictures: store, StartsHour: o.Limits.StartsHour},
 		Reports:       reports.Options{Link: g.auth.Link},
 		Settings:      settings.Options{Mail: o.Mail, PausedMail: o.PausedMail},
 		Accounts: accounts.Options{

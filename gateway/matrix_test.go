@@ -28,6 +28,7 @@ var allowed = map[string]string{
 	"answers": "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
 	"views": "asd", "put_view": "asd", "delete_view": "asd", "set_columns": "asd",
 	"customer_questions": "sd", "approve_question": "sd", "dismiss_question": "sd",
+	"upload_article_picture": "sd", "article_picture": "sd", "convert_article": "sd",
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
 	"article_categories": "asd", "put_article_category": "sd", "delete_article_category": "sd",
 	"preview_article": "sd", "browse_articles": "c", "read_article": "c",
@@ -263,6 +264,12 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.PutCategory{Name: "Orders"}
 	case "delete_article_category":
 		return protocol.OfCategory{Category: id.Format(id.Category, id.ID{1: 1})}
+	case "upload_article_picture":
+		return protocol.UploadArticlePicture{Content: gatewaytest.Picture(1)}
+	case "article_picture":
+		return protocol.OfPicture{Picture: "00000000000000000000000000000001"}
+	case "convert_article":
+		return protocol.ConvertArticle{HTML: "<p>Hello</p>"}
 	case "delete_article", "read_article", "solved":
 		return protocol.OfArticle{Article: id.Format(id.Articles, id.ID{1: 1})}
 	case "suggest":

@@ -56,6 +56,9 @@ type Command struct {
 	Streams bool
 	// InlineFiles is set if the body can contain files in Base64, so that it may be larger over REST than that of other commands.
 	InlineFiles bool
+	// LargeBody, if it is not nil, replaces the limit of a body over REST. It returns the limit in
+	// bytes, and the error for a larger body.
+	LargeBody func() (int64, *protocol.Error)
 }
 
 // Kind is how a command is executed.

@@ -15,15 +15,23 @@ func (n *Node) Files() actors.Files { return files{n} }
 
 type files struct{ node *Node }
 
+// shard returns the shard of the entity whose events reference a file.
+func (f files) shard(owner id.ID) uint16 {
+	if owner.IsZero() {
+		return id.ShardOf(id.Articles, owner, f.node.Shards())
+	}
+	return id.ShardOf(id.Conversation, owner, f.node.Shards())
+}
+
 // Put implements Files.
 func (f files) Put(conv id.ID, r io.Reader, limit int64) (hash [32]byte, size int64, err error) {
-	hash, size, err = f.node.journal.PutFile(id.ShardOf(id.Conversation, conv, f.node.Shards()), conv, r, limit)
+	hash, size, err = f.node.journal.PutFile(f.shard(conv), conv, r, limit)
 	return hash, size, putError(err)
 }
 
 // PutLocal implements Files.
 func (f files) PutLocal(conv id.ID, content []byte) error {
-	_, _, err := f.node.journal.PutLocalFile(id.ShardOf(id.Conversation, conv, f.node.Shards()), conv, bytes.NewReader(content), 0)
+	_, _, err := f.node.journal.PutLocalFile(f.shard(conv), conv, bytes.NewReader(content), 0)
 	return putError(err)
 }
 
@@ -39,10 +47,10 @@ func putError(err error) error {
 
 // Open implements Files.
 func (f files) Open(conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error) {
-	return f.node.journal.OpenFile(id.ShardOf(id.Conversation, conv, f.node.Shards()), conv, hash)
+	return f.node.journal.OpenFile(f.shard(conv), conv, hash)
 }
 
 // Nameable implements Files.
 func (f files) Nameable(conv id.ID, hash [32]byte) bool {
-	return f.node.journal.FileFresh(id.ShardOf(id.Conversation, conv, f.node.Shards()), conv, hash)
+	return f.node.journal.FileFresh(f.shard(conv), conv, hash)
 }

@@ -36,6 +36,7 @@ func (c *exportCmd) Run(ctx context.Context, s streams) error {
 // importCmd is `parley import`.
 type importCmd struct {
 	Parley   importParleyCmd   `cmd:"" help:"Import a folder that parley export has written."`
+	Articles importArticlesCmd `cmd:"" help:"Import a folder of Markdown or HTML files as articles, with their pictures."`
 	Chatwoot importChatwootCmd `cmd:"" help:"Import an account of Chatwoot. CHATWOOT_TOKEN must have the access token of an administrator."`
 	Zendesk  importZendeskCmd  `cmd:"" help:"Import an account of Zendesk Support. ZENDESK_CLIENT_ID and ZENDESK_CLIENT_SECRET must have an OAuth client."`
 }
@@ -46,13 +47,20 @@ type importFlags struct {
 }
 
 func (c importFlags) importFrom(ctx context.Context, s streams, from moving.Source, o moving.Options) error {
+	o.DryRun, o.Getenv, o.Plan = c.DryRun, os.Getenv, s.Out
+	return c.runImport(ctx, s, func(to *moving.Centre, summary *moving.Summary) error {
+		return moving.Import(ctx, from, to, o, summary)
+	})
+}
+
+// runImport runs an import and prints its summary.
+func (c importFlags) runImport(ctx context.Context, s streams, write func(*moving.Centre, *moving.Summary) error) error {
 	api, err := c.api(moving.RequestWithin)
 	if err != nil {
 		return err
 	}
-	o.DryRun, o.Getenv, o.Plan = c.DryRun, os.Getenv, s.Out
 	summary := moving.NewSummary(s.Err)
-	err = moving.Import(ctx, from, &moving.Centre{API: api, Log: s.Err}, o, summary)
+	err = write(&moving.Centre{API: api, Log: s.Err}, summary)
 	if err != nil && ctx.Err() != nil {
 		err = errors.New("interrupted")
 	}

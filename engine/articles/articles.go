@@ -4,7 +4,6 @@ package articles
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"time"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
@@ -36,6 +35,7 @@ func Type() entity.Type {
 		Creates:    func(event.Message) bool { return false },
 		Configured: func(_ *centre.Config, i id.ID) bool { return i.IsZero() },
 		Since: entity.SinceOf(&art.Event{}, map[protoreflect.Name]uint32{
+			"picture_added": HelpCentreSince, "pictures_expired": HelpCentreSince,
 			"article_put": 3, "article_removed": 3, "articles_counted": 3, "impressions_counted": 4,
 			"question_reviewed": HelpCentreSince, "category_put": HelpCentreSince, "category_removed": HelpCentreSince}),
 	}
@@ -60,6 +60,7 @@ type State struct {
 	index      *index
 	reviewed   reviews
 	categories []*art.Category // in their order
+	pictures   pictures
 }
 
 // Prefixes of the rows of articles, of their counts, and of all categories.
@@ -73,6 +74,7 @@ const (
 func New() *State {
 	s := &State{all: map[id.ID]*article{}, index: newIndex()}
 	s.Store = rows.NewStore("articles",
+		rows.TableOf(rowPicture, s.pictures.get, s.pictures.put),
 		rows.TableOf(rowArticle, s.articleRow, func(_ id.ID, a *art.Article) { s.put(a) }),
 		s.reviewsTable(),
 		rows.TableOf(rowCounts, s.countsRow, func(i id.ID, c *art.Counts) { s.at(i).addCounts(c) }),
@@ -111,6 +113,7 @@ func (s *State) Evolve(e *event.Event) {
 	if !ok {
 		return // erased
 	}
+	s.evolvePictures(body)
 	switch ev := body.Body.(type) {
 	case *art.Event_ArticlePut:
 		s.put(ev.ArticlePut.Article)
@@ -167,9 +170,6 @@ func (s *State) at(i id.ID) *article {
 	}
 	return a
 }
-
-// Wake returns zero: articles have no deadlines.
-func (s *State) Wake() time.Time { return time.Time{} }
 
 // Resident asks the host to keep a knowledge base with articles in memory, because building its index can take seconds.
 func (s *State) Resident() bool { return len(s.all) > 0 }

@@ -31,7 +31,10 @@ var (
 //
 // Errors: entity.ErrForbidden, entity.ErrInvalid (its detail is the field), entity.ErrUnknownEntity, entity.ErrClusterVersion, ErrTooMany, ErrChanged.
 func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error) {
-	if in.Wake || in.Answered != nil {
+	if in.Wake {
+		return s.expirePictures(env), nil
+	}
+	if in.Answered != nil {
 		return entity.Outcome{}, nil
 	}
 	cmd, ok := in.Body.(*art.Command)
@@ -53,6 +56,8 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 			return entity.Outcome{}, entity.ErrUnknownEntity
 		}
 		return entity.Outcome{Reply: &art.Reply{Found: []*art.Found{s.result(a)}}}, nil
+	case *art.Command_GetPicture:
+		return s.getPicture(c.GetPicture)
 	case *art.Command_Count:
 		if who != nil {
 			return entity.Outcome{}, entity.ErrForbidden
@@ -81,6 +86,8 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		return s.decideReview(c.ReviewQuestion, in.By.ID, env)
 	case *art.Command_FilterQuestions:
 		return entity.Outcome{Reply: s.filterQuestions(c.FilterQuestions, in.By.ID, env.Config)}, nil
+	case *art.Command_AddPicture:
+		return s.addPicture(c.AddPicture, env)
 	case *art.Command_Remove:
 		switch old := s.all[id.FromBytes(c.Remove.Id)]; {
 		case old == nil:
@@ -144,6 +151,8 @@ func (s *State) decidePut(c *art.Put, by id.ID, env *entity.Env) (entity.Outcome
 	case env.ClusterVersion < 3, a.Visibility != art.Visibility_PUBLISHED && env.ClusterVersion < VisibilitySince,
 		len(a.Questions) > 0 && env.ClusterVersion < HelpCentreSince:
 		return entity.Outcome{}, entity.ErrClusterVersion
+	case !s.hasPictures(a.Text):
+		return entity.Outcome{}, ErrPictureUnknown
 	case old == nil && len(s.all) >= MaxArticles:
 		return entity.Outcome{}, ErrTooMany
 	case old == nil:

@@ -220,6 +220,8 @@ var Codes = []Code{
 
 	// Canned responses.
 	{"short_taken", http.StatusConflict, Fix, "Another response has this short name."},
+	{"picture_unknown", http.StatusUnprocessableEntity, Fix, "A picture in this text is not stored here. Remove it, or add it again."},
+	{"too_many_pictures", http.StatusConflict, Fix, "5,000 uploaded pictures are in no article. Each is removed after 7 days."},
 	{"article_changed", http.StatusConflict, Fix, "Somebody else has changed this article. Load it again."},
 	{"too_many_categories", http.StatusConflict, Fix, "A centre can have 200 categories of articles. Delete one first."},
 	{"too_many_articles", http.StatusConflict, Fix, "A centre can have 5,000 articles. Delete some that help nobody."},

@@ -80,11 +80,7 @@ func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) (f
 	if err != nil {
 		return err
 	}
-	limit := int64(a.Limits.FrameBytes())
-	if c.InlineFiles && c.Check(&caller) == nil {
-		limit += int64(base64.StdEncoding.EncodedLen(int(a.Files.Bytes)))
-	}
-	raw, err := a.body(w, r, limit)
+	raw, err := a.commandBody(c, &caller, w, r)
 	if err != nil {
 		return err
 	}
@@ -177,6 +173,27 @@ func (a *API) attach(w http.ResponseWriter, file *service.Download) {
 	if _, err := w.Write(content); err != nil {
 		a.Env.Logger.Debug("answer not written", "err", err)
 	}
+}
+
+// commandBody reads the body of a command. Only those who may use it can send a large one.
+func (a *API) commandBody(
+	c *service.Command, caller *service.Caller, w http.ResponseWriter, r *http.Request,
+) ([]byte, *protocol.Error) {
+	if c.LargeBody != nil {
+		if err := c.Check(caller); err != nil {
+			return nil, err
+		}
+		limit, tooLarge := c.LargeBody()
+		if r.ContentLength > limit {
+			return nil, tooLarge
+		}
+		return a.body(w, r, limit)
+	}
+	limit := int64(a.Limits.FrameBytes())
+	if c.InlineFiles && c.Check(caller) == nil {
+		limit += int64(base64.StdEncoding.EncodedLen(int(a.Files.Bytes)))
+	}
+	return a.body(w, r, limit)
 }
 
 // body reads the body of a request, up to a limit in bytes.

@@ -16,7 +16,8 @@ import (
 
 // Options are the dependencies of the commands.
 type Options struct {
-	Files service.Files
+	Files    service.Files
+	Pictures Pictures
 	// StartsHour is how many conversations a browser may start in an hour, half of them at once; 0 = any number.
 	StartsHour int
 }
@@ -197,6 +198,16 @@ func (svc *Service) Commands() []*service.Command {
 			Since: articles.HelpCentreSince, Summary: "Add a question of customers to the example questions of an article."}, svc.approveQuestion),
 		service.NewWrite[protocol.DismissQuestion, protocol.Empty](service.Command{Name: "dismiss_question", Needs: service.ArticleEdit,
 			Since: articles.HelpCentreSince, Summary: "Stop listing a question of customers, or undo that."}, dismissQuestion),
+		service.NewRead(service.Command{Name: "upload_article_picture", Needs: service.ArticleEdit,
+			Since: articles.HelpCentreSince, Within: uploadWithin, LargeBody: svc.uploadLimit,
+			Summary: "Store a picture for articles. Use REST, which takes a larger body."}, svc.uploadPicture),
+		service.NewExport[protocol.OfPicture, protocol.ArticlePictureOK](service.Command{
+			Name: "article_picture", Needs: service.ArticleEdit, Since: articles.HelpCentreSince,
+			Summary: "Read a stored picture of the articles."}, svc.readPicture),
+		service.NewRead(service.Command{Name: "convert_article", Needs: service.ArticleEdit,
+			Within: uploadWithin, LargeBody: convertLimit,
+			Summary: "Convert HTML to the text of an article, and store the pictures in it. " +
+				"Use REST, which takes a larger body."}, svc.convertArticle),
 		service.NewRead(service.Command{Name: "views", Needs: service.AccountUse,
 			Summary: "Return the saved views that one has, and the columns of one's lists."}, readSavedViews),
 		service.NewWrite[protocol.PutView, protocol.OfView](service.Command{Name: "put_view", Needs: service.AccountUse, Also: needsForView,

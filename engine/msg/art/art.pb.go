@@ -285,6 +285,8 @@ type Command struct {
 	//
 	//	*Command_Put
 	//	*Command_Remove
+	//	*Command_AddPicture
+	//	*Command_GetPicture
 	//	*Command_Count
 	//	*Command_ReviewQuestion
 	//	*Command_FilterQuestions
@@ -349,6 +351,24 @@ func (x *Command) GetRemove() *Remove {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Remove); ok {
 			return x.Remove
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetAddPicture() *AddPicture {
+	if x != nil {
+		if x, ok := x.Body.(*Command_AddPicture); ok {
+			return x.AddPicture
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetGetPicture() *GetPicture {
+	if x != nil {
+		if x, ok := x.Body.(*Command_GetPicture); ok {
+			return x.GetPicture
 		}
 	}
 	return nil
@@ -447,6 +467,14 @@ type Command_Remove struct {
 	Remove *Remove `protobuf:"bytes,2,opt,name=remove,proto3,oneof"`
 }
 
+type Command_AddPicture struct {
+	AddPicture *AddPicture `protobuf:"bytes,20,opt,name=add_picture,json=addPicture,proto3,oneof"`
+}
+
+type Command_GetPicture struct {
+	GetPicture *GetPicture `protobuf:"bytes,21,opt,name=get_picture,json=getPicture,proto3,oneof"` // changes nothing
+}
+
 type Command_Count struct {
 	Count *Count `protobuf:"bytes,3,opt,name=count,proto3,oneof"` // from gateways
 }
@@ -486,6 +514,10 @@ type Command_CountImpressions struct {
 func (*Command_Put) isCommand_Body() {}
 
 func (*Command_Remove) isCommand_Body() {}
+
+func (*Command_AddPicture) isCommand_Body() {}
+
+func (*Command_GetPicture) isCommand_Body() {}
 
 func (*Command_Count) isCommand_Body() {}
 
@@ -687,6 +719,111 @@ func (x *Remove) GetId() []byte {
 	return nil
 }
 
+// AddPicture records a file that was just stored, so that texts can name it.
+type AddPicture struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Hash          []byte                 `protobuf:"bytes,1,opt,name=hash,proto3" json:"hash,omitempty"` // SHA-256
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AddPicture) Reset() {
+	*x = AddPicture{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AddPicture) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AddPicture) ProtoMessage() {}
+
+func (x *AddPicture) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AddPicture.ProtoReflect.Descriptor instead.
+func (*AddPicture) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *AddPicture) GetHash() []byte {
+	if x != nil {
+		return x.Hash
+	}
+	return nil
+}
+
+type GetPicture struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Article       []byte                 `protobuf:"bytes,2,opt,name=article,proto3" json:"article,omitempty"`                                   // whose present text must name the picture; none = any stored picture
+	UpTo          Visibility             `protobuf:"varint,3,opt,name=up_to,json=upTo,proto3,enum=parley.art.Visibility" json:"up_to,omitempty"` // as in Get
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetPicture) Reset() {
+	*x = GetPicture{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetPicture) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetPicture) ProtoMessage() {}
+
+func (x *GetPicture) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetPicture.ProtoReflect.Descriptor instead.
+func (*GetPicture) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *GetPicture) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *GetPicture) GetArticle() []byte {
+	if x != nil {
+		return x.Article
+	}
+	return nil
+}
+
+func (x *GetPicture) GetUpTo() Visibility {
+	if x != nil {
+		return x.UpTo
+	}
+	return Visibility_PUBLISHED
+}
+
 // Count adds to the counts of articles.
 type Count struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -697,7 +834,7 @@ type Count struct {
 
 func (x *Count) Reset() {
 	*x = Count{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[7]
+	mi := &file_engine_msg_art_art_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -709,7 +846,7 @@ func (x *Count) String() string {
 func (*Count) ProtoMessage() {}
 
 func (x *Count) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[7]
+	mi := &file_engine_msg_art_art_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -722,7 +859,7 @@ func (x *Count) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Count.ProtoReflect.Descriptor instead.
 func (*Count) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Count) GetCounts() []*Counts {
@@ -746,7 +883,7 @@ type Counts struct {
 
 func (x *Counts) Reset() {
 	*x = Counts{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[8]
+	mi := &file_engine_msg_art_art_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -758,7 +895,7 @@ func (x *Counts) String() string {
 func (*Counts) ProtoMessage() {}
 
 func (x *Counts) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[8]
+	mi := &file_engine_msg_art_art_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -771,7 +908,7 @@ func (x *Counts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counts.ProtoReflect.Descriptor instead.
 func (*Counts) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Counts) GetId() []byte {
@@ -829,7 +966,7 @@ type ReviewQuestion struct {
 
 func (x *ReviewQuestion) Reset() {
 	*x = ReviewQuestion{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[9]
+	mi := &file_engine_msg_art_art_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -841,7 +978,7 @@ func (x *ReviewQuestion) String() string {
 func (*ReviewQuestion) ProtoMessage() {}
 
 func (x *ReviewQuestion) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[9]
+	mi := &file_engine_msg_art_art_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -854,7 +991,7 @@ func (x *ReviewQuestion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReviewQuestion.ProtoReflect.Descriptor instead.
 func (*ReviewQuestion) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ReviewQuestion) GetKeys() [][]byte {
@@ -896,7 +1033,7 @@ type FilterQuestions struct {
 
 func (x *FilterQuestions) Reset() {
 	*x = FilterQuestions{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[10]
+	mi := &file_engine_msg_art_art_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -908,7 +1045,7 @@ func (x *FilterQuestions) String() string {
 func (*FilterQuestions) ProtoMessage() {}
 
 func (x *FilterQuestions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[10]
+	mi := &file_engine_msg_art_art_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -921,7 +1058,7 @@ func (x *FilterQuestions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FilterQuestions.ProtoReflect.Descriptor instead.
 func (*FilterQuestions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *FilterQuestions) GetCandidates() []*CandidateQuestion {
@@ -949,7 +1086,7 @@ type CandidateQuestion struct {
 
 func (x *CandidateQuestion) Reset() {
 	*x = CandidateQuestion{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[11]
+	mi := &file_engine_msg_art_art_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -961,7 +1098,7 @@ func (x *CandidateQuestion) String() string {
 func (*CandidateQuestion) ProtoMessage() {}
 
 func (x *CandidateQuestion) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[11]
+	mi := &file_engine_msg_art_art_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -974,7 +1111,7 @@ func (x *CandidateQuestion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CandidateQuestion.ProtoReflect.Descriptor instead.
 func (*CandidateQuestion) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *CandidateQuestion) GetKeys() [][]byte {
@@ -1008,7 +1145,7 @@ type OpenQuestion struct {
 
 func (x *OpenQuestion) Reset() {
 	*x = OpenQuestion{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[12]
+	mi := &file_engine_msg_art_art_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1020,7 +1157,7 @@ func (x *OpenQuestion) String() string {
 func (*OpenQuestion) ProtoMessage() {}
 
 func (x *OpenQuestion) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[12]
+	mi := &file_engine_msg_art_art_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1033,7 +1170,7 @@ func (x *OpenQuestion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenQuestion.ProtoReflect.Descriptor instead.
 func (*OpenQuestion) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *OpenQuestion) GetCandidate() uint32 {
@@ -1060,7 +1197,7 @@ type Impressions struct {
 
 func (x *Impressions) Reset() {
 	*x = Impressions{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[13]
+	mi := &file_engine_msg_art_art_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1072,7 +1209,7 @@ func (x *Impressions) String() string {
 func (*Impressions) ProtoMessage() {}
 
 func (x *Impressions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[13]
+	mi := &file_engine_msg_art_art_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1085,7 +1222,7 @@ func (x *Impressions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Impressions.ProtoReflect.Descriptor instead.
 func (*Impressions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Impressions) GetCounts() []*Impression {
@@ -1106,7 +1243,7 @@ type Impression struct {
 
 func (x *Impression) Reset() {
 	*x = Impression{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[14]
+	mi := &file_engine_msg_art_art_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1118,7 +1255,7 @@ func (x *Impression) String() string {
 func (*Impression) ProtoMessage() {}
 
 func (x *Impression) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[14]
+	mi := &file_engine_msg_art_art_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1131,7 +1268,7 @@ func (x *Impression) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Impression.ProtoReflect.Descriptor instead.
 func (*Impression) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Impression) GetRule() []byte {
@@ -1177,7 +1314,7 @@ type Find struct {
 
 func (x *Find) Reset() {
 	*x = Find{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[15]
+	mi := &file_engine_msg_art_art_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1189,7 +1326,7 @@ func (x *Find) String() string {
 func (*Find) ProtoMessage() {}
 
 func (x *Find) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[15]
+	mi := &file_engine_msg_art_art_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1202,7 +1339,7 @@ func (x *Find) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Find.ProtoReflect.Descriptor instead.
 func (*Find) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Find) GetQuery() string {
@@ -1303,7 +1440,7 @@ type Suggest struct {
 
 func (x *Suggest) Reset() {
 	*x = Suggest{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[16]
+	mi := &file_engine_msg_art_art_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1315,7 +1452,7 @@ func (x *Suggest) String() string {
 func (*Suggest) ProtoMessage() {}
 
 func (x *Suggest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[16]
+	mi := &file_engine_msg_art_art_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1328,7 +1465,7 @@ func (x *Suggest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Suggest.ProtoReflect.Descriptor instead.
 func (*Suggest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Suggest) GetText() string {
@@ -1376,7 +1513,7 @@ type Get struct {
 
 func (x *Get) Reset() {
 	*x = Get{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[17]
+	mi := &file_engine_msg_art_art_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1388,7 +1525,7 @@ func (x *Get) String() string {
 func (*Get) ProtoMessage() {}
 
 func (x *Get) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[17]
+	mi := &file_engine_msg_art_art_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1401,7 +1538,7 @@ func (x *Get) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Get.ProtoReflect.Descriptor instead.
 func (*Get) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Get) GetId() []byte {
@@ -1420,6 +1557,7 @@ func (x *Get) GetUpTo() Visibility {
 
 type Reply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Picture       *Picture               `protobuf:"bytes,20,opt,name=picture,proto3" json:"picture,omitempty"`                                  // GetPicture
 	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`                                             // Put
 	OpenQuestions []*OpenQuestion        `protobuf:"bytes,40,rep,name=open_questions,json=openQuestions,proto3" json:"open_questions,omitempty"` // FilterQuestions
 	Found         []*Found               `protobuf:"bytes,2,rep,name=found,proto3" json:"found,omitempty"`                                       // Find, Suggest, Get
@@ -1433,7 +1571,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[18]
+	mi := &file_engine_msg_art_art_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1445,7 +1583,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[18]
+	mi := &file_engine_msg_art_art_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1458,7 +1596,14 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *Reply) GetPicture() *Picture {
+	if x != nil {
+		return x.Picture
+	}
+	return nil
 }
 
 func (x *Reply) GetId() []byte {
@@ -1520,7 +1665,7 @@ type CategoryCount struct {
 
 func (x *CategoryCount) Reset() {
 	*x = CategoryCount{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[19]
+	mi := &file_engine_msg_art_art_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1532,7 +1677,7 @@ func (x *CategoryCount) String() string {
 func (*CategoryCount) ProtoMessage() {}
 
 func (x *CategoryCount) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[19]
+	mi := &file_engine_msg_art_art_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1545,7 +1690,7 @@ func (x *CategoryCount) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CategoryCount.ProtoReflect.Descriptor instead.
 func (*CategoryCount) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *CategoryCount) GetCategory() *Category {
@@ -1578,7 +1723,7 @@ type Found struct {
 
 func (x *Found) Reset() {
 	*x = Found{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[20]
+	mi := &file_engine_msg_art_art_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1590,7 +1735,7 @@ func (x *Found) String() string {
 func (*Found) ProtoMessage() {}
 
 func (x *Found) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[20]
+	mi := &file_engine_msg_art_art_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1603,7 +1748,7 @@ func (x *Found) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Found.ProtoReflect.Descriptor instead.
 func (*Found) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Found) GetArticle() *Article {
@@ -1669,6 +1814,8 @@ type Event struct {
 	//	*Event_ArticlePut
 	//	*Event_ArticleRemoved
 	//	*Event_QuestionReviewed
+	//	*Event_PictureAdded
+	//	*Event_PicturesExpired
 	//	*Event_ArticlesCounted
 	//	*Event_CategoryPut
 	//	*Event_CategoryRemoved
@@ -1680,7 +1827,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[21]
+	mi := &file_engine_msg_art_art_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1692,7 +1839,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[21]
+	mi := &file_engine_msg_art_art_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1705,7 +1852,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -1737,6 +1884,24 @@ func (x *Event) GetQuestionReviewed() *QuestionReviewed {
 	if x != nil {
 		if x, ok := x.Body.(*Event_QuestionReviewed); ok {
 			return x.QuestionReviewed
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetPictureAdded() *Picture {
+	if x != nil {
+		if x, ok := x.Body.(*Event_PictureAdded); ok {
+			return x.PictureAdded
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetPicturesExpired() *PicturesExpired {
+	if x != nil {
+		if x, ok := x.Body.(*Event_PicturesExpired); ok {
+			return x.PicturesExpired
 		}
 	}
 	return nil
@@ -1794,6 +1959,14 @@ type Event_QuestionReviewed struct {
 	QuestionReviewed *QuestionReviewed `protobuf:"bytes,40,opt,name=question_reviewed,json=questionReviewed,proto3,oneof"`
 }
 
+type Event_PictureAdded struct {
+	PictureAdded *Picture `protobuf:"bytes,20,opt,name=picture_added,json=pictureAdded,proto3,oneof"`
+}
+
+type Event_PicturesExpired struct {
+	PicturesExpired *PicturesExpired `protobuf:"bytes,21,opt,name=pictures_expired,json=picturesExpired,proto3,oneof"`
+}
+
 type Event_ArticlesCounted struct {
 	ArticlesCounted *ArticlesCounted `protobuf:"bytes,3,opt,name=articles_counted,json=articlesCounted,proto3,oneof"`
 }
@@ -1816,6 +1989,10 @@ func (*Event_ArticleRemoved) isEvent_Body() {}
 
 func (*Event_QuestionReviewed) isEvent_Body() {}
 
+func (*Event_PictureAdded) isEvent_Body() {}
+
+func (*Event_PicturesExpired) isEvent_Body() {}
+
 func (*Event_ArticlesCounted) isEvent_Body() {}
 
 func (*Event_CategoryPut) isEvent_Body() {}
@@ -1833,7 +2010,7 @@ type ArticlePut struct {
 
 func (x *ArticlePut) Reset() {
 	*x = ArticlePut{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[22]
+	mi := &file_engine_msg_art_art_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1845,7 +2022,7 @@ func (x *ArticlePut) String() string {
 func (*ArticlePut) ProtoMessage() {}
 
 func (x *ArticlePut) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[22]
+	mi := &file_engine_msg_art_art_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1858,7 +2035,7 @@ func (x *ArticlePut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticlePut.ProtoReflect.Descriptor instead.
 func (*ArticlePut) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ArticlePut) GetArticle() *Article {
@@ -1878,7 +2055,7 @@ type QuestionReviewed struct {
 
 func (x *QuestionReviewed) Reset() {
 	*x = QuestionReviewed{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[23]
+	mi := &file_engine_msg_art_art_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1890,7 +2067,7 @@ func (x *QuestionReviewed) String() string {
 func (*QuestionReviewed) ProtoMessage() {}
 
 func (x *QuestionReviewed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[23]
+	mi := &file_engine_msg_art_art_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1903,7 +2080,7 @@ func (x *QuestionReviewed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuestionReviewed.ProtoReflect.Descriptor instead.
 func (*QuestionReviewed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *QuestionReviewed) GetKeys() [][]byte {
@@ -1930,7 +2107,7 @@ type ReviewedKey struct {
 
 func (x *ReviewedKey) Reset() {
 	*x = ReviewedKey{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[24]
+	mi := &file_engine_msg_art_art_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1942,7 +2119,7 @@ func (x *ReviewedKey) String() string {
 func (*ReviewedKey) ProtoMessage() {}
 
 func (x *ReviewedKey) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[24]
+	mi := &file_engine_msg_art_art_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1955,7 +2132,7 @@ func (x *ReviewedKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReviewedKey.ProtoReflect.Descriptor instead.
 func (*ReviewedKey) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ReviewedKey) GetSeq() uint64 {
@@ -1974,7 +2151,7 @@ type ArticleRemoved struct {
 
 func (x *ArticleRemoved) Reset() {
 	*x = ArticleRemoved{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[25]
+	mi := &file_engine_msg_art_art_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1986,7 +2163,7 @@ func (x *ArticleRemoved) String() string {
 func (*ArticleRemoved) ProtoMessage() {}
 
 func (x *ArticleRemoved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[25]
+	mi := &file_engine_msg_art_art_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1999,7 +2176,7 @@ func (x *ArticleRemoved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticleRemoved.ProtoReflect.Descriptor instead.
 func (*ArticleRemoved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *ArticleRemoved) GetId() []byte {
@@ -2019,7 +2196,7 @@ type CategoryPut struct {
 
 func (x *CategoryPut) Reset() {
 	*x = CategoryPut{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[26]
+	mi := &file_engine_msg_art_art_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2031,7 +2208,7 @@ func (x *CategoryPut) String() string {
 func (*CategoryPut) ProtoMessage() {}
 
 func (x *CategoryPut) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[26]
+	mi := &file_engine_msg_art_art_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2044,7 +2221,7 @@ func (x *CategoryPut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CategoryPut.ProtoReflect.Descriptor instead.
 func (*CategoryPut) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *CategoryPut) GetCategory() *Category {
@@ -2070,7 +2247,7 @@ type CategoryRemoved struct {
 
 func (x *CategoryRemoved) Reset() {
 	*x = CategoryRemoved{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[27]
+	mi := &file_engine_msg_art_art_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2082,7 +2259,7 @@ func (x *CategoryRemoved) String() string {
 func (*CategoryRemoved) ProtoMessage() {}
 
 func (x *CategoryRemoved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[27]
+	mi := &file_engine_msg_art_art_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2095,12 +2272,109 @@ func (x *CategoryRemoved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CategoryRemoved.ProtoReflect.Descriptor instead.
 func (*CategoryRemoved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *CategoryRemoved) GetId() []byte {
 	if x != nil {
 		return x.Id
+	}
+	return nil
+}
+
+// Picture is a file that articles can show. Each is a row. Since cluster version 6.
+type Picture struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Hash          []byte                 `protobuf:"bytes,1,opt,name=hash,proto3" json:"hash,omitempty"`        // SHA-256
+	Expires       int64                  `protobuf:"varint,2,opt,name=expires,proto3" json:"expires,omitempty"` // unix ms; 0 = never, because a version of an article names it
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Picture) Reset() {
+	*x = Picture{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[30]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Picture) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Picture) ProtoMessage() {}
+
+func (x *Picture) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[30]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Picture.ProtoReflect.Descriptor instead.
+func (*Picture) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{30}
+}
+
+func (x *Picture) GetHash() []byte {
+	if x != nil {
+		return x.Hash
+	}
+	return nil
+}
+
+func (x *Picture) GetExpires() int64 {
+	if x != nil {
+		return x.Expires
+	}
+	return 0
+}
+
+type PicturesExpired struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Hashes        [][]byte               `protobuf:"bytes,1,rep,name=hashes,proto3" json:"hashes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PicturesExpired) Reset() {
+	*x = PicturesExpired{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[31]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PicturesExpired) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PicturesExpired) ProtoMessage() {}
+
+func (x *PicturesExpired) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[31]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PicturesExpired.ProtoReflect.Descriptor instead.
+func (*PicturesExpired) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{31}
+}
+
+func (x *PicturesExpired) GetHashes() [][]byte {
+	if x != nil {
+		return x.Hashes
 	}
 	return nil
 }
@@ -2114,7 +2388,7 @@ type ArticlesCounted struct {
 
 func (x *ArticlesCounted) Reset() {
 	*x = ArticlesCounted{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[28]
+	mi := &file_engine_msg_art_art_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2126,7 +2400,7 @@ func (x *ArticlesCounted) String() string {
 func (*ArticlesCounted) ProtoMessage() {}
 
 func (x *ArticlesCounted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[28]
+	mi := &file_engine_msg_art_art_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2139,7 +2413,7 @@ func (x *ArticlesCounted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticlesCounted.ProtoReflect.Descriptor instead.
 func (*ArticlesCounted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *ArticlesCounted) GetCounts() []*Counts {
@@ -2158,7 +2432,7 @@ type Head struct {
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[29]
+	mi := &file_engine_msg_art_art_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2170,7 +2444,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[29]
+	mi := &file_engine_msg_art_art_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2183,7 +2457,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{33}
 }
 
 var File_engine_msg_art_art_proto protoreflect.FileDescriptor
@@ -2211,10 +2485,14 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"Categories\x124\n" +
 	"\n" +
 	"categories\x18\x01 \x03(\v2\x14.parley.art.CategoryR\n" +
-	"categories\"\xe4\x04\n" +
+	"categories\"\xda\x05\n" +
 	"\aCommand\x12#\n" +
 	"\x03put\x18\x01 \x01(\v2\x0f.parley.art.PutH\x00R\x03put\x12,\n" +
-	"\x06remove\x18\x02 \x01(\v2\x12.parley.art.RemoveH\x00R\x06remove\x12)\n" +
+	"\x06remove\x18\x02 \x01(\v2\x12.parley.art.RemoveH\x00R\x06remove\x129\n" +
+	"\vadd_picture\x18\x14 \x01(\v2\x16.parley.art.AddPictureH\x00R\n" +
+	"addPicture\x129\n" +
+	"\vget_picture\x18\x15 \x01(\v2\x16.parley.art.GetPictureH\x00R\n" +
+	"getPicture\x12)\n" +
 	"\x05count\x18\x03 \x01(\v2\x11.parley.art.CountH\x00R\x05count\x12E\n" +
 	"\x0freview_question\x18( \x01(\v2\x1a.parley.art.ReviewQuestionH\x00R\x0ereviewQuestion\x12H\n" +
 	"\x10filter_questions\x18) \x01(\v2\x1b.parley.art.FilterQuestionsH\x00R\x0ffilterQuestions\x12&\n" +
@@ -2236,7 +2514,15 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\bcategory\x18\x01 \x01(\v2\x14.parley.art.CategoryR\bcategory\x12\x1a\n" +
 	"\bposition\x18\x02 \x01(\rR\bposition\"\x18\n" +
 	"\x06Remove\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\"3\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\" \n" +
+	"\n" +
+	"AddPicture\x12\x12\n" +
+	"\x04hash\x18\x01 \x01(\fR\x04hash\"m\n" +
+	"\n" +
+	"GetPicture\x12\x18\n" +
+	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x18\n" +
+	"\aarticle\x18\x02 \x01(\fR\aarticle\x12+\n" +
+	"\x05up_to\x18\x03 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"3\n" +
 	"\x05Count\x12*\n" +
 	"\x06counts\x18\x01 \x03(\v2\x12.parley.art.CountsR\x06counts\"\x9c\x01\n" +
 	"\x06Counts\x12\x0e\n" +
@@ -2292,8 +2578,9 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x05up_to\x18\x04 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"B\n" +
 	"\x03Get\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12+\n" +
-	"\x05up_to\x18\x02 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"\x96\x02\n" +
-	"\x05Reply\x12\x0e\n" +
+	"\x05up_to\x18\x02 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"\xc5\x02\n" +
+	"\x05Reply\x12-\n" +
+	"\apicture\x18\x14 \x01(\v2\x13.parley.art.PictureR\apicture\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12?\n" +
 	"\x0eopen_questions\x18( \x03(\v2\x18.parley.art.OpenQuestionR\ropenQuestions\x12'\n" +
 	"\x05found\x18\x02 \x03(\v2\x11.parley.art.FoundR\x05found\x12\x12\n" +
@@ -2314,12 +2601,14 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\aversion\x18\x05 \x01(\tB\x04\x80\xb5\x18\x01R\aversion\x12\x18\n" +
 	"\ahelpful\x18\x06 \x01(\x04R\ahelpful\x12\x1c\n" +
 	"\tunhelpful\x18\a \x01(\x04R\tunhelpful\x12\x1a\n" +
-	"\bcategory\x18\b \x01(\fR\bcategory\"\xfd\x03\n" +
+	"\bcategory\x18\b \x01(\fR\bcategory\"\x83\x05\n" +
 	"\x05Event\x129\n" +
 	"\varticle_put\x18\x01 \x01(\v2\x16.parley.art.ArticlePutH\x00R\n" +
 	"articlePut\x12E\n" +
 	"\x0farticle_removed\x18\x02 \x01(\v2\x1a.parley.art.ArticleRemovedH\x00R\x0earticleRemoved\x12K\n" +
-	"\x11question_reviewed\x18( \x01(\v2\x1c.parley.art.QuestionReviewedH\x00R\x10questionReviewed\x12H\n" +
+	"\x11question_reviewed\x18( \x01(\v2\x1c.parley.art.QuestionReviewedH\x00R\x10questionReviewed\x12:\n" +
+	"\rpicture_added\x18\x14 \x01(\v2\x13.parley.art.PictureH\x00R\fpictureAdded\x12H\n" +
+	"\x10pictures_expired\x18\x15 \x01(\v2\x1b.parley.art.PicturesExpiredH\x00R\x0fpicturesExpired\x12H\n" +
 	"\x10articles_counted\x18\x03 \x01(\v2\x1b.parley.art.ArticlesCountedH\x00R\x0farticlesCounted\x12<\n" +
 	"\fcategory_put\x18\x04 \x01(\v2\x17.parley.art.CategoryPutH\x00R\vcategoryPut\x12H\n" +
 	"\x10category_removed\x18\x05 \x01(\v2\x1b.parley.art.CategoryRemovedH\x00R\x0fcategoryRemoved\x12K\n" +
@@ -2339,7 +2628,12 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\bcategory\x18\x01 \x01(\v2\x14.parley.art.CategoryR\bcategory\x12\x1a\n" +
 	"\bposition\x18\x02 \x01(\rR\bposition\"!\n" +
 	"\x0fCategoryRemoved\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\"=\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\"7\n" +
+	"\aPicture\x12\x12\n" +
+	"\x04hash\x18\x01 \x01(\fR\x04hash\x12\x18\n" +
+	"\aexpires\x18\x02 \x01(\x03R\aexpires\")\n" +
+	"\x0fPicturesExpired\x12\x16\n" +
+	"\x06hashes\x18\x01 \x03(\fR\x06hashes\"=\n" +
 	"\x0fArticlesCounted\x12*\n" +
 	"\x06counts\x18\x01 \x03(\v2\x12.parley.art.CountsR\x06counts\"\x06\n" +
 	"\x04Head*4\n" +
@@ -2362,7 +2656,7 @@ func file_engine_msg_art_art_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_art_art_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_engine_msg_art_art_proto_msgTypes = make([]protoimpl.MessageInfo, 30)
+var file_engine_msg_art_art_proto_msgTypes = make([]protoimpl.MessageInfo, 34)
 var file_engine_msg_art_art_proto_goTypes = []any{
 	(Visibility)(0),           // 0: parley.art.Visibility
 	(*Article)(nil),           // 1: parley.art.Article
@@ -2372,73 +2666,83 @@ var file_engine_msg_art_art_proto_goTypes = []any{
 	(*Put)(nil),               // 5: parley.art.Put
 	(*PutCategory)(nil),       // 6: parley.art.PutCategory
 	(*Remove)(nil),            // 7: parley.art.Remove
-	(*Count)(nil),             // 8: parley.art.Count
-	(*Counts)(nil),            // 9: parley.art.Counts
-	(*ReviewQuestion)(nil),    // 10: parley.art.ReviewQuestion
-	(*FilterQuestions)(nil),   // 11: parley.art.FilterQuestions
-	(*CandidateQuestion)(nil), // 12: parley.art.CandidateQuestion
-	(*OpenQuestion)(nil),      // 13: parley.art.OpenQuestion
-	(*Impressions)(nil),       // 14: parley.art.Impressions
-	(*Impression)(nil),        // 15: parley.art.Impression
-	(*Find)(nil),              // 16: parley.art.Find
-	(*Suggest)(nil),           // 17: parley.art.Suggest
-	(*Get)(nil),               // 18: parley.art.Get
-	(*Reply)(nil),             // 19: parley.art.Reply
-	(*CategoryCount)(nil),     // 20: parley.art.CategoryCount
-	(*Found)(nil),             // 21: parley.art.Found
-	(*Event)(nil),             // 22: parley.art.Event
-	(*ArticlePut)(nil),        // 23: parley.art.ArticlePut
-	(*QuestionReviewed)(nil),  // 24: parley.art.QuestionReviewed
-	(*ReviewedKey)(nil),       // 25: parley.art.ReviewedKey
-	(*ArticleRemoved)(nil),    // 26: parley.art.ArticleRemoved
-	(*CategoryPut)(nil),       // 27: parley.art.CategoryPut
-	(*CategoryRemoved)(nil),   // 28: parley.art.CategoryRemoved
-	(*ArticlesCounted)(nil),   // 29: parley.art.ArticlesCounted
-	(*Head)(nil),              // 30: parley.art.Head
+	(*AddPicture)(nil),        // 8: parley.art.AddPicture
+	(*GetPicture)(nil),        // 9: parley.art.GetPicture
+	(*Count)(nil),             // 10: parley.art.Count
+	(*Counts)(nil),            // 11: parley.art.Counts
+	(*ReviewQuestion)(nil),    // 12: parley.art.ReviewQuestion
+	(*FilterQuestions)(nil),   // 13: parley.art.FilterQuestions
+	(*CandidateQuestion)(nil), // 14: parley.art.CandidateQuestion
+	(*OpenQuestion)(nil),      // 15: parley.art.OpenQuestion
+	(*Impressions)(nil),       // 16: parley.art.Impressions
+	(*Impression)(nil),        // 17: parley.art.Impression
+	(*Find)(nil),              // 18: parley.art.Find
+	(*Suggest)(nil),           // 19: parley.art.Suggest
+	(*Get)(nil),               // 20: parley.art.Get
+	(*Reply)(nil),             // 21: parley.art.Reply
+	(*CategoryCount)(nil),     // 22: parley.art.CategoryCount
+	(*Found)(nil),             // 23: parley.art.Found
+	(*Event)(nil),             // 24: parley.art.Event
+	(*ArticlePut)(nil),        // 25: parley.art.ArticlePut
+	(*QuestionReviewed)(nil),  // 26: parley.art.QuestionReviewed
+	(*ReviewedKey)(nil),       // 27: parley.art.ReviewedKey
+	(*ArticleRemoved)(nil),    // 28: parley.art.ArticleRemoved
+	(*CategoryPut)(nil),       // 29: parley.art.CategoryPut
+	(*CategoryRemoved)(nil),   // 30: parley.art.CategoryRemoved
+	(*Picture)(nil),           // 31: parley.art.Picture
+	(*PicturesExpired)(nil),   // 32: parley.art.PicturesExpired
+	(*ArticlesCounted)(nil),   // 33: parley.art.ArticlesCounted
+	(*Head)(nil),              // 34: parley.art.Head
 }
 var file_engine_msg_art_art_proto_depIdxs = []int32{
 	0,  // 0: parley.art.Article.visibility:type_name -> parley.art.Visibility
 	2,  // 1: parley.art.Categories.categories:type_name -> parley.art.Category
 	5,  // 2: parley.art.Command.put:type_name -> parley.art.Put
 	7,  // 3: parley.art.Command.remove:type_name -> parley.art.Remove
-	8,  // 4: parley.art.Command.count:type_name -> parley.art.Count
-	10, // 5: parley.art.Command.review_question:type_name -> parley.art.ReviewQuestion
-	11, // 6: parley.art.Command.filter_questions:type_name -> parley.art.FilterQuestions
-	16, // 7: parley.art.Command.find:type_name -> parley.art.Find
-	17, // 8: parley.art.Command.suggest:type_name -> parley.art.Suggest
-	18, // 9: parley.art.Command.get:type_name -> parley.art.Get
-	6,  // 10: parley.art.Command.put_category:type_name -> parley.art.PutCategory
-	7,  // 11: parley.art.Command.remove_category:type_name -> parley.art.Remove
-	14, // 12: parley.art.Command.count_impressions:type_name -> parley.art.Impressions
-	1,  // 13: parley.art.Put.article:type_name -> parley.art.Article
-	2,  // 14: parley.art.PutCategory.category:type_name -> parley.art.Category
-	9,  // 15: parley.art.Count.counts:type_name -> parley.art.Counts
-	12, // 16: parley.art.FilterQuestions.candidates:type_name -> parley.art.CandidateQuestion
-	15, // 17: parley.art.Impressions.counts:type_name -> parley.art.Impression
-	0,  // 18: parley.art.Find.up_to:type_name -> parley.art.Visibility
-	0,  // 19: parley.art.Find.only:type_name -> parley.art.Visibility
-	0,  // 20: parley.art.Suggest.up_to:type_name -> parley.art.Visibility
-	0,  // 21: parley.art.Get.up_to:type_name -> parley.art.Visibility
-	13, // 22: parley.art.Reply.open_questions:type_name -> parley.art.OpenQuestion
-	21, // 23: parley.art.Reply.found:type_name -> parley.art.Found
-	20, // 24: parley.art.Reply.categories:type_name -> parley.art.CategoryCount
-	2,  // 25: parley.art.CategoryCount.category:type_name -> parley.art.Category
-	1,  // 26: parley.art.Found.article:type_name -> parley.art.Article
-	23, // 27: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
-	26, // 28: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
-	24, // 29: parley.art.Event.question_reviewed:type_name -> parley.art.QuestionReviewed
-	29, // 30: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
-	27, // 31: parley.art.Event.category_put:type_name -> parley.art.CategoryPut
-	28, // 32: parley.art.Event.category_removed:type_name -> parley.art.CategoryRemoved
-	14, // 33: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
-	1,  // 34: parley.art.ArticlePut.article:type_name -> parley.art.Article
-	2,  // 35: parley.art.CategoryPut.category:type_name -> parley.art.Category
-	9,  // 36: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
-	37, // [37:37] is the sub-list for method output_type
-	37, // [37:37] is the sub-list for method input_type
-	37, // [37:37] is the sub-list for extension type_name
-	37, // [37:37] is the sub-list for extension extendee
-	0,  // [0:37] is the sub-list for field type_name
+	8,  // 4: parley.art.Command.add_picture:type_name -> parley.art.AddPicture
+	9,  // 5: parley.art.Command.get_picture:type_name -> parley.art.GetPicture
+	10, // 6: parley.art.Command.count:type_name -> parley.art.Count
+	12, // 7: parley.art.Command.review_question:type_name -> parley.art.ReviewQuestion
+	13, // 8: parley.art.Command.filter_questions:type_name -> parley.art.FilterQuestions
+	18, // 9: parley.art.Command.find:type_name -> parley.art.Find
+	19, // 10: parley.art.Command.suggest:type_name -> parley.art.Suggest
+	20, // 11: parley.art.Command.get:type_name -> parley.art.Get
+	6,  // 12: parley.art.Command.put_category:type_name -> parley.art.PutCategory
+	7,  // 13: parley.art.Command.remove_category:type_name -> parley.art.Remove
+	16, // 14: parley.art.Command.count_impressions:type_name -> parley.art.Impressions
+	1,  // 15: parley.art.Put.article:type_name -> parley.art.Article
+	2,  // 16: parley.art.PutCategory.category:type_name -> parley.art.Category
+	0,  // 17: parley.art.GetPicture.up_to:type_name -> parley.art.Visibility
+	11, // 18: parley.art.Count.counts:type_name -> parley.art.Counts
+	14, // 19: parley.art.FilterQuestions.candidates:type_name -> parley.art.CandidateQuestion
+	17, // 20: parley.art.Impressions.counts:type_name -> parley.art.Impression
+	0,  // 21: parley.art.Find.up_to:type_name -> parley.art.Visibility
+	0,  // 22: parley.art.Find.only:type_name -> parley.art.Visibility
+	0,  // 23: parley.art.Suggest.up_to:type_name -> parley.art.Visibility
+	0,  // 24: parley.art.Get.up_to:type_name -> parley.art.Visibility
+	31, // 25: parley.art.Reply.picture:type_name -> parley.art.Picture
+	15, // 26: parley.art.Reply.open_questions:type_name -> parley.art.OpenQuestion
+	23, // 27: parley.art.Reply.found:type_name -> parley.art.Found
+	22, // 28: parley.art.Reply.categories:type_name -> parley.art.CategoryCount
+	2,  // 29: parley.art.CategoryCount.category:type_name -> parley.art.Category
+	1,  // 30: parley.art.Found.article:type_name -> parley.art.Article
+	25, // 31: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
+	28, // 32: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
+	26, // 33: parley.art.Event.question_reviewed:type_name -> parley.art.QuestionReviewed
+	31, // 34: parley.art.Event.picture_added:type_name -> parley.art.Picture
+	32, // 35: parley.art.Event.pictures_expired:type_name -> parley.art.PicturesExpired
+	33, // 36: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
+	29, // 37: parley.art.Event.category_put:type_name -> parley.art.CategoryPut
+	30, // 38: parley.art.Event.category_removed:type_name -> parley.art.CategoryRemoved
+	16, // 39: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
+	1,  // 40: parley.art.ArticlePut.article:type_name -> parley.art.Article
+	2,  // 41: parley.art.CategoryPut.category:type_name -> parley.art.Category
+	11, // 42: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
+	43, // [43:43] is the sub-list for method output_type
+	43, // [43:43] is the sub-list for method input_type
+	43, // [43:43] is the sub-list for extension type_name
+	43, // [43:43] is the sub-list for extension extendee
+	0,  // [0:43] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_art_art_proto_init() }
@@ -2449,6 +2753,8 @@ func file_engine_msg_art_art_proto_init() {
 	file_engine_msg_art_art_proto_msgTypes[3].OneofWrappers = []any{
 		(*Command_Put)(nil),
 		(*Command_Remove)(nil),
+		(*Command_AddPicture)(nil),
+		(*Command_GetPicture)(nil),
 		(*Command_Count)(nil),
 		(*Command_ReviewQuestion)(nil),
 		(*Command_FilterQuestions)(nil),
@@ -2459,10 +2765,12 @@ func file_engine_msg_art_art_proto_init() {
 		(*Command_RemoveCategory)(nil),
 		(*Command_CountImpressions)(nil),
 	}
-	file_engine_msg_art_art_proto_msgTypes[21].OneofWrappers = []any{
+	file_engine_msg_art_art_proto_msgTypes[23].OneofWrappers = []any{
 		(*Event_ArticlePut)(nil),
 		(*Event_ArticleRemoved)(nil),
 		(*Event_QuestionReviewed)(nil),
+		(*Event_PictureAdded)(nil),
+		(*Event_PicturesExpired)(nil),
 		(*Event_ArticlesCounted)(nil),
 		(*Event_CategoryPut)(nil),
 		(*Event_CategoryRemoved)(nil),
@@ -2474,7 +2782,7 @@ func file_engine_msg_art_art_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_art_art_proto_rawDesc), len(file_engine_msg_art_art_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   30,
+			NumMessages:   34,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -82,7 +82,10 @@ type contents struct {
 	config    protocol.ConfigOK
 	names     map[string]string // of the objects of the configuration, by id
 	responses []CannedResponse
-	articles  []protocol.Article
+
+	categories  []Category
+	articles    []protocol.Article    // with names in place of ids
+	articleRows []protocol.ArticleRow // as the centre returns them
 }
 
 func (c *Centre) contents(ctx context.Context) (*contents, error) {
@@ -109,24 +112,7 @@ func (c *Centre) contents(ctx context.Context) (*contents, error) {
 		}
 		more = ok.More
 	}
-	states := []string{protocol.ArticlePublished, protocol.ArticleInternal, protocol.ArticleDraft}
-	for find, more := (protocol.FindArticles{States: states, Limit: 200}), true; more; {
-		var ok protocol.ArticlesOK
-		err := c.call(ctx, "articles", find, &ok)
-		if refusal, refused := errors.AsType[*client.Error](err); refused && refusal.Code == protocol.UnknownField {
-			find.States = nil // an older release has only published articles
-			err = c.call(ctx, "articles", find, &ok)
-		}
-		if err != nil {
-			return nil, err
-		}
-		for _, a := range ok.Articles {
-			find.After, a.Inbox = a.Cursor, all.names[a.Inbox]
-			all.articles = append(all.articles, a.Article)
-		}
-		more = ok.More
-	}
-	return all, nil
+	return all, c.readArticles(ctx, all)
 }
 
 func (all *contents) indexNames() {

@@ -8,6 +8,8 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+
+	"parley/service/htmlconv"
 )
 
 // chatwoot reads an account through Chatwoot's application API.
@@ -73,7 +75,7 @@ type chatwootPortal struct {
 type chatwootArticle struct {
 	ID                             int64
 	Title, Content, Status, Locale string
-	Category                       struct{ Locale string }
+	Category                       struct{ Name, Locale string }
 }
 
 // chatwootStorage is the beginning of the paths of the files that Chatwoot has stored.
@@ -201,8 +203,8 @@ func (s *chatwoot) articles(ctx context.Context) (all []Record, _ error) {
 					s.problem("articles: %q is left out, because it is archived", a.Title)
 				default:
 					all = append(all, s.article(sourceArticle{
-						title: a.Title, text: markdownPicture.ReplaceAllStringFunc(a.Content, pictureLink), locale: cmp.Or(a.Locale, a.Category.Locale),
-						draft: a.Status != "published", pictures: markdownPicture.MatchString(a.Content),
+						title: a.Title, text: a.Content, locale: cmp.Or(a.Locale, a.Category.Locale),
+						draft: a.Status != "published", category: a.Category.Name, convert: htmlconv.ConvertMarkdown,
 					})...)
 				}
 				seen[a.ID] = true

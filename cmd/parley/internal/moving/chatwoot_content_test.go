@@ -242,7 +242,7 @@ func TestChatwootArticles(t *testing.T) {
 			"/portals":              `{"payload":[{"slug":"old","archived":true},{"slug":"new"}]}`,
 			"/portals/old/articles": `{"payload":[{"id":1,"title":"Old prices","content":"Cheap","status":"published"}]}`,
 			"/portals/new/articles": `{"payload":[{"id":2,"title":"Map","content":"![](https://chatwoot.test/map.png)","status":"published"}]}`,
-		}.chatwoot(), `"Old prices" is left out`, `"Map" has links in place of its pictures`, "articles: 1 created")
+		}.chatwoot(), `"Old prices" is left out`, `"Map" has a link in place of a picture`, "articles: 1 created")
 	})
 }
 

@@ -50,7 +50,7 @@ func Export(ctx context.Context, c *Centre, to Folder, s *Summary) error {
 	buffer := bufio.NewWriter(file)
 	x := &exporter{centre: c, files: newRemote(c.HTTP, c.URL, "Authorization", "Bearer "+c.Token), folder: to, summary: s, out: json.NewEncoder(buffer)}
 	x.out.SetEscapeHTML(false)
-	if err = x.write(head...); err == nil {
+	if err = x.head(ctx, head); err == nil {
 		err = x.conversations(ctx)
 	}
 	if err == nil {
@@ -85,6 +85,10 @@ func readHead(ctx context.Context, c *Centre, s *Summary) ([]Record, error) {
 		r.Text = centrefile.MentionsByName(r.Text, all.names)
 		head = append(head, Record{CannedResponse: &r})
 	}
+	for _, c := range all.categories {
+		head = append(head, Record{Category: &c})
+	}
+	s.count("categories", "exported", len(all.categories))
 	for _, a := range all.articles {
 		head = append(head, articleRecord(a))
 	}
@@ -191,7 +195,16 @@ func (x *exporter) file(ctx context.Context, conversation, hash string) error {
 	if err != nil {
 		return err
 	}
-	x.written.Files++
 	x.summary.count("files", "exported", 1)
+	return x.writeFile(hash, content)
+}
+
+// writeFile adds a file that the folder does not have yet.
+func (x *exporter) writeFile(hash string, content []byte) error {
+	path, err := x.folder.file(hash)
+	if err != nil {
+		return err
+	}
+	x.written.Files++
 	return cmp.Or(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, content, 0o600))
 }

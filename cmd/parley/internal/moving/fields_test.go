@@ -78,6 +78,7 @@ var products = []struct {
 		"/groups.groups": "group", "/group_memberships.group_memberships": "group membership", "/ticket_fields.ticket_fields": "ticket field",
 		"/macros.macros": "macro", "/help_center/articles.articles": "article", "/incremental/tickets/cursor.tickets": "ticket",
 		"/tickets/N/comments.comments": "comment", "/tickets/N/comments.comments.attachments": "attachment",
+		"/help_center/sections.sections":     "section",
 		"/tickets/N/conversation_log.events": "event of the conversation log",
 	}},
 }

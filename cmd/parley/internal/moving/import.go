@@ -46,6 +46,10 @@ type writer struct {
 
 	choices map[string][]string // of the centre's choice attributes, by key
 
+	categories     map[string]string // ids by folded key; "" for one that the centre has refused
+	pictures       map[string]string // the source's, by name: what Source.File takes
+	storedPictures map[string]bool   // the centre's, by name
+
 	largeUpload chan struct{} // large files take turns, because on a slow connection they would all miss their deadlines
 
 	pending          []*Conversation
@@ -58,7 +62,7 @@ type writer struct {
 // Import writes the records of a source to a centre. After an error it can be run again, and then writes the rest.
 func Import(ctx context.Context, from Source, to *Centre, o Options, s *Summary) error {
 	w := &writer{Options: o, centre: to, source: from, summary: s, seed: maphash.MakeSeed(), withConversation: map[uint64]struct{}{},
-		largeUpload: make(chan struct{}, 1)}
+		pictures: map[string]string{}, largeUpload: make(chan struct{}, 1)}
 	if o.DryRun {
 		return w.run(ctx)
 	}
@@ -105,7 +109,7 @@ func (w *writer) readCentre(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	w.version, w.ids, w.responses, w.articles = all.config.Version, map[string]string{}, map[string]bool{}, map[string]int{}
+	w.version, w.ids, w.responses = all.config.Version, map[string]string{}, map[string]bool{}
 	if len(all.config.Pools) > 0 {
 		w.pool = all.config.Pools[0].ID
 	}
@@ -121,9 +125,7 @@ func (w *writer) readCentre(ctx context.Context) error {
 	for _, r := range all.responses {
 		w.responses[responseKey(&r)] = true
 	}
-	for _, a := range all.articles {
-		w.articles[articleKey(&a)]++
-	}
+	w.rememberArticles(all)
 	return nil
 }
 
@@ -172,6 +174,10 @@ func (w *writer) write(ctx context.Context, r Record) error {
 		o.response(&response)
 	case r.View != nil:
 		return w.view(ctx, *r.View)
+	case r.Category != nil:
+		o.category(*r.Category)
+	case r.Picture != nil:
+		w.pictures[r.Picture.Name] = r.Picture.Hash
 	case r.Article != nil:
 		o.article(*r.Article)
 	case r.UnpublishedArticle != nil:

@@ -176,22 +176,6 @@ func (o *objects) setsRemovedChoice(a protocol.Action) bool {
 	return isChoice && value != "" && !slices.Contains(choices, value)
 }
 
-func (o *objects) article(a protocol.Article) {
-	if key := articleKey(&a); o.articles[key] > 0 {
-		o.articles[key]--
-		o.summary.count("articles", protocol.ImportUnchanged, 1)
-		return
-	}
-	a.Inbox = cmp.Or(o.inbox(a.Inbox, a.Inbox), a.Inbox) // without an inbox it would be shown in all
-	o.put("articles", a.Title, "put_article", protocol.PutArticle{Article: a})
-	// A centre that cannot keep an article unpublished yet takes the rest of the import.
-	if e, refused := errors.AsType[*client.Error](o.err); refused && a.State != "" && (e.Code == "cluster_version" || e.Code == protocol.UnknownField) {
-		o.err = nil
-		o.summary.count("articles", protocol.ImportRefused, 1)
-		o.summary.problem("articles: %.60q: %s", a.Title, e.Message)
-	}
-}
-
 // namedBy creates what a conversation names.
 func (o *objects) namedBy(c *Conversation, authors []Agent) {
 	for _, a := range authors {

@@ -1,8 +1,9 @@
 // Package moving exports a centre, and imports an export or the history of another product, through the public API. Sources produce
-// records, and Import is the only writer. docs/reference/export-format.md describes the format.
+// records, and Import writes them. docs/reference/export-format.md describes the format.
 package moving
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -24,7 +25,9 @@ type Record struct {
 	Label          string                     `json:"label,omitempty"`
 	Attribute      *protocol.Attribute        `json:"attribute,omitempty"`
 	CannedResponse *CannedResponse            `json:"canned_response,omitempty"`
-	Article        *protocol.Article          `json:"article,omitempty"` // with the name of its inbox
+	Article        *protocol.Article          `json:"article,omitempty"` // with the names of its inbox and category
+	Category       *Category                  `json:"article_category,omitempty"`
+	Picture        *Picture                   `json:"article_picture,omitempty"`
 	View           *protocol.ArchivedView     `json:"view,omitempty"`
 	Conversation   *Conversation              `json:"conversation,omitempty"`
 	Customer       *protocol.ArchivedCustomer `json:"customer,omitempty"`
@@ -46,6 +49,9 @@ func articleRecord(a protocol.Article) Record {
 	a.State = ""
 	return Record{Article: &a}
 }
+
+// anyArticle returns the article of a record in any state, or nil.
+func (r Record) anyArticle() *protocol.Article { return cmp.Or(r.Article, r.UnpublishedArticle) }
 
 // Header is the first record.
 type Header struct {

@@ -2,6 +2,7 @@ package moving
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"net/url"
@@ -10,9 +11,11 @@ import (
 	"slices"
 	"strings"
 
+	"parley/engine/articles"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
 	"parley/integration/mail/receive"
+	"parley/service/htmlconv"
 )
 
 // Limits of the centre, in characters.
@@ -91,11 +94,36 @@ func (a *account) cannedResponses(title, text string, queues ...string) (all []R
 // sourceArticle is an article of another product.
 type sourceArticle struct {
 	title, text, locale string
-	draft, pictures     bool
+	category            string
+	convert             func(string, htmlconv.Options) (htmlconv.Result, error) // for the format of text
+	draft               bool
 	restricted          bool // only some readers have access
 }
 
-// article returns the parts of an article.
+// articleText converts the text of an article, and returns the records of its pictures. These are
+// named by their addresses, so that only those of new articles are downloaded.
+func (a *account) articleText(from sourceArticle) (text string, pictures []Record, _ error) {
+	base, err := url.Parse(a.api.base)
+	if err != nil {
+		return "", nil, err
+	}
+	link := func(href string) string {
+		u, err := base.Parse(href)
+		if err != nil || strings.HasPrefix(href, "#") || !htmlconv.IsExternal(u.String()) {
+			return ""
+		}
+		return u.String()
+	}
+	picture := func(src string) string {
+		p := &Picture{Name: articles.PictureName(sha256.Sum256([]byte(src))), Hash: link(src)}
+		pictures = append(pictures, Record{Picture: p})
+		return articles.PictureScheme + p.Name
+	}
+	converted, err := from.convert(from.text, htmlconv.Options{Picture: picture, Link: link})
+	return converted.Text, pictures, err
+}
+
+// article returns the pictures and the parts of an article.
 func (a *account) article(from sourceArticle) (parts []Record) {
 	state := protocol.ArticlePublished
 	switch {
@@ -105,26 +133,29 @@ func (a *account) article(from sourceArticle) (parts []Record) {
 		state = protocol.ArticleInternal
 		a.problem("articles: %q is for all agents and no customers, because only some readers had access to it", from.title)
 	}
-	if from.pictures {
-		a.problem("articles: %q has links in place of its pictures, which stay at their present addresses", from.title)
+	text, pictures, err := a.articleText(from)
+	if err != nil {
+		a.problem("articles: %q is left out: %v", from.title, err)
+		return nil
 	}
 	language, region, found := strings.Cut(strings.ReplaceAll(from.locale, "_", "-"), "-")
 	if found {
 		language += "-" + strings.ToUpper(region)
 	}
-	for titles, rest := (distinctNames{}), from.text; len(parts) == 0 || !spelling.Blank(rest); {
+	for titles, rest := (distinctNames{}), text; len(parts) == 0 || !spelling.Blank(rest); {
 		part := protocol.Article{Title: titles.name(from.title, maxName), Language: language, State: state}
+		part.Category = new(receive.Limit(from.category, maxCategoryName))
 		part.Text, rest = cut(rest, maxArticle)
 		parts = append(parts, articleRecord(part))
 	}
-	return parts
+	return append(pictures, parts...)
 }
 
 // publishedFirst orders the records of articles so that drafts do not take the room of published ones in a full knowledge base.
 func publishedFirst(all []Record) []Record {
 	var published, others []Record
 	for _, r := range all {
-		if r.Article != nil {
+		if r.UnpublishedArticle == nil {
 			published = append(published, r)
 		} else {
 			others = append(others, r)

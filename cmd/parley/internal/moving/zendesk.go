@@ -10,12 +10,14 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
 	"parley/gateway/protocol"
 	"parley/integration/mail/receive"
+	"parley/service/htmlconv"
 )
 
 // ZendeskAccess is a confidential OAuth client, or else an access token, which cannot be renewed.
@@ -102,8 +104,14 @@ type zendeskField struct {
 type zendeskArticle struct {
 	Title, Body, Locale string
 	Draft               bool
+	Section             int64   `json:"section_id"`
 	Segment             int64   `json:"user_segment_id"`
 	Segments            []int64 `json:"user_segment_ids"`
+}
+
+type zendeskSection struct {
+	ID   int64
+	Name string
 }
 
 // zendeskPage has the fields of all lists.
@@ -118,6 +126,7 @@ type zendeskPage struct {
 	Fields      []zendeskField      `json:"ticket_fields"`
 	Macros      []zendeskMacro
 	Articles    []zendeskArticle
+	Sections    []zendeskSection
 	Meta        struct {
 		More  bool   `json:"has_more"`
 		After string `json:"after_cursor"`
@@ -185,9 +194,12 @@ func (s *zendesk) eachExported(ctx context.Context, list, options string, visit 
 	}
 }
 
+// zendeskFilePath matches the paths of the files of comments and articles.
+var zendeskFilePath = regexp.MustCompile(`^/(attachments/token|hc/([\w-]+/)?article_attachments|guide-media)/`)
+
 // File implements Source. With host mapping an address has the company's domain, but the account's own one serves the file too.
 func (s *zendesk) File(ctx context.Context, address string) ([]byte, error) {
-	if u, err := url.Parse(address); err == nil && strings.HasPrefix(u.Path, "/attachments/token/") {
+	if u, err := url.Parse(address); err == nil && zendeskFilePath.MatchString(u.Path) {
 		address = s.api.base + u.RequestURI()
 	}
 	return s.api.file(ctx, address, "/api/v2/groups?page%5Bsize%5D=1")
@@ -355,11 +367,20 @@ func (s *zendesk) macro(m *zendeskMacro) []Record {
 }
 
 func (s *zendesk) articles(ctx context.Context) (all []Record, _ error) {
-	err := s.eachPage(ctx, "help_center/articles", "", func(p *zendeskPage) {
+	sections := map[int64]string{}
+	err := s.eachPage(ctx, "help_center/sections", "", func(p *zendeskPage) {
+		for _, section := range p.Sections {
+			sections[section.ID] = section.Name
+		}
+	})
+	if err != nil && !unavailable(err) {
+		return nil, err
+	}
+	err = s.eachPage(ctx, "help_center/articles", "", func(p *zendeskPage) {
 		for _, a := range p.Articles {
 			all = append(all, s.article(sourceArticle{
-				title: a.Title, text: receive.TextOfHTML(a.Body), locale: a.Locale,
-				draft: a.Draft, restricted: a.Segment != 0 || len(a.Segments) > 0, pictures: strings.Contains(a.Body, "<img"),
+				title: a.Title, text: a.Body, convert: htmlconv.Convert, locale: a.Locale,
+				draft: a.Draft, restricted: a.Segment != 0 || len(a.Segments) > 0, category: sections[a.Section],
 			})...)
 		}
 	})

@@ -13,7 +13,9 @@ var zendeskLeftOut = []*leftOut{
 		raw_* regexp_for_validation relationship_* required* sub_type_id system_field_options tag title_in_portal type updated_at url visible_in_portal`),
 	leftOutOf[zendeskMacro]("macro", "created_at default description id position raw_title updated_at url"),
 	leftOutOf[zendeskArticle]("article", `author_id comments_disabled content_tag_ids created_at edited_at html_url id label_names name outdated*
-		permission_group_id position promoted section_id source_locale updated_at url vote_*`),
+		permission_group_id position promoted source_locale updated_at url vote_*`),
+	leftOutOf[zendeskSection]("section", `category_id created_at description html_url locale outdated
+		parent_section_id position sorting source_locale theme_template updated_at url`),
 	leftOutOf[zendeskTicket]("ticket", `allow_* brand_id collaborator_ids custom_status_id description due_at email_cc_ids encoded_id external_id fields
 		follower_ids followup_ids forum_topic_id generated_timestamp has_incidents is_public organization_id problem_id raw_subject recipient
 		satisfaction_rating.id satisfaction_rating.reason* sharing_agreement_ids submitter_id ticket_form_id type updated_at url via.source`),

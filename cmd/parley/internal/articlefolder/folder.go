@@ -1,0 +1,140 @@
+// Package articlefolder reads a folder of Markdown and HTML files as articles. It reads nothing
+// outside the folder, whatever the files and symbolic links in it name.
+package articlefolder
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/text/collate"
+	"golang.org/x/text/language"
+	"golang.org/x/text/unicode/norm"
+)
+
+var (
+	markdownTypes = []string{".md", ".markdown"}
+	htmlTypes     = []string{".html", ".htm"}
+	otherTexts    = []string{".doc", ".docx", ".odt", ".rtf", ".pdf", ".txt", ".rst", ".mdx"}
+)
+
+// Folder is an open folder. Paths are relative to it, and have forward slashes.
+type Folder struct {
+	Articles []string // paths, in the order of a file manager
+	Problems []string // what is left out, each beginning with its path
+
+	root   *os.Root
+	files  map[string]bool
+	folded map[string]string // paths by fold
+}
+
+// Open lists a folder. It returns an error if there are no articles in it.
+func Open(dir string) (*Folder, error) {
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return nil, err
+	}
+	f := &Folder{root: root, files: map[string]bool{}, folded: map[string]string{}}
+	err = fs.WalkDir(root.FS(), ".", f.visit)
+	if err == nil && len(f.Articles) == 0 {
+		err = fmt.Errorf("%s has no files that end in .md, .markdown, .html or .htm", dir)
+	}
+	if err != nil {
+		return nil, errors.Join(err, root.Close())
+	}
+	collate.New(language.Und, collate.Numeric).SortStrings(f.Articles)
+	return f, nil
+}
+
+// Close releases the folder.
+func (f *Folder) Close() error { return f.root.Close() }
+
+// notArticles matches hidden files, lock files of Word, and the parts that browsers and Word save
+// beside a page. Pictures may be among them.
+var notArticles = regexp.MustCompile(`(^|/)(\.|~\$)|(_files|\.fld)/`)
+
+func (f *Folder) visit(file string, entry fs.DirEntry, err error) error {
+	switch {
+	case err != nil:
+		f.Problems = append(f.Problems, fmt.Sprintf("%s: %v", file, err))
+		return nil
+	case entry.IsDir() && slices.Contains([]string{".git", "node_modules"}, entry.Name()):
+		return fs.SkipDir
+	case entry.IsDir():
+		return nil
+	}
+	f.files[file] = true
+	f.folded[fold(file)] = file
+	switch {
+	case notArticles.MatchString(file):
+	case isArticle(file):
+		f.Articles = append(f.Articles, file)
+	case hasType(file, otherTexts):
+		f.Problems = append(f.Problems, file+": it is left out; save it as Markdown or HTML")
+	}
+	return nil
+}
+
+func hasType(file string, types []string) bool {
+	return slices.Contains(types, strings.ToLower(path.Ext(file)))
+}
+
+func isArticle(file string) bool { return hasType(file, markdownTypes) || hasType(file, htmlTypes) }
+
+// fold makes paths equal that name the same file on Windows or macOS.
+func fold(file string) string { return strings.ToLower(norm.NFC.String(file)) }
+
+// find returns the path of a file as the folder spells it, or "".
+func (f *Folder) find(file string) string {
+	if f.files[file] {
+		return file
+	}
+	return f.folded[fold(file)]
+}
+
+// read returns a regular file of at most limit bytes.
+func (f *Folder) read(file string, limit int64) ([]byte, error) {
+	info, err := f.root.Stat(file)
+	switch {
+	case err != nil, !info.Mode().IsRegular():
+		return nil, errors.New("it is not a file in the folder")
+	case info.Size() > limit:
+		return nil, fmt.Errorf("it has more than %d MB", limit>>20)
+	}
+	return f.root.ReadFile(file)
+}
+
+// orderPrefix matches "01-" and "2. ", but not the number of "30-day-returns".
+var orderPrefix = regexp.MustCompile(`^(0\d+[-_. ]+|\d+(_|\. | - ))`)
+
+// readable turns the name of a file or folder into a title.
+func readable(name string) string {
+	name = norm.NFC.String(cmp.Or(orderPrefix.ReplaceAllString(name, ""), name))
+	if !strings.Contains(name, " ") {
+		name = strings.NewReplacer("-", " ", "_", " ").Replace(name)
+	}
+	name = strings.TrimSpace(name)
+	if name == "" || name != strings.ToLower(name) {
+		return name
+	}
+	first, size := utf8.DecodeRuneInString(name)
+	return string(unicode.ToTitle(first)) + name[size:]
+}
+
+// categoryOf names the subfolders of a file. Categories are flat, so their names are joined.
+func categoryOf(file string) string {
+	names := strings.Split(file, "/")
+	names = names[:len(names)-1]
+	for i := range names {
+		names[i] = readable(names[i])
+	}
+	return strings.Join(names, " / ")
+}

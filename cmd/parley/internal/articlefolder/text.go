@@ -1,0 +1,70 @@
+package articlefolder
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/goccy/go-yaml"
+	"golang.org/x/net/html/charset"
+)
+
+var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+
+// decode returns a file as UTF-8 with line feeds. guessed is set if Windows-1252 was assumed.
+func decode(data []byte) (text string, guessed bool, err error) {
+	if !utf8.Valid(data) {
+		encoding, name, marked := charset.DetermineEncoding(data, "")
+		if name == "utf-8" {
+			return "", false, errors.New("it mixes UTF-8 with another encoding; save it as UTF-8")
+		}
+		guessed = !marked && !strings.Contains(string(data), "charset=")
+		data, err = encoding.NewDecoder().Bytes(data)
+	}
+	text = lineEnds.Replace(strings.TrimLeft(string(data), "\ufeff"))
+	if err != nil || strings.Contains(text, "\x00") {
+		return "", false, errors.New("it is not text in a known encoding; save it as UTF-8")
+	}
+	return text, guessed, nil
+}
+
+// frontMatter has the fields that are used, also by their names in Hugo and Jekyll.
+type frontMatter struct {
+	Title, Category, State string
+	Language, Lang         string
+	Draft                  bool
+	Published              any // false, true or a date
+	Questions              []string
+}
+
+var (
+	yamlMatter = regexp.MustCompile(`(?s)^\s*---[ \t]*\n(.*?\n)??(?:---|\.\.\.)[ \t]*(?:\n|$)`)
+	yamlField  = regexp.MustCompile(`(?m)^\s*[\w-]+\s*:`)
+	tomlMatter = regexp.MustCompile(`(?s)^\s*\+\+\+[ \t]*\n(.*?)\n\+\+\+[ \t]*(?:\n|$)`)
+	tomlField  = regexp.MustCompile(`(?m)^(title|category|state|language|lang|draft)\s*=\s*(.+)$`)
+)
+
+// cutFrontMatter returns the front matter of a file and the rest.
+func cutFrontMatter(text string) (m frontMatter, rest string, _ error) {
+	var fields string
+	asYAML, asTOML := yamlMatter.FindStringSubmatch(text), tomlMatter.FindStringSubmatch(text)
+	switch {
+	case asYAML != nil && (asYAML[1] == "" || yamlField.MatchString(asYAML[1])):
+		fields, rest = asYAML[1], text[len(asYAML[0]):]
+	case asTOML != nil: // its strings and Booleans are written as in YAML
+		top, _, _ := strings.Cut(asTOML[1], "\n[")
+		for _, field := range tomlField.FindAllStringSubmatch(top, -1) {
+			fields += field[1] + ": " + field[2] + "\n"
+		}
+		rest = text[len(asTOML[0]):]
+	default:
+		return m, text, nil
+	}
+	// The line feed stands for the opening mark, so that an error has the line of the file.
+	if err := yaml.Unmarshal([]byte("\n"+fields), &m); err != nil {
+		return m, "", fmt.Errorf("its front matter is not valid: %s", yaml.FormatError(err, false, false))
+	}
+	return m, rest, nil
+}

@@ -1,0 +1,81 @@
+// Package htmlconv converts the HTML of web pages and word processors to the Markdown of articles.
+//
+// A library writes the Markdown. It needs semantic HTML, so this package first rewrites what word
+// processors express by styles, and what Markdown cannot express. It fetches nothing.
+package htmlconv
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/JohannesKaufmann/dom"
+	"golang.org/x/net/html"
+)
+
+// MaxBytes is the size of the largest HTML, with the pictures that it contains.
+const MaxBytes = 20 << 20
+
+// maxTags bounds the time of a conversion. It allows two for each character of an article.
+const maxTags = 40_000
+
+// ErrTooLarge is returned for HTML with too many bytes, elements or levels.
+var ErrTooLarge = errors.New("the HTML is too large or too deeply nested")
+
+// Options are those of a conversion.
+type Options struct {
+	// Page says that the HTML is a whole web page, of which only the main content is wanted.
+	Page bool
+	// Picture returns the address to write for a picture, or "" to keep only its description.
+	// nil: those on the web are kept.
+	Picture func(src string) string
+	// Link returns the address to write for a link, or "" to keep only its text.
+	// nil: those for which IsExternal holds are kept.
+	Link func(href string) string
+	// Title gets the heading that names the whole text, and reports whether to leave it out.
+	// It may be nil.
+	Title func(heading string) bool
+}
+
+// Result is converted HTML.
+type Result struct {
+	Text     string
+	Title    string // of the title element
+	Language string // of the html element
+}
+
+// Convert returns the Markdown for HTML in UTF-8. Errors: ErrTooLarge.
+func Convert(source string, o Options) (Result, error) {
+	if len(source) > MaxBytes || strings.Count(source, "<") > maxTags {
+		return Result{}, ErrTooLarge
+	}
+	root, err := html.Parse(strings.NewReader(source))
+	if err != nil {
+		return Result{}, fmt.Errorf("%w: %w", ErrTooLarge, err)
+	}
+	result := Result{Language: attribute(elements(root, "html")[0], "lang")}
+	for _, title := range elements(root, "title") {
+		if title.Namespace == "" && result.Title == "" {
+			result.Title = plainText(title)
+		}
+	}
+	applyClasses(root)
+	if o.Page {
+		root = mainContent(root)
+	}
+	removeHidden(root)
+	rebuildLists(root)
+	rewriteBlocks(root)
+	if heading := titleHeading(root); heading != nil && o.Title != nil && o.Title(plainText(heading)) {
+		for _, picture := range elements(heading, "img") {
+			dom.RemoveNode(picture)
+			heading.Parent.InsertBefore(picture, heading)
+		}
+		dom.RemoveNode(heading)
+	}
+	rewriteAddresses(root, o)
+	simplifyTables(root)
+	rebuildEmphasis(root)
+	result.Text, err = markdown(root)
+	return result, err
+}

@@ -1,0 +1,65 @@
+package htmlconv_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"parley/service/htmlconv"
+)
+
+func wordItem(level, marker, text string) string {
+	return "<p class=MsoListParagraph style='text-indent:-18pt;\nmso-list:l0 level" + level + " lfo1'>" +
+		"<![if !supportLists]><span style='mso-list:Ignore'>" + marker +
+		"<span>&nbsp;&nbsp; </span></span><![endif]>" + text + "<o:p></o:p></p>\n"
+}
+
+func TestConvert(t *testing.T) {
+	for _, c := range []struct{ name, html, want string }{
+		{"lines", "<h2><b>Costs</b><a href=#costs>¶</a></h2><p>one\ntwo<br>three", "## Costs\n\none two\nthree"},
+		{"signs", "Menu &gt; Q&amp;A: &lt;b&gt; &amp;lt; 5&nbsp;m<sup>2</sup>", "Menu > Q&A: <b> &lt; 5\u00a0m²"},
+		{"hidden", "<script>a</script><p style='display: none'>b</p><a href='javascript:f()'>c</a>", "c"},
+		{"code", "<pre><code>a &lt; b\n  *c*</code></pre>", "```\na < b\n  *c*\n```"},
+		{"emphasis", "<b>注意：</b>返品 un<i>real</i> <i>so </i>far", "**注意**：返品 unreal *so* far"},
+		{"video", "<iframe src=//video.example/1 title=Tour></iframe>", "[Tour](https://video.example/1)"},
+		{"Word", wordItem("1", "1.", "Pack") + wordItem("2", "o", "Box") + wordItem("1", "2.", "Send") +
+			"<p><o:p>&nbsp;</o:p></p><p>Then</p>" + wordItem("1", "3.", "Wait"),
+			"1. Pack\n   - Box\n2. Send\n\nThen\n\n3. Wait"},
+		{"Word for the web", "<div class=ListContainerWrapper><ul><li data-aria-level=1><p>a</ul></div>" +
+			"<div class=ListContainerWrapper><ul><li data-aria-level=2><p>b</ul></div>", "- a\n  - b"},
+		{"Google Docs", "<b style='font-weight:normal'><ul><li><p><span style='font-weight:700'>a</span>" +
+			"<span style='font-weight:700'>b</span></p></li><ul><li><p>c</p></li></ul></ul></b>", "- **ab**\n  - c"},
+		{"a file of Google Docs", "<style>.c1{color:red;font-style:italic}</style><span class=c1>a</span>", "*a*"},
+		{"blocks in cells", "<table><tr><td colspan=2><h3>a</h3><tr><td><p>b|</p><p>c<td><ul><li><code>d|e</code>",
+			"| a |  |\n|---|---|\n| b\\| c | • `d\\|e` |"},
+		{"layout", "<table><tr><td><h2>a</h2><p>b", "## a\n\nb"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			got, err := htmlconv.Convert(c.html, htmlconv.Options{})
+			if err != nil || got.Text != c.want {
+				t.Errorf("got %q, %v\nwant %q", got.Text, err, c.want)
+			}
+		})
+	}
+}
+
+func TestConvertMarkdown(t *testing.T) {
+	got, err := htmlconv.ConvertMarkdown("Steps\n---\n\n1. Type\n<order number>  \n&copy;\n1. __See__ [it][1]\n\n"+
+		"Größe\n€ 5\n\n返品\n方法\n\n[1]: https://shop.example\n", htmlconv.Options{})
+	want := "## Steps\n\n1. Type <order number>\n   ©\n2. **See** [it](https://shop.example)\n\nGröße € 5\n\n返品方法"
+	if err != nil || got.Text != want {
+		t.Errorf("got %q, %v\nwant %q", got.Text, err, want)
+	}
+}
+
+func TestSizeIsBounded(t *testing.T) {
+	for _, html := range []string{strings.Repeat("<div>", 5000), strings.Repeat("<p>a", 50_000)} {
+		if _, err := htmlconv.Convert(html, htmlconv.Options{}); !errors.Is(err, htmlconv.ErrTooLarge) {
+			t.Errorf("%.10s: %v", html, err)
+		}
+	}
+	spans := "<table>" + strings.Repeat("<tr><td colspan=99999 rowspan=99999>a", 500)
+	if got, err := htmlconv.Convert(spans, htmlconv.Options{}); err != nil || len(got.Text) > len(spans) {
+		t.Errorf("%d bytes, %v", len(got.Text), err)
+	}
+}

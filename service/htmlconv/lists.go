@@ -1,0 +1,138 @@
+package htmlconv
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+
+	"github.com/JohannesKaufmann/dom"
+	"golang.org/x/net/html"
+)
+
+var (
+	wordLevel = regexp.MustCompile(`^l\d+\s+level([1-9])`)
+	// numbering matches "1", "2.3.", "a)" and "(iv)", but not the letter "o" that is a bullet.
+	numbering = regexp.MustCompile(`(\d+)\W*$|\pL[.)]$`)
+	docsLevel = regexp.MustCompile(`\blst-kix_\w+-(\d)\b`)
+)
+
+// flatItem is an item of a list whose nesting is only in attributes.
+type flatItem struct {
+	node  *html.Node
+	level int    // from 1
+	list  string // ul or ol
+	start string // the number of the item; "" if it is unknown
+}
+
+// openList is a list that the next item may continue.
+type openList struct {
+	node  *html.Node
+	level int
+}
+
+// rebuildLists nests the lists that word processors write as a sequence of blocks.
+func rebuildLists(root *html.Node) {
+	for _, n := range elements(root, "div") {
+		if dom.HasClass(n, "ListContainerWrapper") { // Word for the web has one for each item
+			dom.UnwrapNode(n)
+		}
+	}
+	var open []openList
+	for _, n := range elements(root, "p", "ul", "ol") {
+		items := flatItems(n)
+		if len(items) == 0 {
+			continue
+		}
+		if len(open) > 0 && previousContent(n) != open[0].node {
+			open = nil
+		}
+		place := newText("")
+		dom.ReplaceNode(n, place)
+		for _, item := range items {
+			open = appendItem(open, item, place)
+		}
+		dom.RemoveNode(place)
+	}
+}
+
+// appendItem adds an item to the open lists, or to a new one before place.
+func appendItem(open []openList, item flatItem, place *html.Node) []openList {
+	for len(open) > 0 {
+		last := open[len(open)-1]
+		if last.level < item.level || last.level == item.level && is(last.node, item.list) {
+			break
+		}
+		open = open[:len(open)-1]
+	}
+	if len(open) == 0 || open[len(open)-1].level < item.level {
+		list := newElement(item.list)
+		setAttribute(list, "start", item.start)
+		if len(open) == 0 {
+			place.Parent.InsertBefore(list, place)
+		} else {
+			open[len(open)-1].node.LastChild.AppendChild(list)
+		}
+		open = append(open, openList{list, item.level})
+	}
+	rename(item.node, "li")
+	move(item.node, open[len(open)-1].node)
+	return open
+}
+
+// previousContent returns the previous sibling that is no comment and no white space, or nil.
+func previousContent(n *html.Node) *html.Node {
+	for n = n.PrevSibling; n != nil; n = n.PrevSibling {
+		if n.Type == html.ElementNode || n.Type == html.TextNode && strings.TrimSpace(n.Data) != "" {
+			break
+		}
+	}
+	return n
+}
+
+// flatItems returns the items that a block stands for, or nil for an ordinary block.
+func flatItems(n *html.Node) []flatItem {
+	if is(n, "p") {
+		return wordItem(n)
+	}
+	var items []flatItem
+	for _, child := range dom.AllChildElements(n) {
+		level, _ := strconv.Atoi(attribute(child, "data-aria-level"))
+		if match := docsLevel.FindStringSubmatch(attribute(n, "class")); match != nil {
+			level = int(match[1][0]-'0') + 1
+		}
+		if level < 1 || !is(child, "li") {
+			return nil
+		}
+		items = append(items, flatItem{child, level, n.Data, attribute(n, "start")})
+	}
+	return items
+}
+
+// wordItem returns a paragraph of Word as an item if it is one, and removes its marker.
+func wordItem(p *html.Node) []flatItem {
+	level := wordLevel.FindStringSubmatch(style(p, "mso-list"))
+	if level == nil || is(p.Parent, "li") {
+		return nil
+	}
+	item := flatItem{node: p, level: int(level[1][0] - '0'), list: "ul"}
+	if number := numbering.FindStringSubmatch(takeMarker(p)); number != nil {
+		item.list, item.start = "ol", number[1]
+	}
+	return []flatItem{item}
+}
+
+// takeMarker removes the bullet or number that Word writes as text, and returns it.
+func takeMarker(p *html.Node) string {
+	var marker strings.Builder
+	conditional := false
+	for n := range p.Descendants() {
+		switch {
+		case n.Type == html.CommentNode:
+			conditional = strings.Contains(n.Data, "!supportLists")
+		case n.Type == html.TextNode && (conditional || style(n.Parent, "mso-list") == "ignore"):
+			marker.WriteString(n.Data)
+			n.Data = ""
+		}
+	}
+	return strings.TrimSpace(marker.String())
+}

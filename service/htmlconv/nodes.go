@@ -1,0 +1,91 @@
+package htmlconv
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/JohannesKaufmann/dom"
+	"golang.org/x/net/html"
+	"golang.org/x/net/html/atom"
+)
+
+var headings = []string{"h1", "h2", "h3", "h4", "h5", "h6"}
+
+// is reports whether a node, which may be nil, is an element with one of the names.
+func is(n *html.Node, names ...string) bool {
+	return n != nil && n.Type == html.ElementNode && slices.Contains(names, n.Data)
+}
+
+// elements returns the descendants with one of the names, or all elements if there are no names.
+func elements(root *html.Node, names ...string) []*html.Node {
+	var all []*html.Node
+	for n := range root.Descendants() {
+		if n.Type == html.ElementNode && (len(names) == 0 || is(n, names...)) {
+			all = append(all, n)
+		}
+	}
+	return all
+}
+
+func newElement(name string) *html.Node {
+	n := &html.Node{Type: html.ElementNode}
+	rename(n, name)
+	return n
+}
+
+func newText(text string) *html.Node { return &html.Node{Type: html.TextNode, Data: text} }
+
+func rename(n *html.Node, name string) { n.Data, n.DataAtom = name, atom.Lookup([]byte(name)) }
+
+// move makes a node the last child of parent.
+func move(n, parent *html.Node) {
+	dom.RemoveNode(n)
+	parent.AppendChild(n)
+}
+
+func attribute(n *html.Node, key string) string {
+	return strings.TrimSpace(dom.GetAttributeOr(n, key, ""))
+}
+
+func setAttribute(n *html.Node, key, value string) {
+	n.Attr = slices.DeleteFunc(n.Attr, func(a html.Attribute) bool { return a.Key == key })
+	n.Attr = append(n.Attr, html.Attribute{Key: key, Val: value})
+}
+
+// style returns the value of a CSS property of an element in lower case, or "".
+func style(n *html.Node, property string) string {
+	found := ""
+	for declaration := range strings.SplitSeq(attribute(n, "style"), ";") {
+		name, value, _ := strings.Cut(declaration, ":")
+		if strings.EqualFold(strings.TrimSpace(name), property) {
+			found, _, _ = strings.Cut(value, "!")
+		}
+	}
+	return strings.ToLower(strings.TrimSpace(found))
+}
+
+var (
+	classRule    = regexp.MustCompile(`^\s*(?:span|p)?\.([\w-]+)\s*\{([^{]{0,1000})$`)
+	emphasisRule = regexp.MustCompile(`(font-weight|font-style|text-decoration)\s*:[^;]{0,40}`)
+)
+
+// applyClasses copies the emphasis of plain class rules to their elements. The files that word
+// processors save have it only there.
+func applyClasses(root *html.Node) {
+	classes := map[string]string{}
+	for _, sheet := range elements(root, "style") {
+		for rule := range strings.SplitSeq(dom.CollectText(sheet), "}") {
+			if match := classRule.FindStringSubmatch(rule); match != nil {
+				classes[match[1]] = strings.Join(emphasisRule.FindAllString(match[2], 3), ";")
+			}
+		}
+	}
+	for _, n := range elements(root, "span", "p") {
+		var declarations []string
+		for _, class := range dom.GetClasses(n) {
+			declarations = append(declarations, classes[class])
+		}
+		setAttribute(n, "style", strings.Join(append(declarations, attribute(n, "style")), ";"))
+	}
+}

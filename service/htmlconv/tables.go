@@ -1,0 +1,96 @@
+package htmlconv
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"github.com/JohannesKaufmann/dom"
+	"golang.org/x/net/html"
+)
+
+// maxCells bounds the cells of all tables, including the empty ones that spans and short rows add.
+// Further tables become paragraphs.
+const maxCells = 100_000
+
+// simplifyTables turns tables for layout into paragraphs, and puts each cell of the others on one
+// line, as Markdown requires.
+func simplifyTables(root *html.Node) {
+	room := maxCells
+	for _, table := range elements(root, "table") {
+		cells := elements(table, "td", "th")
+		layout := len(cells) < 2 || attribute(table, "role") == "presentation" ||
+			len(elements(table, "table", "pre")) > 0
+		if !layout {
+			room -= limitSpans(table)
+		}
+		if layout || room < 0 {
+			dissolve(table)
+			continue
+		}
+		for _, cell := range cells {
+			flatten(cell)
+		}
+	}
+}
+
+// limitSpans keeps merged cells within their table, and returns how many cells it has at most.
+func limitSpans(table *html.Node) int {
+	const maxColumnSpan = 50
+	rows := elements(table, "tr")
+	ending := make([]int, len(rows)) // columns of the cells that end in each row
+	width, widest := 0, 0
+	for i, row := range rows {
+		for _, cell := range elements(row, "td", "th") {
+			columns := limitSpan(cell, "colspan", maxColumnSpan)
+			width += columns
+			ending[i+limitSpan(cell, "rowspan", len(rows)-i)-1] += columns
+		}
+		widest = max(widest, width)
+		width -= ending[i]
+	}
+	return widest * len(rows)
+}
+
+func limitSpan(cell *html.Node, key string, limit int) int {
+	span, _ := strconv.Atoi(attribute(cell, key))
+	span = min(max(span, 1), limit)
+	setAttribute(cell, key, strconv.Itoa(span))
+	return span
+}
+
+func dissolve(n *html.Node) {
+	rename(n, "div")
+	for child := range n.ChildNodes() {
+		if is(child, "caption", "thead", "tbody", "tfoot", "tr", "td", "th") {
+			dissolve(child)
+		}
+	}
+}
+
+func flatten(cell *html.Node) {
+	setAttribute(cell, "align", cmp.Or(attribute(cell, "align"), style(cell, "text-align")))
+	for _, list := range elements(cell, "ul", "ol") {
+		for i, item := range dom.AllChildElements(list) {
+			marker := "• "
+			if is(list, "ol") {
+				marker = "(" + strconv.Itoa(i+1) + ") "
+			}
+			item.InsertBefore(newText(marker), item.FirstChild)
+		}
+	}
+	for _, n := range elements(cell) {
+		switch {
+		case is(n, "br") || dom.NameIsBlockNode(n.Data):
+			rename(n, "span")
+			n.InsertBefore(newText(" "), n.FirstChild)
+			n.AppendChild(newText(" "))
+		case is(n, inlineCode...): // the converter escapes a bar only in plain text
+			code := newElement("code")
+			code.AppendChild(newText(strings.ReplaceAll(dom.CollectText(n), "|", `\|`)))
+			dom.ReplaceNode(n, code)
+		case is(n, "img"):
+			setAttribute(n, "alt", strings.ReplaceAll(attribute(n, "alt"), "|", `\|`))
+		}
+	}
+}
