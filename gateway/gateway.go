@@ -151,7 +151,7 @@ func New(o Options) *Gateway {
 	g.live = live.New(env, o.Registerer)
 	g.sessions = session.New(session.Options{
 		Env: env, Hub: g.hub, Live: g.live, Auth: g.auth, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Reconnect: l.Reconnect, OtherGateways: o.OtherGateways, PageOrigins: pageOrigins,
-		Epoch: o.Epoch,
+		Epoch: o.Epoch, HasArticles: g.service.Conversations.HasArticles,
 	})
 	g.api = rest.New(rest.Options{
 		Env: env, Accounts: g.service.Accounts, Auth: g.auth, Files: store, Rand: o.Rand, Limits: l.Limits, Starts: starts, Registerer: o.Registerer, Version: o.Version, PageOrigins: pageOrigins,

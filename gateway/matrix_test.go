@@ -31,7 +31,7 @@ var allowed = map[string]string{
 	"upload_article_picture": "sd", "article_picture": "sd", "convert_article": "sd",
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
 	"article_categories": "asd", "put_article_category": "sd", "delete_article_category": "sd",
-	"preview_article": "sd", "browse_articles": "c", "read_article": "c",
+	"preview_article": "sd", "browse_articles": "c", "read_article": "c", "read_greeting": "c",
 	"draft_reply": "asd", "summarize": "asd", "translate": "asd", "test_assistant": "d", "assistant_usage": "d",
 	"label": "casd", "set_attributes": "casd", "put_label": "d", "put_attribute": "d", "put_identity_key": "d", "put_mail": "d", "test_mail": "d", "authorize_mail": "d", "connect_mail": "d", "preview_mail": "d", "transcript": "casd", "send_mail": "asd", "mailboxes": "sd", "test_identity": "d",
 	"contacts": "asd", "edit_contact": "asd", "put_contact": "asd", "find_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd", "export_contact": "sd",
@@ -250,6 +250,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.PutView{Name: "Late", Query: "status=open"}
 	case "delete_view":
 		return protocol.OfView{View: id.Format(id.View, id.ID{1: 1, 6: 0x80})} // an own one
+	case "read_greeting":
+		return protocol.ReadGreeting{Language: "fr_FR"}
 	case "set_columns":
 		return protocol.SetColumns{Columns: []string{"name"}}
 	case "articles":
@@ -370,7 +372,7 @@ func TestWhoMayDoWhatOverREST(t *testing.T) {
 					t.Errorf("%s as %s is refused: %d %s", c.Name, role, a.status, a.body)
 				}
 			}
-			if strings.Contains(want, "c") && !slices.Contains([]string{"start", "give_email", "ping", "suggest", "solved", "browse_articles", "read_article"}, c.Name) { // they name no conversation
+			if strings.Contains(want, "c") && !slices.Contains([]string{"start", "give_email", "ping", "suggest", "solved", "browse_articles", "read_article", "read_greeting"}, c.Name) { // they name no conversation
 				for what, other := range map[string]string{"foreign": foreign, "unknown": id.Format(id.Conversation, id.ID{1: 99})} {
 					if a := r.call(visitor(1), c.Name, bodyOf(c.Name, other, contact)); a.code() != protocol.NotFound {
 						t.Errorf("%s to a %s conversation: %d %s", c.Name, what, a.status, a.body)

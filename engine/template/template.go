@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"parley/engine/locale"
 )
 
 // Values are the values of the variables.
@@ -56,29 +58,44 @@ func Render(text string, v Values) string {
 	})
 }
 
-// version returns the part of a text that follows the line [de-AT], or else [de]. Without either it returns the part before the first such line,
-// or the first version if that part is empty.
+// version returns the part of a text that follows the line with the best language, such as [de].
+// Without one it returns the default, which is the part before the first such line, or the first
+// version if the default is empty.
 func version(text, language string) string {
 	headings := heading.FindAllStringSubmatchIndex(text, -1)
 	if headings == nil {
 		return text
 	}
-	general, _, _ := strings.Cut(language, "-")
-	find := func(tag string) int {
-		return slices.IndexFunc(headings, func(h []int) bool { return strings.EqualFold(text[h[2]:h[3]], tag) })
+	tags := make([]string, len(headings))
+	for i, h := range headings {
+		tags[i] = text[h[2]:h[3]]
 	}
-	i := find(language)
-	if i < 0 {
-		i = find(general)
-	}
-	if first := strings.TrimSpace(text[:headings[0][0]]); i < 0 && first != "" {
-		return first
+	fallback := strings.TrimSpace(text[:headings[0][0]])
+	i := bestVersion(tags, language)
+	if i < 0 && fallback != "" {
+		return fallback
 	}
 	i, end := max(i, 0), len(text)
 	if i+1 < len(headings) {
 		end = headings[i+1][0]
 	}
 	return strings.TrimSpace(text[headings[i][1]:end])
+}
+
+// bestVersion returns the index of the tag for a customer's language, or -1. Versions for other
+// regions do not count: beside a German default, [de-CH] may name prices for Switzerland.
+func bestVersion(tags []string, language string) int {
+	var candidates []string
+	for i, tag := range tags {
+		if strings.EqualFold(tag, language) {
+			return i
+		}
+		if !locale.OtherRegion(tag, language) {
+			candidates = append(candidates, tag)
+		}
+	}
+	best, _ := locale.Match(candidates, language)
+	return slices.Index(tags, best)
 }
 
 // Languages returns the languages for which Render gives all versions of a text: "" for the default, and the code of each other version.

@@ -66,6 +66,7 @@ type HelloOK struct {
 	Inbox   *Inbox `json:"inbox,omitempty" public:"true"`
 
 	Availability *Availability `json:"availability,omitempty" public:"true"`
+	HasArticles  bool          `json:"has_articles,omitempty" public:"true" doc:"the customer's inbox has published articles; up to 10 s old"`
 	CustomRole   *OwnRole      `json:"custom_role,omitempty" public:"false" doc:"of an agent who has one"`
 
 	Conversations []Conv    `json:"conversations,omitempty" public:"true"`

@@ -157,6 +157,8 @@ type Inbox struct {
 	Notice string `json:"notice,omitempty" class:"plain" public:"true" doc:"line at the top of the chat"`
 	Links  []Link `json:"links,omitempty" public:"true"`
 
+	GreetingTranslated bool `json:"greeting_translated,omitempty" public:"true" doc:"the greeting has versions for languages, which read_greeting returns"`
+
 	RememberOnSite bool `json:"remember_on_site,omitempty" public:"true" doc:"the page around the chat may store the secret of an anonymous visitor"`
 }
 

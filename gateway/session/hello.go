@@ -208,6 +208,7 @@ func (s *Session) customer(ctx context.Context, re uint64, h *protocol.Hello) *p
 	views = slices.DeleteFunc(views, conversation.Internal)
 	ok := s.helloOK(protocol.Self{ID: id.Format(id.Contact, caller.ID), Name: card.Name, Role: "customer"})
 	ok.Inbox = wire.Inbox(inbox, c)
+	ok.HasArticles = s.server.HasArticles != nil && s.server.HasArticles(ctx, caller.Inbox)
 	available := s.server.Hub.Availability(ctx, caller.Inbox)
 	ok.Availability = &available
 	s.begin(caller, "customer")

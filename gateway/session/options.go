@@ -101,6 +101,8 @@ type Options struct {
 	PageOrigins func() []string
 	// Epoch identifies the log. It is the same on all nodes, and changes with a restore or a recovery. nil: clients are not told.
 	Epoch func() uint64
+	// HasArticles reports whether an inbox has published articles. nil: no inbox has any.
+	HasArticles func(ctx context.Context, inbox id.ID) bool
 }
 
 // StartsAMinute limits how many conversations an address may start.

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"html/template"
 	"strconv"
-	"strings"
 	"time"
 
+	"parley/engine/locale"
 	"parley/gateway/protocol"
 	"parley/internal/zone"
 )
@@ -30,15 +30,16 @@ type page struct {
 // the customer's newest conversation, or English.
 func (x Exporter) Page(data *protocol.CustomerData, language string) ([]byte, error) {
 	if n := len(data.Conversations); language == "" && n > 0 {
-		language, _, _ = strings.Cut(strings.ToLower(data.Conversations[n-1].Language), "-")
+		language = data.Conversations[n-1].Language
 	}
-	if !x.HasLanguage(language) {
-		language = "en"
-	}
+	language, _ = locale.Match(languages[:], language, "en")
 	var out bytes.Buffer
 	err := layout.Execute(&out, &page{CustomerData: data, Language: language, words: wordsOf(language), zone: zone.OrUTC(data.Zone)})
 	return out.Bytes(), err
 }
+
+// Direction returns the direction of the page's language.
+func (p *page) Direction() string { return locale.Direction(p.Language) }
 
 // T returns a text in the language of the page.
 func (p *page) T(key string) (string, error) {

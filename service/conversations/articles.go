@@ -148,6 +148,9 @@ func (svc *Service) suggest(ctx context.Context, x *service.Exec, b *protocol.Su
 	var r service.Reader
 	words := conversation.OwnWords(&conv.Posted{Text: r.Text(b.Text, 0, x.TextLimit)})
 	s := &art.Suggest{Text: words, Language: r.LimitText("language", b.Language, 35), Inbox: x.Caller.Inbox.Bytes()}
+	if x.Backend.ClusterVersion() < articles.HelpCentreSince { // an older node reads no list
+		s.Language, _, _ = strings.Cut(s.Language, ",")
+	}
 	customer := x.Caller.Role == service.Customer
 	if !customer && b.Inbox != "" {
 		s.Inbox = r.IDBytes(id.Inbox, "inbox", b.Inbox)

@@ -29,6 +29,8 @@ type Service struct {
 
 	// uses counts how often canned responses are used.
 	uses uses
+	// hasArticles caches which inboxes have published articles.
+	hasArticles hasArticlesCache
 	// starts limits how many conversations a browser begins.
 	starts limit.Buckets[id.ID]
 	// chunks limits the streams of each conversation.
@@ -55,6 +57,8 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewWrite[protocol.Send, protocol.SendOK](service.Command{Name: "send", Customers: true, Bots: true, Needs: service.ConversationReply, Scope: service.ByEntity, Unmasks: hasCopies,
 			BlocksIf: messageBlocks,
 			Summary:  "Send a message. A message to a closed conversation starts a new one that is linked to it."}, svc.send),
+		service.NewRead(service.Command{Name: "read_greeting", Customers: true,
+			Summary: "Return the greeting of an inbox without a form in a language."}, readGreeting),
 		service.NewRead(service.Command{Name: "announce", Needs: service.ConversationReply, Scope: service.ByResult, Within: announceWithin,
 			Summary: "Send an automatic message to several conversations, as a supervisor or a program. It counts as no answer, and each customer gets the same text once in 24 hours, in the first of their conversations that accepts it."}, announce),
 		service.NewWrite[protocol.OfMessage, protocol.Empty](service.Command{Name: "delete_message", Customers: true, Needs: service.MessageDelete, Scope: service.OnConversation,

@@ -23,7 +23,7 @@ func (svc *Service) start(ctx context.Context, x *service.Exec, b *protocol.Star
 	var r service.Reader
 	s := &ctc.Start{
 		Inbox: x.Caller.Inbox.Bytes(), Name: r.LimitText("name", b.Name, 200), Email: r.LimitText("email", b.Email, 254), Page: r.Page(b.Page),
-		Language: r.LimitText("language", b.Language, 35), Key: x.Key.Bytes(), Session: x.Caller.Session.Bytes(),
+		Language: r.Language("language", b.Language), Key: x.Key.Bytes(), Session: x.Caller.Session.Bytes(),
 		Message: &conv.Post{Text: r.Text(b.Text, 0, x.TextLimit)}, Proactive: r.LimitText("proactive", b.Proactive, centre.MaxProactive),
 		Topic: b.Topic, Consent: b.Consent, Answers: readValues(&r, b.Answers),
 		Device: x.Caller.Device.Bytes(), Network: x.Caller.Network.Bytes(), Arrived: arrived(x, b.Arrival),

@@ -30,7 +30,7 @@ func (svc *Service) ticket(ctx context.Context, x *service.Exec, b *protocol.Tic
 	}
 	s := &ctc.Start{
 		Inbox: x.Caller.Inbox.Bytes(), Kind: conv.Kind_KIND_TICKET, Name: r.LimitText("name", b.Name, 200), Email: r.LimitText("email", b.Email, 254),
-		Subject: r.LimitText("subject", b.Subject, 200), Page: r.Page(b.Page), Language: r.LimitText("language", b.Language, 35),
+		Subject: r.LimitText("subject", b.Subject, 200), Page: r.Page(b.Page), Language: r.Language("language", b.Language),
 		Key: x.Key.Bytes(), Message: newPost(x, b.Text), Topic: b.Topic, Consent: b.Consent, Answers: readValues(&r, b.Fields),
 		Device: x.Caller.Device.Bytes(), Network: x.Caller.Network.Bytes(), Proactive: r.LimitText("proactive", b.Proactive, centre.MaxProactive),
 	}

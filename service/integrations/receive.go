@@ -130,7 +130,7 @@ func (m *Incoming) start(channel *centre.Integration) (*ctc.Start, *protocol.Err
 	}
 	name := []rune(strings.Join(strings.FieldsFunc(m.Name, unicode.IsControl), " "))
 	return &ctc.Start{
-		Inbox: channel.GetConnector().GetInbox(), Name: string(name[:min(len(name), maxSenderName)]), Language: r.LimitText("language", m.Language, 35), Message: p,
+		Inbox: channel.GetConnector().GetInbox(), Name: string(name[:min(len(name), maxSenderName)]), Language: r.Language("language", m.Language), Message: p,
 	}, r.Err
 }
 

@@ -31,7 +31,9 @@ type impressionKey struct{ rule, queue id.ID }
 // are none for an address or a language that could not start a conversation.
 func (svc *Service) ProactiveMessages(inbox *centre.Inbox, page, language string) []centre.ProactiveMessage {
 	var r service.Reader
-	if page, language = r.LimitText("page", page, 2000), r.LimitText("language", language, 35); r.Err != nil {
+	page = r.LimitText("page", page, 2000)
+	language = r.Language("language", language)
+	if r.Err != nil {
 		return nil
 	}
 	c := svc.Backend.Config()

@@ -9,7 +9,6 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
-	"parley/engine/template"
 	"parley/gateway/protocol"
 	"parley/internal/zone"
 )
@@ -191,10 +190,7 @@ func Inbox(b *centre.Inbox, c *centre.Config) *protocol.Inbox {
 		Logo: b.Logo, Notice: b.Notice, Mail: c.Mailboxes[id.FromBytes(b.Id)].GetSmtp() != nil, NoForm: b.NoForm, Labels: b.FieldLabels(),
 		Bot: botOrNone(c.InboxBot(b).GetId(), c), RememberOnSite: b.RememberOnSite,
 	}
-	if b.NoForm {
-		q := c.Queue(id.FromBytes(b.Queue))
-		out.Greeting = template.Render(cmp.Or(q.GetGreeting(), b.Greeting), template.Values{Queue: q.GetName(), Inbox: c.BrandName(b)})
-	}
+	out.Greeting, out.GreetingTranslated = Greeting(b, c, "")
 	for _, l := range b.Links {
 		text, address := centre.Link(l)
 		out.Links = append(out.Links, protocol.Link{Text: text, URL: address})

@@ -24,6 +24,7 @@ import (
 	"github.com/blevesearch/bleve/v2/analysis/lang/sv"
 	"github.com/blevesearch/bleve/v2/analysis/lang/tr"
 
+	"parley/engine/locale"
 	"parley/integration/mail/receive"
 )
 
@@ -39,7 +40,8 @@ const (
 // languageOf returns the language of a message, or "" if it is unknown. Outlook names the language of its menus, which is often English, so a
 // text that is clearly in another language wins over that one.
 func languageOf(m *receive.Mail) string {
-	if primary, _, _ := strings.Cut(m.Language, "-"); primary != "" && primary != "en" {
+	primary := locale.Base(m.Language)
+	if primary != "" && primary != "en" {
 		return m.Language
 	}
 	found, lead := detect(strings.ToLower(receive.Limit(m.Subject+"\n"+m.Text, sample)))

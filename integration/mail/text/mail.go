@@ -18,6 +18,7 @@ import (
 	"golang.org/x/net/idna"
 	"golang.org/x/text/unicode/bidi"
 
+	"parley/engine/locale"
 	"parley/engine/markup"
 )
 
@@ -97,7 +98,7 @@ func (m *Mail) Content() (subject, plain, page string) {
 	}
 	subject = line(m.values(markup.Renderer{}, subject))
 	plain = strings.Join(m.paragraphs(markup.Renderer{}, w), "\n\n") + "\n"
-	direction := directionOf(w.hello, "ltr")
+	direction := locale.Direction(language)
 	logo := ""
 	if m.Logo != "" {
 		logo = `<p><img src="cid:logo" alt="" height="48"></p>` + "\n"
@@ -260,7 +261,7 @@ func (m *Mail) Bytes() ([]byte, error) {
 	}
 	h.SetSubject(subject)
 	h.SetMessageID(m.ID)
-	if language, _ := wordsOf(m.Language); strings.HasPrefix(strings.ToLower(m.Language), language) {
+	if language, ok := locale.Match(languageTags, m.Language); ok {
 		h.Set("Content-Language", language)
 	}
 	if m.Thread != "" {

@@ -1,6 +1,11 @@
 package text
 
-import "strings"
+import (
+	"maps"
+	"slices"
+
+	"parley/engine/locale"
+)
 
 // words are the texts of e-mails in one language. {name}, {login}, {inbox}, {number}, {subject} and {zone} are places for values.
 type words struct {
@@ -58,11 +63,10 @@ var languages = map[string]words{
 	},
 }
 
-// wordsOf returns the language of a browser, such as de-AT, and its texts.
+var languageTags = slices.Sorted(maps.Keys(languages))
+
+// wordsOf returns the best language for a recipient's tag, such as de for de-AT, and its texts.
 func wordsOf(language string) (string, words) {
-	short, _, _ := strings.Cut(strings.ToLower(language), "-")
-	if w, ok := languages[short]; ok {
-		return short, w
-	}
-	return "en", languages["en"]
+	best, _ := locale.Match(languageTags, language, "en")
+	return best, languages[best]
 }

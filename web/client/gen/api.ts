@@ -2660,6 +2660,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/read_greeting": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return the greeting of an inbox without a form in a language.
+         * @description Who: customer.
+         */
+        post: operations["read_greeting"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/read_mention": {
         parameters: {
             query?: never;
@@ -8224,6 +8244,10 @@ export interface components {
         GiveEmail: {
             email: string;
         };
+        GreetingOK: {
+            /** @description empty if the inbox has a form */
+            greeting: string;
+        };
         GroupMapping: {
             /** @description the id of a custom role, in place of role */
             custom_role?: string;
@@ -8276,6 +8300,8 @@ export interface components {
             /** @description changes when the centre is restored or recovered, after which a seq may stand for another event */
             epoch?: string;
             gateways?: string[];
+            /** @description the customer's inbox has published articles; up to 10 s old */
+            has_articles?: boolean;
             inbox?: components["schemas"]["Inbox"];
             limits: components["schemas"]["Limits"];
             /** Format: int64 */
@@ -9589,6 +9615,8 @@ export interface components {
             form?: components["schemas"]["FormField"][];
             /** @description with no_form: the greeting, which is shown before the first message */
             greeting?: string;
+            /** @description the greeting has versions for languages, which read_greeting returns */
+            greeting_translated?: boolean;
             id: string;
             /** @description replace the standard labels of name, email, subject, topic and text */
             labels?: {
@@ -12682,6 +12710,10 @@ export interface components {
              * @description how long to wait for an event if there is none, at most 60,000
              */
             wait_ms?: number;
+        };
+        ReadGreeting: {
+            /** @description of the customer, as in start */
+            language?: string;
         };
         Receive: {
             /**
@@ -18983,6 +19015,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Suggested"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    read_greeting: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["ReadGreeting"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GreetingOK"];
                 };
             };
             default: components["responses"]["Failure"];

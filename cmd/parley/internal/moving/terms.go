@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"parley/engine/articles"
+	"parley/engine/locale"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
 	"parley/integration/mail/receive"
@@ -138,10 +139,7 @@ func (a *account) article(from sourceArticle) (parts []Record) {
 		a.problem("articles: %q is left out: %v", from.title, err)
 		return nil
 	}
-	language, region, found := strings.Cut(strings.ReplaceAll(from.locale, "_", "-"), "-")
-	if found {
-		language += "-" + strings.ToUpper(region)
-	}
+	language := cmp.Or(locale.Normalize(from.locale), from.locale)
 	for titles, rest := (distinctNames{}), text; len(parts) == 0 || !spelling.Blank(rest); {
 		part := protocol.Article{Title: titles.name(from.title, maxName), Language: language, State: state}
 		part.Category = new(receive.Limit(from.category, maxCategoryName))
