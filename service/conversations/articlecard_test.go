@@ -41,7 +41,7 @@ func chatWithAna(r *Centre, visitor byte, text string) string {
 func newestMessage(who *Client, conv string) (m protocol.PublicMessage) {
 	type history struct {
 		Events []struct {
-			Type string
+			Ev   string
 			Body struct {
 				Text    string
 				Article *protocol.ArticleCard
@@ -49,7 +49,7 @@ func newestMessage(who *Client, conv string) (m protocol.PublicMessage) {
 		}
 	}
 	for _, e := range Do[history](who, "history", protocol.History{Conv: conv}).Events {
-		if e.Type == "message" {
+		if e.Ev == "message" {
 			m.Text, m.Article = e.Body.Text, e.Body.Article
 		}
 	}
@@ -105,6 +105,8 @@ func TestOnlyPublicArticlesAreSent(t *testing.T) {
 				t.Errorf("%s: %+v", name, a.Error)
 			}
 		}
+		_, program := r.Program(protocol.CreateAPIKey{Name: "Shop", Role: "supervisor", Permissions: []string{"conversation.reply"}})
+		Do[any](program, "send", public)
 		public.Text = strings.Repeat("a", 9_990)
 		if a := agent.Call("send", public); a.Code() != protocol.TextTooLong {
 			t.Errorf("no room for the link: %+v", a.Error)

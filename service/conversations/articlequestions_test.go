@@ -119,6 +119,7 @@ func TestQuestionsGoWithTheirMessages(t *testing.T) {
 		t.Run(list.Kind, func(t *testing.T) {
 			Run(t, func(t *testing.T, r *Centre) {
 				boss, article := r.As(service.Supervisor), writeArticle(r, protocol.Article{Title: "Returns"})
+				changeShop(r, func(i *centre.Inbox) { i.Style = centre.Style_LIVE }) // resolving closes
 				var convs, all []string
 				for n, text := range []string{"Aardvark food?", "Badger traps?", "Camel rides?", "Dingo fence?", "Emu eggs?", "Ferret cage?"} {
 					conv := chatWithAna(r, byte(n+1), text)
@@ -139,6 +140,13 @@ func TestQuestionsGoWithTheirMessages(t *testing.T) {
 				Do[any](boss, "redact_message", protocol.RedactMessage{Conv: convs[4], Seq: 2, Ranges: []protocol.TextRange{{End: 3}}})
 				changeShop(r, func(i *centre.Inbox) { i.RedactPatterns = []string{"Ferret"} })
 				wantQuestions(t, boss, list, "1 ▇▇▇ eggs?", "1 ▇▇▇▇▇▇ cage?")
+
+				r.Skip(50 * time.Hour)
+				changeShop(r, func(i *centre.Inbox) { i.RetentionDays = 1 })
+				_, err := r.Node.Eraser.EraseExpired(t.Context())
+				r.NoError(err)
+				r.Pass(time.Second)
+				wantQuestions(t, r.As(service.Administrator), list)
 			})
 		})
 	}
@@ -150,24 +158,25 @@ func TestQuestionsFollowTheRoleOfTheEditor(t *testing.T) {
 		r.Pass(indexed)
 		const masked = "1 Can you call ••• or mail ••• soon?"
 		wantQuestions(t, r.As(service.Administrator), unanswered, masked)
-		editor := func(scope string, permissions ...string) *Client {
+		editor := func(scope string) *Client {
 			role := &centre.CustomRole{
 				Id: id.ID{15: 1}.Bytes(), Name: "Editor", Base: centre.Role_SUPERVISOR, Scope: scope, MaskContacts: true,
-				Permissions: append([]string{"article.edit"}, permissions...),
+				Permissions: []string{"article.edit"},
 			}
 			r.Configure(&cfg.Command{Body: &cfg.Command_PutRole{PutRole: role}})
 			sofia := proto.CloneOf(r.Node.Config().Agent(gatewaytest.Sofia))
-			sofia.CustomRole = role.Id
+			sofia.CustomRole, sofia.Queues = role.Id, nil
 			r.Node.Put(sofia)
 			return r.SignIn(gatewaytest.Sofia)
 		}
-		wantQuestions(t, editor(centre.ScopeAll, "conversation.read"), unanswered, masked)
-		own := Do[protocol.CustomerQuestionsOK](editor(centre.ScopeOwn, "conversation.read"), "customer_questions", unanswered)
-		if len(own.Questions) > 0 || own.Total > 0 {
-			t.Errorf("an editor who reads only own conversations gets %+v", own)
+		wantQuestions(t, editor(centre.ScopeAll), unanswered, masked)
+		other := Do[protocol.CustomerQuestionsOK](editor(centre.ScopeQueues), "customer_questions", unanswered)
+		if len(other.Questions) > 0 || other.Total > 0 {
+			t.Errorf("an editor of no queue gets %+v", other)
 		}
-		if a := editor(centre.ScopeAll).Call("customer_questions", unanswered); a.Code() != protocol.Forbidden {
-			t.Errorf("an editor who reads no conversations gets %s", a)
+		_, program := r.Program(protocol.CreateAPIKey{Name: "CMS", Role: "supervisor", Permissions: []string{"article.edit"}})
+		if a := program.Call("customer_questions", unanswered); a.Code() != protocol.Forbidden {
+			t.Errorf("a program that reads no conversations gets %s", a)
 		}
 	})
 }

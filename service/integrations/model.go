@@ -84,7 +84,7 @@ func (r *modelRun) search(ctx context.Context, q assistant.Query) (found []assis
 	}
 	for _, f := range reply.GetFound() {
 		name := id.Format(id.Articles, id.FromBytes(f.Article.Id))
-		found = append(found, assistant.Article{ID: name, Title: f.Article.Title, Text: f.Article.Text, URL: r.svc.PublicURL + "/articles/" + id.Format(id.Inbox, r.inbox) + "/" + name})
+		found = append(found, assistant.Article{ID: name, Title: f.Article.Title, Text: f.Article.Text, URL: r.svc.ArticleURL(r.inbox, id.FromBytes(f.Article.Id))})
 	}
 	return found, nil
 }
