@@ -31,6 +31,7 @@ export type Namespace =
   | 'privacy'
   | 'mail'
   | 'channels'
+  | 'questions'
   | 'whatsapp'
   | 'files'
   | 'integrations'

@@ -1,6 +1,15 @@
 import type { ReactNode } from 'react';
+import { Link } from 'react-router';
+import { t } from '../settings/locales';
 
 /** The links from the list of articles to the other pages of the knowledge base. */
 export function ArticleLinks({ children }: { children?: ReactNode }) {
-  return <div className="article-links">{children}</div>;
+  return (
+    <div className="article-links">
+      {children}
+      <Link className="btn sm" to="/settings/articles/questions">
+        {t('customerQuestions')}
+      </Link>
+    </div>
+  );
 }

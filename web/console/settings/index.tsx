@@ -39,6 +39,11 @@ const AuditPage = lazyPage(
   () => withAuditTexts(import('./AuditPage')),
   (m) => m.AuditPage,
 );
+const QuestionsPage = lazyPage(
+  'questions',
+  () => import('../questions/QuestionsPage'),
+  (m) => m.QuestionsPage,
+);
 const CannedPage = lazyPage(
   'canned',
   () => import('../canned/CannedPage'),
@@ -77,6 +82,7 @@ const PoliciesPage = lazyPage('rules', rules, (m) => m.PoliciesPage);
 /** What supervisors can open, too. */
 const SHARED = (
   <>
+    <Route path="articles/questions" element={<QuestionsPage />} />
     <Route path="articles" element={<ArticlesPage />} />
     <Route path="canned" element={<CannedPage />} />
     <Route path="queues" element={<QueuesPage />} />

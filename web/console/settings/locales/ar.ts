@@ -1257,6 +1257,7 @@ export const words = {
   levelOfAgent: 'مستوى {name}',
   levelToGive: 'المنح عند',
   cannedPage: 'الردود الجاهزة',
+  customerQuestions: 'أسئلة العملاء',
   addQueueMembers: 'إضافة موظفي قائمة انتظار',
   removeFromTeam: 'إزالة {name}',
   lacksRole: 'بلا هذا الدور',

@@ -1339,6 +1339,7 @@ export const words = {
   levelOfAgent: 'Stufe von {name}',
   levelToGive: 'Vergeben mit',
   cannedPage: 'Textbausteine',
+  customerQuestions: 'Kundenfragen',
   addQueueMembers: 'Agenten einer Warteschlange hinzufügen',
   removeFromTeam: '{name} entfernen',
   lacksRole: 'ohne die Rolle',

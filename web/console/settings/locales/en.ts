@@ -693,6 +693,7 @@ export const words = {
   levelOfAgent: 'Level of {name}',
   levelToGive: 'Give skills at',
   cannedPage: 'Canned responses',
+  customerQuestions: 'Customer questions',
   addQueueMembers: 'Add agents from a queue',
   removeFromTeam: 'Remove {name}',
   lacksRole: 'lacks the role',

@@ -1325,6 +1325,7 @@ export const words = {
   levelOfAgent: 'Nivel de {name}',
   levelToGive: 'Asignar con',
   cannedPage: 'Respuestas predefinidas',
+  customerQuestions: 'Preguntas de clientes',
   addQueueMembers: 'Añadir los agentes de una cola',
   removeFromTeam: 'Quitar a {name}',
   lacksRole: 'sin el rol',

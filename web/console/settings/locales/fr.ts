@@ -1346,6 +1346,7 @@ export const words = {
   levelOfAgent: 'Niveau de {name}',
   levelToGive: 'Attribuer au',
   cannedPage: 'Réponses types',
+  customerQuestions: 'Questions des clients',
   addQueueMembers: 'Ajouter les conseillers d’une file',
   removeFromTeam: 'Retirer {name}',
   lacksRole: 'sans le rôle',

@@ -1299,6 +1299,7 @@ export const words = {
   levelOfAgent: 'Poziom: {name}',
   levelToGive: 'Nadaj z poziomem',
   cannedPage: 'Gotowe odpowiedzi',
+  customerQuestions: 'Pytania klientów',
   addQueueMembers: 'Dodaj konsultantów z kolejki',
   removeFromTeam: 'Usuń: {name}',
   lacksRole: 'bez tej roli',
