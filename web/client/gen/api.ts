@@ -224,6 +224,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/article_picture": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Read a stored picture of the articles.
+         * @description Who: supervisor (article.edit).
+         */
+        post: operations["article_picture"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/articles": {
         parameters: {
             query?: never;
@@ -575,6 +595,26 @@ export interface paths {
          * @description Who: agent (contact.read).
          */
         post: operations["contacts"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/convert_article": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Convert HTML to the text of an article, and store the pictures in it. Use REST, which takes a larger body.
+         * @description Who: supervisor (article.edit).
+         */
+        post: operations["convert_article"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4051,6 +4091,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/upload_article_picture": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Store a picture for articles. Use REST, which takes a larger body.
+         * @description Who: supervisor (article.edit).
+         */
+        post: operations["upload_article_picture"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/view": {
         parameters: {
             query?: never;
@@ -5377,6 +5437,12 @@ export interface components {
             /** @description of its public page */
             url: string;
         };
+        ArticlePictureOK: {
+            /** @description in Base64 */
+            content: string;
+            /** @description such as image/png */
+            type: string;
+        };
         ArticleRow: {
             article: string;
             /** @description none when empty; unchanged when left out */
@@ -6335,6 +6401,24 @@ export interface components {
         };
         ConvPush: {
             conv: components["schemas"]["Conv"];
+        };
+        ConvertArticle: {
+            /** @description from a web page or a word processor; up to 20 MiB with its pictures */
+            html: string;
+        };
+        ConvertArticleOK: {
+            /**
+             * Format: int64
+             * @description how many pictures are left out, because the HTML does not contain them or they were refused
+             */
+            left_out: number;
+            /**
+             * Format: int64
+             * @description how many pictures are at other hosts; they keep their addresses and are not fetched
+             */
+            linked: number;
+            /** @description may be empty, or longer than an article */
+            text: string;
         };
         Counts: {
             /** Format: int64 */
@@ -10803,6 +10887,10 @@ export interface components {
             /** @description pnl_… */
             id: string;
         };
+        OfPicture: {
+            /** @description NAME in ![description](picture:NAME): the first 32 hex digits of its SHA-256 */
+            picture: string;
+        };
         OfRule: {
             /**
              * Format: int64
@@ -14628,6 +14716,10 @@ export interface components {
             /** Format: int64 */
             until?: number;
         };
+        UploadArticlePicture: {
+            /** @description PNG, JPEG, GIF or WebP of up to 10 MiB, in Base64 */
+            content: string;
+        };
         UploadedFile: {
             /** @description 64 hex digits */
             hash: string;
@@ -15299,6 +15391,39 @@ export interface operations {
             default: components["responses"]["Failure"];
         };
     };
+    article_picture: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfPicture"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    /** @description It has the name of the file. */
+                    "Content-Disposition": string;
+                    /** @description How many conversations the file lacks, because the caller may not read them. */
+                    "Parley-Left-Out": number;
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ArticlePictureOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
     articles: {
         parameters: {
             query?: never;
@@ -15821,6 +15946,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ContactsOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    convert_article: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ConvertArticle"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConvertArticleOK"];
                 };
             };
             default: components["responses"]["Failure"];
@@ -21113,6 +21267,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    upload_article_picture: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["UploadArticlePicture"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfPicture"];
                 };
             };
             default: components["responses"]["Failure"];
