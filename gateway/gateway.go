@@ -38,6 +38,7 @@ import (
 	"parley/service/commands"
 	"parley/service/conversations"
 	"parley/service/integrations"
+	"parley/service/meaning"
 	"parley/service/reports"
 	"parley/service/settings"
 	"parley/service/tracing"
@@ -180,6 +181,10 @@ func (g *Gateway) newServices(store *files.Store) *commands.Services {
 		Admission: o.Admission,
 		Tracer:    tracing.New(tracing.Options{Now: o.Now, Rand: o.Rand, Logger: o.Logger, NodeName: o.NodeName, Exporter: o.Traces}),
 	}
+	env.Meaning = meaning.Start(meaning.Options{
+		Backend: o.Backend, Outgoing: o.Outgoing, Now: o.Now, Logger: o.Logger,
+		Searched: meaningMetrics(o.Registerer),
+	})
 	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
 	closing, stop := context.WithCancel(context.Background())
 	g.endWaits = stop
@@ -242,6 +247,7 @@ func (g *Gateway) Close(ctx context.Context) {
 	}
 	g.sessions.Close(ctx)
 	g.live.Close()
+	g.service.Meaning.Close()
 	g.service.Conversations.FlushUses()
 	g.service.Settings.FlushImpressions(context.WithoutCancel(ctx)) // the sessions may have used up the time
 	g.auth.Close()

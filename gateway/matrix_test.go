@@ -48,6 +48,7 @@ var allowed = map[string]string{
 	"pause_status": "d", "resume_outbound": "d",
 	"stream": "asd", "announce": "asd",
 	"put_bot": "d", "bots": "d", "handover": "asd", "request_agent": "c",
+	"put_embeddings": "d", "embeddings": "d", "test_embeddings": "d",
 	"end_wrap_up": "asd", "offers": "sd",
 	"ban": "asd", "unban": "sd", "bans": "sd",
 	"sign_in_settings": "d", "put_sign_in": "d", "test_sso": "d", "link_sso": "asd", "unlink_sso": "d",
@@ -144,7 +145,7 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.OfPanel{ID: id.Format(id.Panel, id.ID{1: 1}), Conv: conv}
 	case "put_bot":
 		return protocol.Bot{Name: "Robin"} // without a URL, so that none is created
-	case "bots":
+	case "bots", "embeddings", "put_embeddings", "test_embeddings":
 		return protocol.Empty{}
 	case "set_skills":
 		return protocol.SetSkills{Conv: conv, Skills: []protocol.Requirement{}}

@@ -16,3 +16,15 @@ func modelMetrics(r prometheus.Registerer) func(result string, tokens int) {
 		used.Add(float64(tokens))
 	}
 }
+
+// meaningMetrics returns meaning.Options.Searched. r may be nil.
+func meaningMetrics(r prometheus.Registerer) func(result string) {
+	searches := prometheus.NewCounterVec(prometheus.CounterOpts{
+		Name: "parley_meaning_searches_total",
+		Help: "Searches for articles with an embeddings server, by result: ok, slow, failed or skipped.",
+	}, []string{"result"})
+	if r != nil {
+		r.MustRegister(searches)
+	}
+	return func(result string) { searches.WithLabelValues(result).Inc() }
+}

@@ -30,6 +30,7 @@ func services(c *centre.Config) (all []admin.Service) {
 		}
 	}
 	web("sign-in", c.SignIn.GetIssuer())
+	web("embeddings", c.Embeddings.GetUrl())
 	for _, m := range c.Mailboxes {
 		mail(admin.SMTP, m.Smtp.GetServer(), map[string]int32{centre.MailTLS: 465, centre.MailStartTLS: 587, centre.MailPlain: 25})
 		mail(admin.IMAP, m.Imap.GetServer(), map[string]int32{centre.MailTLS: 993, centre.MailStartTLS: 143, centre.MailPlain: 143})

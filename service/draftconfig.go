@@ -41,6 +41,9 @@ func (x *Exec) DraftConfig(ctx context.Context) (*draftConfig, error) {
 // Config implements backend.Backend.
 func (d *draftConfig) Config() *centre.Config { return d.org.Config() }
 
+// ClusterVersion implements backend.Backend.
+func (d *draftConfig) ClusterVersion() uint32 { return d.env.ClusterVersion }
+
 // Ask implements backend.Backend. It answers before it returns.
 func (d *draftConfig) Ask(a actors.Ask) {
 	if d.foreign = a.Target != org.Self; d.foreign {

@@ -20,6 +20,7 @@ import (
 	"parley/service/admission"
 	"parley/service/backend"
 	"parley/service/limit"
+	"parley/service/meaning"
 	"parley/service/tracing"
 )
 
@@ -34,6 +35,8 @@ type Env struct {
 	Queries *cpushare.Scheduler
 	// Admission limits new work while the cluster is overloaded; nil: it is not limited.
 	Admission *admission.Controller
+	// Meaning finds the articles that are similar to a question; nil: words alone decide.
+	Meaning *meaning.Search
 	// Bans returns the customers, browsers and addresses that are refused.
 	Bans func() *bans.State
 	// RecentSeq returns the seq of a public number if this node has it in memory; nil: it is always read from the log.

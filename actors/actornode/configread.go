@@ -94,7 +94,8 @@ func encodeConfig(c *centre.Config) []byte {
 	w := wire.Configuration{Version: c.Version, Settings: c.Settings, Inboxes: slices.Collect(maps.Values(c.Inboxes)), Queues: slices.Collect(maps.Values(c.Queues)),
 		Pools: slices.Collect(maps.Values(c.Pools)), Agents: slices.Collect(maps.Values(c.Agents)), Roles: slices.Collect(maps.Values(c.Roles)),
 		Labels: slices.Collect(maps.Values(c.Labels)), Attributes: slices.Collect(maps.Values(c.Attributes)),
-		SignIn: c.SignIn, SecretKeys: c.SecretKeys, Accounts: slices.Collect(maps.Values(c.Accounts)), Groups: slices.Collect(maps.Values(c.Groups)),
+		Embeddings: c.Embeddings,
+		SignIn:     c.SignIn, SecretKeys: c.SecretKeys, Accounts: slices.Collect(maps.Values(c.Accounts)), Groups: slices.Collect(maps.Values(c.Groups)),
 		Identities: slices.Collect(maps.Values(c.Identities)), Mailboxes: slices.Collect(maps.Values(c.Mailboxes)), ApiKeys: slices.Collect(maps.Values(c.APIKeys)),
 		Rules: slices.Collect(maps.Values(c.Rules)), Integrations: slices.Collect(maps.Values(c.Integrations)), Teams: slices.Collect(maps.Values(c.Teams))}
 	data, _ := w.MarshalVT() // encoding cannot fail
@@ -111,7 +112,8 @@ func decodeConfig(data []byte, present *centre.Config) (*centre.Config, error) {
 	c := &centre.Config{Version: w.Version, Settings: w.Settings, Inboxes: byID(w.Inboxes, present.Inboxes), Queues: byID(w.Queues, present.Queues),
 		Pools: byID(w.Pools, present.Pools), Agents: byID(w.Agents, present.Agents), Roles: byID(w.Roles, present.Roles),
 		Labels: byID(w.Labels, present.Labels), Attributes: byID(w.Attributes, present.Attributes),
-		SignIn: w.SignIn, SecretKeys: w.SecretKeys, Accounts: byID(w.Accounts, present.Accounts), Groups: byID(w.Groups, present.Groups),
+		Embeddings: w.Embeddings,
+		SignIn:     w.SignIn, SecretKeys: w.SecretKeys, Accounts: byID(w.Accounts, present.Accounts), Groups: byID(w.Groups, present.Groups),
 		Identities: byID(w.Identities, present.Identities), Mailboxes: byID(w.Mailboxes, present.Mailboxes), APIKeys: byID(w.ApiKeys, present.APIKeys),
 		Rules: byID(w.Rules, present.Rules), Integrations: byID(w.Integrations, present.Integrations), Teams: byID(w.Teams, present.Teams)}
 	if w.Settings != nil && present.Settings != nil && same(w.Settings, present.Settings) {

@@ -13,7 +13,7 @@ import (
 func TestAllOfTheConfigurationReachesOtherNodes(t *testing.T) {
 	i := id.ID{1}
 	sent := reflect.ValueOf(&centre.Config{Version: 7, Settings: &centre.Settings{Name: "Acme"}, SignIn: &centre.SignIn{Enabled: true},
-		SecretKeys: &centre.SecretKeys{Version: 2}}).Elem()
+		SecretKeys: &centre.SecretKeys{Version: 2}, Embeddings: &centre.Embeddings{Model: "small"}}).Elem()
 	for _, field := range reflect.VisibleFields(sent.Type()) {
 		if f := sent.FieldByIndex(field.Index); field.IsExported() && f.Kind() == reflect.Map {
 			object := reflect.New(f.Type().Elem().Elem())

@@ -5,13 +5,19 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"slices"
+	"strings"
+	"time"
 
 	"golang.org/x/text/language"
 
 	"parley/bench"
 	"parley/cmd/parley/internal/articlebench"
+	"parley/internal/openai"
+	"parley/internal/outgoing"
+	"parley/service/meaning"
 )
 
 type benchArticlesCmd struct {
@@ -22,6 +28,9 @@ type benchArticlesCmd struct {
 	Language  string `help:"Language of the customers' browsers, such as de. Default: articles in all languages are searched." placeholder:"TAG"`
 	Missed    bool   `help:"List the questions that do not find their article, and what is suggested instead."`
 	Config    string `help:"Configuration file of a node, for its proxy and its certificate authorities." placeholder:"FILE" env:"PARLEY_CONFIG"`
+
+	Embeddings string `and:"embeddings" help:"Also measure the ranking by meaning, with this server of OpenAI's embeddings API. It gets the articles and the questions, unmasked. PARLEY_EMBEDDINGS_KEY has its key, if it needs one." placeholder:"URL"`
+	Model      string `and:"embeddings" help:"Model of the embeddings server." placeholder:"NAME"`
 	fileFlags
 }
 
@@ -51,18 +60,45 @@ func (c *benchArticlesCmd) measure(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	report := &articlebench.Report{Scenario: "articles", Commit: benchCommit(), Language: c.Language, ListMissed: c.Missed}
+	embeddings, err := c.embeddings(ctx)
+	if err != nil {
+		return err
+	}
+	options := articlebench.Options{Language: c.Language, Embeddings: embeddings, Progress: bench.ProgressOn(s.Err)}
+	report := &articlebench.Report{
+		Scenario: "articles", Commit: benchCommit(), Language: c.Language, Model: c.Model, ListMissed: c.Missed,
+	}
 	for _, set := range sets {
 		if articles != nil {
 			set.Use(source, articles)
 		}
-		result, err := articlebench.Measure(ctx, set, c.Language, bench.ProgressOn(s.Err))
+		result, err := articlebench.Measure(ctx, set, options)
 		if err != nil {
 			return err
 		}
 		report.Sets = append(report.Sets, result)
 	}
 	return c.files().Write(s.Out, s.Err, report)
+}
+
+// embeddings returns the server that the flags name after trying it, or nil.
+func (c *benchArticlesCmd) embeddings(ctx context.Context) (*articlebench.Embeddings, error) {
+	if c.Embeddings == "" {
+		return nil, nil
+	}
+	if err := useNetwork(c.Config); err != nil {
+		return nil, err
+	}
+	client := outgoing.New(outgoing.Options{Trusted: true, Transport: http.DefaultTransport})
+	if err := client.Check(ctx, c.Embeddings); err != nil {
+		return nil, usageError{fmt.Errorf("--embeddings: %w", err)}
+	}
+	key := strings.TrimSpace(os.Getenv("PARLEY_EMBEDDINGS_KEY"))
+	server := openai.Model{URL: c.Embeddings, Name: c.Model, Key: key}
+	if failure := meaning.Try(ctx, client, server, time.Now).Failure; failure != "" {
+		return nil, fmt.Errorf("embeddings: %s", failure)
+	}
+	return &articlebench.Embeddings{Server: server, Client: client}, nil
 }
 
 // otherArticles returns the articles that the flags name, or none if those in the file of the questions are meant.

@@ -31,6 +31,7 @@ func Type() entity.Type {
 		Command:    func() event.Message { return &art.Command{} },
 		Event:      func() event.Message { return &art.Event{} },
 		Reply:      func() event.Message { return &art.Reply{} },
+		EmptyView:  func() event.Message { return &art.View{} },
 		HeadEvery:  1,
 		Creates:    func(event.Message) bool { return false },
 		Configured: func(_ *centre.Config, i id.ID) bool { return i.IsZero() },

@@ -69,9 +69,9 @@ func (s *State) find(c *art.Find, config *centre.Config) *art.Reply {
 		found = slices.DeleteFunc(found, func(a *article) bool { return a.key <= string(c.After) })
 		slices.SortFunc(found, byTitle)
 	} else {
-		found = s.rank(found, c.Query, forSearch, true)
+		found = s.rank(found, c.Query, c.Similar, forSearch, true)
 		if len(found) == 0 && len(reply.Languages) > 1 { // the reader may search in another language
-			found = s.rank(s.inCategory(readable, c), c.Query, forSearch, true)
+			found = s.rank(s.inCategory(readable, c), c.Query, c.Similar, forSearch, true)
 		}
 		// Each change moves the scores, so the cursor names an article. If that is no longer found, the list begins again and skips nothing.
 		found = found[1+slices.IndexFunc(found, func(a *article) bool { return bytes.HasSuffix(c.After, a.Id) }):]
@@ -111,7 +111,7 @@ func (s *State) suggest(c *art.Suggest, config *centre.Config) *art.Reply {
 	if c.Broad {
 		least, most = forModel, maxForModel
 	}
-	found, reply := s.rank(readable, c.Text, least, false), &art.Reply{}
+	found, reply := s.rank(readable, c.Text, c.Similar, least, false), &art.Reply{}
 	for _, a := range found[:min(len(found), most)] {
 		reply.Found = append(reply.Found, s.result(a))
 	}
@@ -136,13 +136,14 @@ func byTitle(a, b *article) int { return strings.Compare(a.key, b.key) }
 // rank returns those of the readable articles that fit a question, the best one first. An article whose title is the question comes before
 // all others. With literal, an article that has all words of the question is returned whatever its score, and the others must then
 // be nearly as good as the best.
-func (s *State) rank(readable []*article, question string, least cutoff, literal bool) []*article {
+func (s *State) rank(readable []*article, question string, similar []*art.Similar, least cutoff, literal bool) []*article {
 	scope := s.index.scope()
 	for _, a := range readable {
 		scope.include(a.slot)
 	}
 	terms := split(question)
 	scores, hasAll := scope.scores(terms), make([]bool, len(scope.has))
+	s.addMeaning(scores, similar)
 	if literal {
 		if hasAll = scope.literal(terms); slices.Contains(hasAll, true) {
 			least.share = nearlyBest

@@ -31,6 +31,7 @@ type Config struct {
 	Rules      map[id.ID]*rules.Rule  // and policies; also the deleted ones
 
 	Integrations map[id.ID]*Integration // also the deleted ones; with secrets
+	Embeddings   *Embeddings            // with a secret; nil = there is no such server
 
 	SignIn   *SignIn                    // with a secret; nil = the defaults
 	Accounts map[id.ID]*ExternalAccount // by agent

@@ -485,6 +485,67 @@ func (x *Assistant) GetExtraBody() string {
 	return ""
 }
 
+// Embeddings is the server with which articles are found by meaning. Since cluster version 6.
+type Embeddings struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Url           string                 `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"` // empty = there is none
+	Model         string                 `protobuf:"bytes,2,opt,name=model,proto3" json:"model,omitempty"`
+	Key           string                 `protobuf:"bytes,3,opt,name=key,proto3" json:"key,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Embeddings) Reset() {
+	*x = Embeddings{}
+	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Embeddings) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Embeddings) ProtoMessage() {}
+
+func (x *Embeddings) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Embeddings.ProtoReflect.Descriptor instead.
+func (*Embeddings) Descriptor() ([]byte, []int) {
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *Embeddings) GetUrl() string {
+	if x != nil {
+		return x.Url
+	}
+	return ""
+}
+
+func (x *Embeddings) GetModel() string {
+	if x != nil {
+		return x.Model
+	}
+	return ""
+}
+
+func (x *Embeddings) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
 // Connector links an inbox to a messaging channel.
 type Connector struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -498,7 +559,7 @@ type Connector struct {
 
 func (x *Connector) Reset() {
 	*x = Connector{}
-	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	mi := &file_engine_centre_integration_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -510,7 +571,7 @@ func (x *Connector) String() string {
 func (*Connector) ProtoMessage() {}
 
 func (x *Connector) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	mi := &file_engine_centre_integration_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -523,7 +584,7 @@ func (x *Connector) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connector.ProtoReflect.Descriptor instead.
 func (*Connector) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{5}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Connector) GetInbox() []byte {
@@ -567,7 +628,7 @@ type WhatsApp struct {
 
 func (x *WhatsApp) Reset() {
 	*x = WhatsApp{}
-	mi := &file_engine_centre_integration_proto_msgTypes[6]
+	mi := &file_engine_centre_integration_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -579,7 +640,7 @@ func (x *WhatsApp) String() string {
 func (*WhatsApp) ProtoMessage() {}
 
 func (x *WhatsApp) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[6]
+	mi := &file_engine_centre_integration_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -592,7 +653,7 @@ func (x *WhatsApp) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhatsApp.ProtoReflect.Descriptor instead.
 func (*WhatsApp) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{6}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *WhatsApp) GetAccountId() string {
@@ -636,7 +697,7 @@ type Capabilities struct {
 
 func (x *Capabilities) Reset() {
 	*x = Capabilities{}
-	mi := &file_engine_centre_integration_proto_msgTypes[7]
+	mi := &file_engine_centre_integration_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -648,7 +709,7 @@ func (x *Capabilities) String() string {
 func (*Capabilities) ProtoMessage() {}
 
 func (x *Capabilities) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[7]
+	mi := &file_engine_centre_integration_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -661,7 +722,7 @@ func (x *Capabilities) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Capabilities.ProtoReflect.Descriptor instead.
 func (*Capabilities) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{7}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Capabilities) GetMaxLength() uint32 {
@@ -702,7 +763,7 @@ type Panel struct {
 
 func (x *Panel) Reset() {
 	*x = Panel{}
-	mi := &file_engine_centre_integration_proto_msgTypes[8]
+	mi := &file_engine_centre_integration_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -714,7 +775,7 @@ func (x *Panel) String() string {
 func (*Panel) ProtoMessage() {}
 
 func (x *Panel) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[8]
+	mi := &file_engine_centre_integration_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -727,7 +788,7 @@ func (x *Panel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Panel.ProtoReflect.Descriptor instead.
 func (*Panel) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{8}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Panel) GetInboxes() [][]byte {
@@ -783,7 +844,12 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"\n" +
 	"max_tokens\x18\b \x01(\x05R\tmaxTokens\x12#\n" +
 	"\n" +
-	"extra_body\x18\t \x01(\tB\x04\x80\xb5\x18\x01R\textraBody\"\xb2\x01\n" +
+	"extra_body\x18\t \x01(\tB\x04\x80\xb5\x18\x01R\textraBody\"X\n" +
+	"\n" +
+	"Embeddings\x12\x16\n" +
+	"\x03url\x18\x01 \x01(\tB\x04\x80\xb5\x18\x05R\x03url\x12\x1a\n" +
+	"\x05model\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x05model\x12\x16\n" +
+	"\x03key\x18\x03 \x01(\tB\x04\x80\xb5\x18\x05R\x03key\"\xb2\x01\n" +
 	"\tConnector\x12\x14\n" +
 	"\x05inbox\x18\x01 \x01(\fR\x05inbox\x12\x18\n" +
 	"\x04kind\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04kind\x12?\n" +
@@ -821,27 +887,28 @@ func file_engine_centre_integration_proto_rawDescGZIP() []byte {
 	return file_engine_centre_integration_proto_rawDescData
 }
 
-var file_engine_centre_integration_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_engine_centre_integration_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_engine_centre_integration_proto_goTypes = []any{
 	(*Integration)(nil),  // 0: parley.centre.Integration
 	(*Salts)(nil),        // 1: parley.centre.Salts
 	(*Webhook)(nil),      // 2: parley.centre.Webhook
 	(*Bot)(nil),          // 3: parley.centre.Bot
 	(*Assistant)(nil),    // 4: parley.centre.Assistant
-	(*Connector)(nil),    // 5: parley.centre.Connector
-	(*WhatsApp)(nil),     // 6: parley.centre.WhatsApp
-	(*Capabilities)(nil), // 7: parley.centre.Capabilities
-	(*Panel)(nil),        // 8: parley.centre.Panel
+	(*Embeddings)(nil),   // 5: parley.centre.Embeddings
+	(*Connector)(nil),    // 6: parley.centre.Connector
+	(*WhatsApp)(nil),     // 7: parley.centre.WhatsApp
+	(*Capabilities)(nil), // 8: parley.centre.Capabilities
+	(*Panel)(nil),        // 9: parley.centre.Panel
 }
 var file_engine_centre_integration_proto_depIdxs = []int32{
 	1, // 0: parley.centre.Integration.salts:type_name -> parley.centre.Salts
 	2, // 1: parley.centre.Integration.webhook:type_name -> parley.centre.Webhook
 	3, // 2: parley.centre.Integration.bot:type_name -> parley.centre.Bot
-	5, // 3: parley.centre.Integration.connector:type_name -> parley.centre.Connector
-	8, // 4: parley.centre.Integration.panel:type_name -> parley.centre.Panel
+	6, // 3: parley.centre.Integration.connector:type_name -> parley.centre.Connector
+	9, // 4: parley.centre.Integration.panel:type_name -> parley.centre.Panel
 	4, // 5: parley.centre.Bot.assistant:type_name -> parley.centre.Assistant
-	7, // 6: parley.centre.Connector.capabilities:type_name -> parley.centre.Capabilities
-	6, // 7: parley.centre.Connector.whatsapp:type_name -> parley.centre.WhatsApp
+	8, // 6: parley.centre.Connector.capabilities:type_name -> parley.centre.Capabilities
+	7, // 7: parley.centre.Connector.whatsapp:type_name -> parley.centre.WhatsApp
 	8, // [8:8] is the sub-list for method output_type
 	8, // [8:8] is the sub-list for method input_type
 	8, // [8:8] is the sub-list for extension type_name
@@ -860,14 +927,14 @@ func file_engine_centre_integration_proto_init() {
 		(*Integration_Connector)(nil),
 		(*Integration_Panel)(nil),
 	}
-	file_engine_centre_integration_proto_msgTypes[7].OneofWrappers = []any{}
+	file_engine_centre_integration_proto_msgTypes[8].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_centre_integration_proto_rawDesc), len(file_engine_centre_integration_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   9,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

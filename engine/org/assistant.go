@@ -26,7 +26,7 @@ func validAssistant(a *centre.Assistant) error {
 		return entity.Invalid("model.url")
 	case !text(a.Model, 1, maxModelName):
 		return entity.Invalid("model.name")
-	case len(a.Key) > maxModelKey || strings.ContainsFunc(a.Key, func(r rune) bool { return r <= ' ' || r > '~' }): // it becomes a header
+	case !validModelKey(a.Key):
 		return entity.Invalid("model.key")
 	case a.AnswerTokens() < centre.MinAnswerTokens || a.AnswerTokens() > centre.MaxAnswerTokens:
 		return entity.Invalid("model.max_tokens")
@@ -40,6 +40,12 @@ func validAssistant(a *centre.Assistant) error {
 		return entity.Invalid("daily_tokens")
 	}
 	return nil
+}
+
+// validModelKey reports whether a key can be sent in a header.
+func validModelKey(key string) bool {
+	unprintable := func(r rune) bool { return r <= ' ' || r > '~' }
+	return len(key) <= maxModelKey && !strings.ContainsFunc(key, unprintable)
 }
 
 // replaceAgentAssistant adds the event by which another assistant stops helping agents when i begins to.

@@ -164,6 +164,8 @@ func objectOf(cmd *cfg.Command) (change, bool) {
 		return change{rowAttribute, c.PutAttribute.GetId(), &centre.Attributes, c.PutAttribute}, true
 	case *cfg.Command_PutIdentityKey:
 		return change{rowIdentity, c.PutIdentityKey.GetId(), &centre.IdentityKeys, c.PutIdentityKey}, true
+	case *cfg.Command_PutEmbeddings:
+		return change{rowEmbeddings, nil, &centre.EmbeddingsObject, c.PutEmbeddings}, true
 	case *cfg.Command_PutMailbox:
 		return change{rowMailbox, c.PutMailbox.GetId(), &centre.Mailboxes, c.PutMailbox}, true
 	default:

@@ -41,6 +41,9 @@ func (m *Machine) TouchAll() {
 	if m.stored.SecretKeys != nil {
 		m.touch(rowSecretKeys, nil)
 	}
+	if m.stored.Embeddings != nil {
+		m.touch(rowEmbeddings, nil)
+	}
 	if m.stored.SignIn != nil {
 		m.touch(rowSignIn, nil)
 	}

@@ -30,6 +30,7 @@ const (
 	rowRule        = 'r'
 	rowIntegration = 'w'
 	rowSecretKeys  = 'K'
+	rowEmbeddings  = 'e'
 )
 
 // kind tells where a centre.Config has the objects of one type.
@@ -44,6 +45,7 @@ var kinds = []kind{
 	single(rowSettings, func(c *centre.Config) **centre.Settings { return &c.Settings }),
 	single(rowSignIn, func(c *centre.Config) **centre.SignIn { return &c.SignIn }),
 	single(rowSecretKeys, func(c *centre.Config) **centre.SecretKeys { return &c.SecretKeys }),
+	single(rowEmbeddings, func(c *centre.Config) **centre.Embeddings { return &c.Embeddings }),
 	byID(rowPool, func(c *centre.Config) *map[id.ID]*centre.Pool { return &c.Pools }),
 	byID(rowQueue, func(c *centre.Config) *map[id.ID]*centre.Queue { return &c.Queues }),
 	byID(rowInbox, func(c *centre.Config) *map[id.ID]*centre.Inbox { return &c.Inboxes }),

@@ -53,7 +53,7 @@ func Type() entity.Type {
 		HeadEvery:  1,
 		Configured: func(*centre.Config, id.ID) bool { return true },
 		Creates:    func(event.Message) bool { return true },
-		Since:      entity.SinceOf(&cfg.Event{}, map[protoreflect.Name]uint32{"label_put": 3, "attribute_put": 3, "identity_key_put": 3, "mailbox_put": 3, "sign_in_put": 4, "external_account_put": 4, "group_put": 4, "api_key_put": 4, "rule_put": 4, "integration_put": 4, "role_put": 4, "team_put": 4, "secret_keys_put": 5}),
+		Since:      entity.SinceOf(&cfg.Event{}, map[protoreflect.Name]uint32{"label_put": 3, "attribute_put": 3, "identity_key_put": 3, "mailbox_put": 3, "sign_in_put": 4, "external_account_put": 4, "group_put": 4, "api_key_put": 4, "rule_put": 4, "integration_put": 4, "role_put": 4, "team_put": 4, "secret_keys_put": 5, "embeddings_put": 6}),
 	}
 }
 

@@ -143,6 +143,11 @@ func TestConfigHoldsWhatWasPut(t *testing.T) {
 	if _, err := s.Command(event.Author{Kind: event.Actor_OPERATOR}, &cfg.Command{Body: &cfg.Command_RotateSecretKey{RotateSecretKey: rotate}}); err != nil {
 		t.Fatal(err)
 	}
+	server := &centre.Embeddings{Url: "https://model.example/v1", Model: "small", Key: "key"}
+	putServer := &cfg.Command{Body: &cfg.Command_PutEmbeddings{PutEmbeddings: server}}
+	if _, err := s.Command(event.Agent(boss), putServer); err != nil || !m.Config().Embeddings.Enabled() {
+		t.Fatalf("the embeddings server is missing: %v", err)
+	}
 	if err := s.Check(); err != nil {
 		t.Fatal(err)
 	}

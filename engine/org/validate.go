@@ -55,6 +55,8 @@ func (m *Machine) valid(c *change) error {
 		}
 	case *centre.Attribute:
 		return m.validAttribute(o)
+	case *centre.Embeddings:
+		return ValidEmbeddings(o)
 	case *centre.IdentityKey:
 		switch {
 		case m.stored.Inboxes[id.FromBytes(o.Id)] == nil:

@@ -56,8 +56,8 @@ type AuditWho struct {
 
 // AuditObject is an object of the configuration with its present name.
 type AuditObject struct {
-	Kind string `json:"kind" class:"plain" enum:"settings,pool,queue,inbox,agent,team,role,label,attribute,identity_key,secret_key,sign_in,external_account,group,mail,api_key,webhook,bot,channel,panel,rule,policy,article,article_category,view,answer"`
-	ID   string `json:"id,omitempty" class:"plain" doc:"of the inbox for identity_key and mail; left out for settings and secret_key"`
+	Kind string `json:"kind" class:"plain" enum:"settings,pool,queue,inbox,agent,team,role,label,attribute,identity_key,secret_key,embeddings,sign_in,external_account,group,mail,api_key,webhook,bot,channel,panel,rule,policy,article,article_category,view,answer"`
+	ID   string `json:"id,omitempty" class:"plain" doc:"of the inbox for identity_key and mail; left out for settings, secret_key and embeddings"`
 	Name string `json:"name,omitempty" class:"name"`
 }
 

@@ -305,6 +305,8 @@ type ConfigOK struct {
 
 	Assistant bool `json:"assistant,omitempty" doc:"an assistant helps agents"`
 
+	SearchByMeaning bool `json:"search_by_meaning,omitempty" doc:"the centre has an embeddings server"`
+
 	Identities map[string]string `json:"identities,omitempty" class:"plain" doc:"by inbox with an identity key: secret or keys. The key itself cannot be read"`
 
 	Mail map[string]Mail `json:"mail,omitempty" doc:"by inbox with an e-mail account; only administrators are told more than the address"`

@@ -1,4 +1,5 @@
-// Package openai is a client for the chat completions API of OpenAI, which most hosted and local model servers offer too.
+// Package openai is a client for the chat completions and embeddings APIs of OpenAI, which most
+// hosted and local model servers offer too.
 // service/assistant/DESIGN.md says why it is not the official library.
 package openai
 
@@ -174,26 +175,38 @@ func (d dialect) after(e *Error) dialect {
 	return d
 }
 
-// endpoint returns the address of chat completions at a server.
-func endpoint(base string) (string, error) {
+// endpoint returns the address of a path such as /embeddings at a server.
+func endpoint(base, path string) (string, error) {
 	u, err := url.Parse(base)
 	if err != nil {
 		return "", errors.New("the address is not a URL")
 	}
 	u.Path = cmp.Or(strings.TrimRight(u.Path, "/"), "/v1")
-	u.Path = strings.TrimSuffix(u.Path, "/chat/completions") + "/chat/completions"
+	u.Path = strings.TrimSuffix(u.Path, path) + path
 	return u.String(), nil
 }
 
 // request makes one attempt.
 func (s *stream) request(ctx context.Context, out *outgoing.Client, m Model, body []byte, now func() time.Time) error {
-	to, err := endpoint(m.URL)
+	resp, err := post(ctx, out, m, "/chat/completions", body, now)
 	if err != nil {
 		return err
 	}
+	defer resp.Body.Close()
+	return s.read(resp.Body)
+}
+
+// post sends a request, and returns the answer if its status is 200.
+func post(
+	ctx context.Context, out *outgoing.Client, m Model, path string, body []byte, now func() time.Time,
+) (*http.Response, error) {
+	to, err := endpoint(m.URL, path)
+	if err != nil {
+		return nil, err
+	}
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, to, bytes.NewReader(body))
 	if err != nil {
-		return err
+		return nil, err
 	}
 	req.Header.Set("Content-Type", "application/json")
 	if m.Key != "" {
@@ -201,13 +214,13 @@ func (s *stream) request(ctx context.Context, out *outgoing.Client, m Model, bod
 	}
 	resp, err := out.Do(req, maxBody)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
-		return refusal(resp, now())
+		defer resp.Body.Close()
+		return nil, refusal(resp, now())
 	}
-	return s.read(resp.Body)
+	return resp, nil
 }
 
 // bytesPerToken is too low for English and about right for other languages.

@@ -15,7 +15,7 @@ import (
 	"parley/internal/outgoing"
 )
 
-// Error says why there is no completion.
+// Error says why a request has failed.
 type Error struct {
 	Status int    // of an answer other than 200; 0 otherwise
 	Reason string // in our words

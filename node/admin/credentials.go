@@ -144,6 +144,9 @@ func storedCredentials(c *centre.Config) []Credential {
 			add(ProviderSecret, i.Ref(), i.Name)
 		}
 	}
+	if c.Embeddings.GetKey() != "" {
+		all = append(all, Credential{Kind: ProviderSecret, Name: "Embeddings server"})
+	}
 	if c.SignIn.GetClientSecret() != "" {
 		all = append(all, Credential{Kind: ProviderSecret, Name: "Single sign-on"})
 	}

@@ -8,6 +8,7 @@ import (
 	"parley/engine/articles"
 	"parley/engine/id"
 	"parley/engine/msg/art"
+	"parley/service/meaning"
 )
 
 // Article is an article of the knowledge base.
@@ -23,9 +24,12 @@ type Query struct {
 	Broad    bool   // weak matches count too, and not only those that the widget would suggest
 }
 
-// Command returns the query for the articles that the customers of an inbox may read.
-func (q Query) Command(inbox id.ID) *art.Command {
-	return &art.Command{Body: &art.Command_Suggest{Suggest: &art.Suggest{Text: q.Text, Inbox: inbox.Bytes(), Language: q.Language, Broad: q.Broad}}}
+// Command returns the query for the articles that the customers of an inbox may read. It may
+// wait for the embeddings server.
+func (q Query) Command(ctx context.Context, inbox id.ID, byMeaning *meaning.Search) *art.Command {
+	s := &art.Suggest{Text: q.Text, Inbox: inbox.Bytes(), Language: q.Language, Broad: q.Broad}
+	s.Similar = byMeaning.Similar(ctx, q.Text, inbox, s.UpTo)
+	return &art.Command{Body: &art.Command_Suggest{Suggest: s}}
 }
 
 // Limits of the articles in a prompt.

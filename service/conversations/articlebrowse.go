@@ -39,6 +39,7 @@ func BrowseArticles(ctx context.Context, env *service.Env, inbox id.ID, b *proto
 	if r.Err != nil {
 		return nil, r.Err
 	}
+	find.Similar = env.Meaning.Similar(ctx, find.Query, inbox, find.UpTo)
 	reply, err := findForInbox(ctx, env.Backend, inbox, find)
 	if err != nil {
 		return nil, err

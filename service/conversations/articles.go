@@ -95,6 +95,7 @@ func findArticles(ctx context.Context, x *service.Exec, b *protocol.FindArticles
 		if x.Backend.ClusterVersion() < articles.VisibilitySince && len(find.Only) > 0 && find.Only[0] != art.Visibility_PUBLISHED {
 			return &protocol.ArticlesOK{Articles: []protocol.ArticleRow{}}, nil
 		}
+		find.Similar = x.Meaning.Similar(ctx, find.Query, inbox, find.UpTo)
 	}
 	var found *art.Reply
 	var failed *protocol.Error
@@ -158,6 +159,7 @@ func (svc *Service) suggest(ctx context.Context, x *service.Exec, b *protocol.Su
 	if r.Err != nil {
 		return nil, r.Err
 	}
+	s.Similar = x.Meaning.Similar(ctx, s.Text, id.FromBytes(s.Inbox), s.UpTo)
 	reply, failed := service.AskArticles(ctx, x.Backend, &art.Command{Body: &art.Command_Suggest{Suggest: s}})
 	if failed != nil {
 		return nil, failed

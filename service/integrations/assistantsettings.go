@@ -35,12 +35,21 @@ func (svc *Service) readAssistant(ctx context.Context, x *service.Exec, b *proto
 		return nil, service.Invalid("model.extra_body").Say("The further fields cannot be sent: %s.", err)
 	}
 	self, _ := id.Parse(id.Bot, b.ID) // a new bot has no id
-	if old := x.Backend.Config().Assistant(self); b.Model.Key != nil {
-		a.Key = strings.TrimSpace(*b.Model.Key)
-	} else if sameOrigin(old.GetUrl(), a.Url) { // otherwise the key could be read by sending it to one's own server
-		a.Key = old.GetKey()
-	}
+	old := x.Backend.Config().Assistant(self)
+	a.Key = modelKey(b.Model.Key, a.Url, old.GetKey(), old.GetUrl())
 	return a, svc.checkURL(ctx, "model.url", a.Url)
+}
+
+// modelKey returns the key that a command gives, or else the stored one if the server is the
+// same. Otherwise the key could be read by sending it to one's own server.
+func modelKey(given *string, address, stored, storedAddress string) string {
+	switch {
+	case given != nil:
+		return strings.TrimSpace(*given)
+	case sameOrigin(storedAddress, address):
+		return stored
+	}
+	return ""
 }
 
 func sameOrigin(a, b string) bool {

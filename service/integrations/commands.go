@@ -11,6 +11,7 @@ import (
 	"parley/internal/openai"
 	"parley/internal/outgoing"
 	"parley/service"
+	"parley/service/meaning"
 )
 
 // Options are the dependencies of the commands.
@@ -102,6 +103,19 @@ func (svc *Service) Commands() []*service.Command {
 			Summary: "Ask an assistant a question as a customer would, and return its answer with the articles that it got."}, svc.testAssistant),
 		service.NewRead(service.Command{Name: "assistant_usage", Needs: service.IntegrationManage,
 			Summary: "Return how many tokens an assistant has used today, and its last failure."}, assistantUsage),
+		service.NewWrite[protocol.PutEmbeddings, protocol.VersionOK](service.Command{
+			Name: "put_embeddings", Needs: service.IntegrationManage, BlocksIf: service.Always,
+			Summary: "Set or remove the embeddings server, with which articles are found by meaning.",
+		}, svc.putEmbeddings),
+		service.NewRead(service.Command{
+			Name: "embeddings", Needs: service.IntegrationManage,
+			Summary: "Return the embeddings server, the progress of indexing, and the last failure.",
+		}, embeddings),
+		service.NewRead(service.Command{
+			Name: "test_embeddings", Needs: service.IntegrationManage,
+			Within: meaning.TryWithin + 5*time.Second, Waits: true,
+			Summary: "Send a sample question to an embeddings server, without saving the settings.",
+		}, svc.testEmbeddings),
 		service.NewWrite[protocol.RotateSecret, protocol.RotateSecretOK](service.Command{Name: "rotate_secret", Needs: service.IntegrationManage,
 			Summary: "Replace the secret with which the requests to a webhook, a bot, a channel or a panel are signed."}, rotateSecret),
 		service.NewWrite[protocol.OfIntegration, protocol.RotateTokenOK](service.Command{Name: "rotate_token", Needs: service.IntegrationManage,

@@ -78,7 +78,7 @@ func (r *modelRun) complete(ctx context.Context, req openai.Request) (string, er
 
 // search finds articles that the customers of the inbox may read. Errors: *protocol.Error.
 func (r *modelRun) search(ctx context.Context, q assistant.Query) (found []assistant.Article, _ error) {
-	reply, err := service.AskArticles(ctx, r.svc.Backend, q.Command(r.inbox))
+	reply, err := service.AskArticles(ctx, r.svc.Backend, q.Command(ctx, r.inbox, r.svc.Meaning))
 	if err != nil {
 		return nil, err
 	}

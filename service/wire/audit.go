@@ -184,6 +184,9 @@ func configChange(before, after *cfg.Event, c *centre.Config) (*protocol.AuditOb
 		return object(&centre.Attributes, b.AttributePut.Id, c.Attributes[id.FromBytes(b.AttributePut.Id)].GetName()), changedFields[protocol.Attribute](&centre.Attributes, before.GetAttributePut(), b.AttributePut)
 	case *cfg.Event_IdentityKeyPut:
 		return object(&centre.IdentityKeys, b.IdentityKeyPut.Id, c.Inbox(id.FromBytes(b.IdentityKeyPut.Id)).GetName()), nil
+	case *cfg.Event_EmbeddingsPut:
+		changes := changedEmbeddings(before.GetEmbeddingsPut(), b.EmbeddingsPut)
+		return &protocol.AuditObject{Kind: centre.EmbeddingsObject.Kind}, changes
 	case *cfg.Event_SecretKeysPut:
 		return &protocol.AuditObject{Kind: centre.SecretKeysObject.Kind}, changedSecretKeys(before.GetSecretKeysPut(), b.SecretKeysPut)
 	case *cfg.Event_SignInPut, *cfg.Event_ExternalAccountPut, *cfg.Event_GroupPut:

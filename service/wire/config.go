@@ -15,6 +15,7 @@ import (
 func Config(c *centre.Config) protocol.ConfigOK {
 	ok := protocol.ConfigOK{
 		ProactiveInboxes: proactiveInboxes(c),
+		SearchByMeaning:  c.Embeddings.Enabled(),
 
 		Version:  c.Version,
 		Settings: objectOut[protocol.Settings](&centre.Centre, id.ID{}, c.Settings),

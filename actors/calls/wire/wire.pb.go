@@ -764,6 +764,7 @@ type Configuration struct {
 	Teams         []*centre.Team            `protobuf:"bytes,1280,rep,name=teams,proto3" json:"teams,omitempty"`
 	Roles         []*centre.CustomRole      `protobuf:"bytes,1450,rep,name=roles,proto3" json:"roles,omitempty"`
 	SecretKeys    *centre.SecretKeys        `protobuf:"bytes,1500,opt,name=secret_keys,json=secretKeys,proto3" json:"secret_keys,omitempty"`
+	Embeddings    *centre.Embeddings        `protobuf:"bytes,1600,opt,name=embeddings,proto3" json:"embeddings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -927,6 +928,13 @@ func (x *Configuration) GetRoles() []*centre.CustomRole {
 func (x *Configuration) GetSecretKeys() *centre.SecretKeys {
 	if x != nil {
 		return x.SecretKeys
+	}
+	return nil
+}
+
+func (x *Configuration) GetEmbeddings() *centre.Embeddings {
+	if x != nil {
+		return x.Embeddings
 	}
 	return nil
 }
@@ -1207,7 +1215,7 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\x04data\x18\x03 \x01(\fR\x04data\"8\n" +
 	"\x04Part\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x12\x16\n" +
-	"\x06offset\x18\x02 \x01(\x04R\x06offset\"\xc3\a\n" +
+	"\x06offset\x18\x02 \x01(\x04R\x06offset\"\xff\a\n" +
 	"\rConfiguration\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x123\n" +
 	"\bsettings\x18\x02 \x01(\v2\x17.parley.centre.SettingsR\bsettings\x12.\n" +
@@ -1237,7 +1245,10 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	" \x03(\v2\x13.parley.centre.TeamR\x05teams\x120\n" +
 	"\x05roles\x18\xaa\v \x03(\v2\x19.parley.centre.CustomRoleR\x05roles\x12;\n" +
 	"\vsecret_keys\x18\xdc\v \x01(\v2\x19.parley.centre.SecretKeysR\n" +
-	"secretKeys\"\xdc\x03\n" +
+	"secretKeys\x12:\n" +
+	"\n" +
+	"embeddings\x18\xc0\f \x01(\v2\x19.parley.centre.EmbeddingsR\n" +
+	"embeddings\"\xdc\x03\n" +
 	"\tCandidate\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x1c\n" +
 	"\tconnected\x18\x02 \x01(\bR\tconnected\x12\x1c\n" +
@@ -1310,6 +1321,7 @@ var file_actors_calls_wire_wire_proto_goTypes = []any{
 	(*centre.Team)(nil),            // 28: parley.centre.Team
 	(*centre.CustomRole)(nil),      // 29: parley.centre.CustomRole
 	(*centre.SecretKeys)(nil),      // 30: parley.centre.SecretKeys
+	(*centre.Embeddings)(nil),      // 31: parley.centre.Embeddings
 }
 var file_actors_calls_wire_wire_proto_depIdxs = []int32{
 	1,  // 0: parley.calls.Pong.running:type_name -> parley.calls.Answer
@@ -1331,13 +1343,14 @@ var file_actors_calls_wire_wire_proto_depIdxs = []int32{
 	28, // 16: parley.calls.Configuration.teams:type_name -> parley.centre.Team
 	29, // 17: parley.calls.Configuration.roles:type_name -> parley.centre.CustomRole
 	30, // 18: parley.calls.Configuration.secret_keys:type_name -> parley.centre.SecretKeys
-	11, // 19: parley.calls.Candidate.places:type_name -> parley.calls.Place
-	12, // 20: parley.calls.Candidate.skills:type_name -> parley.calls.Candidate.SkillsEntry
-	21, // [21:21] is the sub-list for method output_type
-	21, // [21:21] is the sub-list for method input_type
-	21, // [21:21] is the sub-list for extension type_name
-	21, // [21:21] is the sub-list for extension extendee
-	0,  // [0:21] is the sub-list for field type_name
+	31, // 19: parley.calls.Configuration.embeddings:type_name -> parley.centre.Embeddings
+	11, // 20: parley.calls.Candidate.places:type_name -> parley.calls.Place
+	12, // 21: parley.calls.Candidate.skills:type_name -> parley.calls.Candidate.SkillsEntry
+	22, // [22:22] is the sub-list for method output_type
+	22, // [22:22] is the sub-list for method input_type
+	22, // [22:22] is the sub-list for extension type_name
+	22, // [22:22] is the sub-list for extension extendee
+	0,  // [0:22] is the sub-list for field type_name
 }
 
 func init() { file_actors_calls_wire_wire_proto_init() }

@@ -668,6 +668,30 @@ func (m *Configuration) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Embeddings != nil {
+		if vtmsg, ok := interface{}(m.Embeddings).(interface {
+			MarshalToSizedBufferVT([]byte) (int, error)
+		}); ok {
+			size, err := vtmsg.MarshalToSizedBufferVT(dAtA[:i])
+			if err != nil {
+				return 0, err
+			}
+			i -= size
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+		} else {
+			encoded, err := proto.Marshal(m.Embeddings)
+			if err != nil {
+				return 0, err
+			}
+			i -= len(encoded)
+			copy(dAtA[i:], encoded)
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(encoded)))
+		}
+		i--
+		dAtA[i] = 0x64
+		i--
+		dAtA[i] = 0x82
+	}
 	if m.SecretKeys != nil {
 		if vtmsg, ok := interface{}(m.SecretKeys).(interface {
 			MarshalToSizedBufferVT([]byte) (int, error)
@@ -1784,6 +1808,16 @@ func (m *Configuration) SizeVT() (n int) {
 			l = size.SizeVT()
 		} else {
 			l = proto.Size(m.SecretKeys)
+		}
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.Embeddings != nil {
+		if size, ok := interface{}(m.Embeddings).(interface {
+			SizeVT() int
+		}); ok {
+			l = size.SizeVT()
+		} else {
+			l = proto.Size(m.Embeddings)
 		}
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
@@ -4355,6 +4389,50 @@ func (m *Configuration) UnmarshalVT(dAtA []byte) error {
 				}
 			} else {
 				if err := proto.Unmarshal(dAtA[iNdEx:postIndex], m.SecretKeys); err != nil {
+					return err
+				}
+			}
+			iNdEx = postIndex
+		case 1600:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Embeddings", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			if m.Embeddings == nil {
+				m.Embeddings = &centre.Embeddings{}
+			}
+			if unmarshal, ok := interface{}(m.Embeddings).(interface {
+				UnmarshalVT([]byte) error
+			}); ok {
+				if err := unmarshal.UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+					return err
+				}
+			} else {
+				if err := proto.Unmarshal(dAtA[iNdEx:postIndex], m.Embeddings); err != nil {
 					return err
 				}
 			}

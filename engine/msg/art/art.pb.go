@@ -1294,13 +1294,14 @@ func (x *Impression) GetCount() uint64 {
 
 // Find lists articles by title, or with a query the best match first.
 type Find struct {
-	state protoimpl.MessageState `protogen:"open.v1"`
-	Query string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`                                       // words or a question; empty = all
-	After []byte                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"`                                       // folded title of the last article that is known, and its id
-	Limit uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`                                      // at most 200
-	UpTo  Visibility             `protobuf:"varint,4,opt,name=up_to,json=upTo,proto3,enum=parley.art.Visibility" json:"up_to,omitempty"` // what the reader may see; nodes of cluster version 4 ignore it
-	Inbox []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`                                       // only the articles for it; none = all; nodes of cluster version 4 ignore it
-	Only  []Visibility           `protobuf:"varint,10,rep,packed,name=only,proto3,enum=parley.art.Visibility" json:"only,omitempty"`     // of those up to up_to; none = all; nodes of cluster version 4 ignore it
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Query   string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`                                       // words or a question; empty = all
+	Similar []*Similar             `protobuf:"bytes,50,rep,name=similar,proto3" json:"similar,omitempty"`                                  // as in Suggest
+	After   []byte                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"`                                       // folded title of the last article that is known, and its id
+	Limit   uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`                                      // at most 200
+	UpTo    Visibility             `protobuf:"varint,4,opt,name=up_to,json=upTo,proto3,enum=parley.art.Visibility" json:"up_to,omitempty"` // what the reader may see; nodes of cluster version 4 ignore it
+	Inbox   []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`                                       // only the articles for it; none = all; nodes of cluster version 4 ignore it
+	Only    []Visibility           `protobuf:"varint,10,rep,packed,name=only,proto3,enum=parley.art.Visibility" json:"only,omitempty"`     // of those up to up_to; none = all; nodes of cluster version 4 ignore it
 	// Nodes of cluster version 5 ignore the following fields.
 	Category       []byte `protobuf:"bytes,11,opt,name=category,proto3" json:"category,omitempty"`                           // only its articles; none = all
 	Uncategorized  bool   `protobuf:"varint,12,opt,name=uncategorized,proto3" json:"uncategorized,omitempty"`                // only the articles without a category
@@ -1347,6 +1348,13 @@ func (x *Find) GetQuery() string {
 		return x.Query
 	}
 	return ""
+}
+
+func (x *Find) GetSimilar() []*Similar {
+	if x != nil {
+		return x.Similar
+	}
+	return nil
 }
 
 func (x *Find) GetAfter() []byte {
@@ -1432,6 +1440,7 @@ type Suggest struct {
 	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
 	Inbox         []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"`
 	Language      string                 `protobuf:"bytes,3,opt,name=language,proto3" json:"language,omitempty"`                                 // of the customer
+	Similar       []*Similar             `protobuf:"bytes,50,rep,name=similar,proto3" json:"similar,omitempty"`                                  // none = words alone decide; nodes of cluster version 5 ignore it
 	Broad         bool                   `protobuf:"varint,1060,opt,name=broad,proto3" json:"broad,omitempty"`                                   // for a model, which judges the articles itself: weaker matches count too
 	UpTo          Visibility             `protobuf:"varint,4,opt,name=up_to,json=upTo,proto3,enum=parley.art.Visibility" json:"up_to,omitempty"` // as in Find
 	unknownFields protoimpl.UnknownFields
@@ -1489,6 +1498,13 @@ func (x *Suggest) GetLanguage() string {
 	return ""
 }
 
+func (x *Suggest) GetSimilar() []*Similar {
+	if x != nil {
+		return x.Similar
+	}
+	return nil
+}
+
 func (x *Suggest) GetBroad() bool {
 	if x != nil {
 		return x.Broad
@@ -1503,6 +1519,59 @@ func (x *Suggest) GetUpTo() Visibility {
 	return Visibility_PUBLISHED
 }
 
+// Similar is one of the articles whose meaning is nearest to that of a question.
+type Similar struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Similarity    float32                `protobuf:"fixed32,2,opt,name=similarity,proto3" json:"similarity,omitempty"` // about 0 for an unrelated text and 1 for the same one, whatever the model
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Similar) Reset() {
+	*x = Similar{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Similar) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Similar) ProtoMessage() {}
+
+func (x *Similar) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Similar.ProtoReflect.Descriptor instead.
+func (*Similar) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *Similar) GetId() []byte {
+	if x != nil {
+		return x.Id
+	}
+	return nil
+}
+
+func (x *Similar) GetSimilarity() float32 {
+	if x != nil {
+		return x.Similarity
+	}
+	return 0
+}
+
 type Get struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -1513,7 +1582,7 @@ type Get struct {
 
 func (x *Get) Reset() {
 	*x = Get{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[19]
+	mi := &file_engine_msg_art_art_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1525,7 +1594,7 @@ func (x *Get) String() string {
 func (*Get) ProtoMessage() {}
 
 func (x *Get) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[19]
+	mi := &file_engine_msg_art_art_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1538,7 +1607,7 @@ func (x *Get) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Get.ProtoReflect.Descriptor instead.
 func (*Get) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Get) GetId() []byte {
@@ -1571,7 +1640,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[20]
+	mi := &file_engine_msg_art_art_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1583,7 +1652,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[20]
+	mi := &file_engine_msg_art_art_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1596,7 +1665,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Reply) GetPicture() *Picture {
@@ -1665,7 +1734,7 @@ type CategoryCount struct {
 
 func (x *CategoryCount) Reset() {
 	*x = CategoryCount{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[21]
+	mi := &file_engine_msg_art_art_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1677,7 +1746,7 @@ func (x *CategoryCount) String() string {
 func (*CategoryCount) ProtoMessage() {}
 
 func (x *CategoryCount) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[21]
+	mi := &file_engine_msg_art_art_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1690,7 +1759,7 @@ func (x *CategoryCount) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CategoryCount.ProtoReflect.Descriptor instead.
 func (*CategoryCount) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *CategoryCount) GetCategory() *Category {
@@ -1723,7 +1792,7 @@ type Found struct {
 
 func (x *Found) Reset() {
 	*x = Found{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[22]
+	mi := &file_engine_msg_art_art_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1735,7 +1804,7 @@ func (x *Found) String() string {
 func (*Found) ProtoMessage() {}
 
 func (x *Found) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[22]
+	mi := &file_engine_msg_art_art_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1748,7 +1817,7 @@ func (x *Found) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Found.ProtoReflect.Descriptor instead.
 func (*Found) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Found) GetArticle() *Article {
@@ -1807,6 +1876,103 @@ func (x *Found) GetCategory() []byte {
 	return nil
 }
 
+// View tells a new subscriber which articles there are. Since cluster version 6.
+type View struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Articles      []*ArticleVersion      `protobuf:"bytes,1,rep,name=articles,proto3" json:"articles,omitempty"` // without drafts, in the order of their ids
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *View) Reset() {
+	*x = View{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *View) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*View) ProtoMessage() {}
+
+func (x *View) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use View.ProtoReflect.Descriptor instead.
+func (*View) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *View) GetArticles() []*ArticleVersion {
+	if x != nil {
+		return x.Articles
+	}
+	return nil
+}
+
+type ArticleVersion struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Version       string                 `protobuf:"bytes,2,opt,name=version,proto3" json:"version,omitempty"` // as in Found
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ArticleVersion) Reset() {
+	*x = ArticleVersion{}
+	mi := &file_engine_msg_art_art_proto_msgTypes[25]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ArticleVersion) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ArticleVersion) ProtoMessage() {}
+
+func (x *ArticleVersion) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_art_art_proto_msgTypes[25]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ArticleVersion.ProtoReflect.Descriptor instead.
+func (*ArticleVersion) Descriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{25}
+}
+
+func (x *ArticleVersion) GetId() []byte {
+	if x != nil {
+		return x.Id
+	}
+	return nil
+}
+
+func (x *ArticleVersion) GetVersion() string {
+	if x != nil {
+		return x.Version
+	}
+	return ""
+}
+
 type Event struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Body:
@@ -1827,7 +1993,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[23]
+	mi := &file_engine_msg_art_art_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1839,7 +2005,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[23]
+	mi := &file_engine_msg_art_art_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1852,7 +2018,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -2010,7 +2176,7 @@ type ArticlePut struct {
 
 func (x *ArticlePut) Reset() {
 	*x = ArticlePut{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[24]
+	mi := &file_engine_msg_art_art_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2022,7 +2188,7 @@ func (x *ArticlePut) String() string {
 func (*ArticlePut) ProtoMessage() {}
 
 func (x *ArticlePut) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[24]
+	mi := &file_engine_msg_art_art_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2035,7 +2201,7 @@ func (x *ArticlePut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticlePut.ProtoReflect.Descriptor instead.
 func (*ArticlePut) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *ArticlePut) GetArticle() *Article {
@@ -2055,7 +2221,7 @@ type QuestionReviewed struct {
 
 func (x *QuestionReviewed) Reset() {
 	*x = QuestionReviewed{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[25]
+	mi := &file_engine_msg_art_art_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2067,7 +2233,7 @@ func (x *QuestionReviewed) String() string {
 func (*QuestionReviewed) ProtoMessage() {}
 
 func (x *QuestionReviewed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[25]
+	mi := &file_engine_msg_art_art_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2080,7 +2246,7 @@ func (x *QuestionReviewed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuestionReviewed.ProtoReflect.Descriptor instead.
 func (*QuestionReviewed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *QuestionReviewed) GetKeys() [][]byte {
@@ -2107,7 +2273,7 @@ type ReviewedKey struct {
 
 func (x *ReviewedKey) Reset() {
 	*x = ReviewedKey{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[26]
+	mi := &file_engine_msg_art_art_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2119,7 +2285,7 @@ func (x *ReviewedKey) String() string {
 func (*ReviewedKey) ProtoMessage() {}
 
 func (x *ReviewedKey) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[26]
+	mi := &file_engine_msg_art_art_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2132,7 +2298,7 @@ func (x *ReviewedKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReviewedKey.ProtoReflect.Descriptor instead.
 func (*ReviewedKey) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ReviewedKey) GetSeq() uint64 {
@@ -2151,7 +2317,7 @@ type ArticleRemoved struct {
 
 func (x *ArticleRemoved) Reset() {
 	*x = ArticleRemoved{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[27]
+	mi := &file_engine_msg_art_art_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2163,7 +2329,7 @@ func (x *ArticleRemoved) String() string {
 func (*ArticleRemoved) ProtoMessage() {}
 
 func (x *ArticleRemoved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[27]
+	mi := &file_engine_msg_art_art_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2176,7 +2342,7 @@ func (x *ArticleRemoved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticleRemoved.ProtoReflect.Descriptor instead.
 func (*ArticleRemoved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ArticleRemoved) GetId() []byte {
@@ -2196,7 +2362,7 @@ type CategoryPut struct {
 
 func (x *CategoryPut) Reset() {
 	*x = CategoryPut{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[28]
+	mi := &file_engine_msg_art_art_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2208,7 +2374,7 @@ func (x *CategoryPut) String() string {
 func (*CategoryPut) ProtoMessage() {}
 
 func (x *CategoryPut) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[28]
+	mi := &file_engine_msg_art_art_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2221,7 +2387,7 @@ func (x *CategoryPut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CategoryPut.ProtoReflect.Descriptor instead.
 func (*CategoryPut) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *CategoryPut) GetCategory() *Category {
@@ -2247,7 +2413,7 @@ type CategoryRemoved struct {
 
 func (x *CategoryRemoved) Reset() {
 	*x = CategoryRemoved{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[29]
+	mi := &file_engine_msg_art_art_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2259,7 +2425,7 @@ func (x *CategoryRemoved) String() string {
 func (*CategoryRemoved) ProtoMessage() {}
 
 func (x *CategoryRemoved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[29]
+	mi := &file_engine_msg_art_art_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2272,7 +2438,7 @@ func (x *CategoryRemoved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CategoryRemoved.ProtoReflect.Descriptor instead.
 func (*CategoryRemoved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *CategoryRemoved) GetId() []byte {
@@ -2293,7 +2459,7 @@ type Picture struct {
 
 func (x *Picture) Reset() {
 	*x = Picture{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[30]
+	mi := &file_engine_msg_art_art_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2305,7 +2471,7 @@ func (x *Picture) String() string {
 func (*Picture) ProtoMessage() {}
 
 func (x *Picture) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[30]
+	mi := &file_engine_msg_art_art_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2318,7 +2484,7 @@ func (x *Picture) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Picture.ProtoReflect.Descriptor instead.
 func (*Picture) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Picture) GetHash() []byte {
@@ -2344,7 +2510,7 @@ type PicturesExpired struct {
 
 func (x *PicturesExpired) Reset() {
 	*x = PicturesExpired{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[31]
+	mi := &file_engine_msg_art_art_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2356,7 +2522,7 @@ func (x *PicturesExpired) String() string {
 func (*PicturesExpired) ProtoMessage() {}
 
 func (x *PicturesExpired) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[31]
+	mi := &file_engine_msg_art_art_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2369,7 +2535,7 @@ func (x *PicturesExpired) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PicturesExpired.ProtoReflect.Descriptor instead.
 func (*PicturesExpired) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *PicturesExpired) GetHashes() [][]byte {
@@ -2388,7 +2554,7 @@ type ArticlesCounted struct {
 
 func (x *ArticlesCounted) Reset() {
 	*x = ArticlesCounted{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[32]
+	mi := &file_engine_msg_art_art_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2400,7 +2566,7 @@ func (x *ArticlesCounted) String() string {
 func (*ArticlesCounted) ProtoMessage() {}
 
 func (x *ArticlesCounted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[32]
+	mi := &file_engine_msg_art_art_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2413,7 +2579,7 @@ func (x *ArticlesCounted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticlesCounted.ProtoReflect.Descriptor instead.
 func (*ArticlesCounted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *ArticlesCounted) GetCounts() []*Counts {
@@ -2432,7 +2598,7 @@ type Head struct {
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_art_art_proto_msgTypes[33]
+	mi := &file_engine_msg_art_art_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2444,7 +2610,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_art_art_proto_msgTypes[33]
+	mi := &file_engine_msg_art_art_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2457,7 +2623,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{36}
 }
 
 var File_engine_msg_art_art_proto protoreflect.FileDescriptor
@@ -2555,9 +2721,10 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"Impression\x12\x12\n" +
 	"\x04rule\x18\x01 \x01(\fR\x04rule\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
-	"\x05count\x18\x03 \x01(\x04R\x05count\"\x83\x03\n" +
+	"\x05count\x18\x03 \x01(\x04R\x05count\"\xb2\x03\n" +
 	"\x04Find\x12\x1a\n" +
-	"\x05query\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x05query\x12\x14\n" +
+	"\x05query\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x05query\x12-\n" +
+	"\asimilar\x182 \x03(\v2\x13.parley.art.SimilarR\asimilar\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\fR\x05after\x12\x14\n" +
 	"\x05limit\x18\x03 \x01(\rR\x05limit\x12+\n" +
 	"\x05up_to\x18\x04 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\x12\x14\n" +
@@ -2569,13 +2736,19 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\fone_language\x18\r \x01(\bR\voneLanguage\x12 \n" +
 	"\blanguage\x18\x0e \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12'\n" +
 	"\x0fwith_categories\x18\x0f \x01(\bR\x0ewithCategories\x12\x14\n" +
-	"\x05brief\x18\x10 \x01(\bR\x05brief\"\x9f\x01\n" +
+	"\x05brief\x18\x10 \x01(\bR\x05brief\"\xce\x01\n" +
 	"\aSuggest\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12 \n" +
-	"\blanguage\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12\x15\n" +
+	"\blanguage\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12-\n" +
+	"\asimilar\x182 \x03(\v2\x13.parley.art.SimilarR\asimilar\x12\x15\n" +
 	"\x05broad\x18\xa4\b \x01(\bR\x05broad\x12+\n" +
-	"\x05up_to\x18\x04 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"B\n" +
+	"\x05up_to\x18\x04 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"9\n" +
+	"\aSimilar\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1e\n" +
+	"\n" +
+	"similarity\x18\x02 \x01(\x02R\n" +
+	"similarity\"B\n" +
 	"\x03Get\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12+\n" +
 	"\x05up_to\x18\x02 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"\xc5\x02\n" +
@@ -2601,7 +2774,12 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\aversion\x18\x05 \x01(\tB\x04\x80\xb5\x18\x01R\aversion\x12\x18\n" +
 	"\ahelpful\x18\x06 \x01(\x04R\ahelpful\x12\x1c\n" +
 	"\tunhelpful\x18\a \x01(\x04R\tunhelpful\x12\x1a\n" +
-	"\bcategory\x18\b \x01(\fR\bcategory\"\x83\x05\n" +
+	"\bcategory\x18\b \x01(\fR\bcategory\">\n" +
+	"\x04View\x126\n" +
+	"\barticles\x18\x01 \x03(\v2\x1a.parley.art.ArticleVersionR\barticles\"@\n" +
+	"\x0eArticleVersion\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1e\n" +
+	"\aversion\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\aversion\"\x83\x05\n" +
 	"\x05Event\x129\n" +
 	"\varticle_put\x18\x01 \x01(\v2\x16.parley.art.ArticlePutH\x00R\n" +
 	"articlePut\x12E\n" +
@@ -2656,7 +2834,7 @@ func file_engine_msg_art_art_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_art_art_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_engine_msg_art_art_proto_msgTypes = make([]protoimpl.MessageInfo, 34)
+var file_engine_msg_art_art_proto_msgTypes = make([]protoimpl.MessageInfo, 37)
 var file_engine_msg_art_art_proto_goTypes = []any{
 	(Visibility)(0),           // 0: parley.art.Visibility
 	(*Article)(nil),           // 1: parley.art.Article
@@ -2678,21 +2856,24 @@ var file_engine_msg_art_art_proto_goTypes = []any{
 	(*Impression)(nil),        // 17: parley.art.Impression
 	(*Find)(nil),              // 18: parley.art.Find
 	(*Suggest)(nil),           // 19: parley.art.Suggest
-	(*Get)(nil),               // 20: parley.art.Get
-	(*Reply)(nil),             // 21: parley.art.Reply
-	(*CategoryCount)(nil),     // 22: parley.art.CategoryCount
-	(*Found)(nil),             // 23: parley.art.Found
-	(*Event)(nil),             // 24: parley.art.Event
-	(*ArticlePut)(nil),        // 25: parley.art.ArticlePut
-	(*QuestionReviewed)(nil),  // 26: parley.art.QuestionReviewed
-	(*ReviewedKey)(nil),       // 27: parley.art.ReviewedKey
-	(*ArticleRemoved)(nil),    // 28: parley.art.ArticleRemoved
-	(*CategoryPut)(nil),       // 29: parley.art.CategoryPut
-	(*CategoryRemoved)(nil),   // 30: parley.art.CategoryRemoved
-	(*Picture)(nil),           // 31: parley.art.Picture
-	(*PicturesExpired)(nil),   // 32: parley.art.PicturesExpired
-	(*ArticlesCounted)(nil),   // 33: parley.art.ArticlesCounted
-	(*Head)(nil),              // 34: parley.art.Head
+	(*Similar)(nil),           // 20: parley.art.Similar
+	(*Get)(nil),               // 21: parley.art.Get
+	(*Reply)(nil),             // 22: parley.art.Reply
+	(*CategoryCount)(nil),     // 23: parley.art.CategoryCount
+	(*Found)(nil),             // 24: parley.art.Found
+	(*View)(nil),              // 25: parley.art.View
+	(*ArticleVersion)(nil),    // 26: parley.art.ArticleVersion
+	(*Event)(nil),             // 27: parley.art.Event
+	(*ArticlePut)(nil),        // 28: parley.art.ArticlePut
+	(*QuestionReviewed)(nil),  // 29: parley.art.QuestionReviewed
+	(*ReviewedKey)(nil),       // 30: parley.art.ReviewedKey
+	(*ArticleRemoved)(nil),    // 31: parley.art.ArticleRemoved
+	(*CategoryPut)(nil),       // 32: parley.art.CategoryPut
+	(*CategoryRemoved)(nil),   // 33: parley.art.CategoryRemoved
+	(*Picture)(nil),           // 34: parley.art.Picture
+	(*PicturesExpired)(nil),   // 35: parley.art.PicturesExpired
+	(*ArticlesCounted)(nil),   // 36: parley.art.ArticlesCounted
+	(*Head)(nil),              // 37: parley.art.Head
 }
 var file_engine_msg_art_art_proto_depIdxs = []int32{
 	0,  // 0: parley.art.Article.visibility:type_name -> parley.art.Visibility
@@ -2706,7 +2887,7 @@ var file_engine_msg_art_art_proto_depIdxs = []int32{
 	13, // 8: parley.art.Command.filter_questions:type_name -> parley.art.FilterQuestions
 	18, // 9: parley.art.Command.find:type_name -> parley.art.Find
 	19, // 10: parley.art.Command.suggest:type_name -> parley.art.Suggest
-	20, // 11: parley.art.Command.get:type_name -> parley.art.Get
+	21, // 11: parley.art.Command.get:type_name -> parley.art.Get
 	6,  // 12: parley.art.Command.put_category:type_name -> parley.art.PutCategory
 	7,  // 13: parley.art.Command.remove_category:type_name -> parley.art.Remove
 	16, // 14: parley.art.Command.count_impressions:type_name -> parley.art.Impressions
@@ -2716,33 +2897,36 @@ var file_engine_msg_art_art_proto_depIdxs = []int32{
 	11, // 18: parley.art.Count.counts:type_name -> parley.art.Counts
 	14, // 19: parley.art.FilterQuestions.candidates:type_name -> parley.art.CandidateQuestion
 	17, // 20: parley.art.Impressions.counts:type_name -> parley.art.Impression
-	0,  // 21: parley.art.Find.up_to:type_name -> parley.art.Visibility
-	0,  // 22: parley.art.Find.only:type_name -> parley.art.Visibility
-	0,  // 23: parley.art.Suggest.up_to:type_name -> parley.art.Visibility
-	0,  // 24: parley.art.Get.up_to:type_name -> parley.art.Visibility
-	31, // 25: parley.art.Reply.picture:type_name -> parley.art.Picture
-	15, // 26: parley.art.Reply.open_questions:type_name -> parley.art.OpenQuestion
-	23, // 27: parley.art.Reply.found:type_name -> parley.art.Found
-	22, // 28: parley.art.Reply.categories:type_name -> parley.art.CategoryCount
-	2,  // 29: parley.art.CategoryCount.category:type_name -> parley.art.Category
-	1,  // 30: parley.art.Found.article:type_name -> parley.art.Article
-	25, // 31: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
-	28, // 32: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
-	26, // 33: parley.art.Event.question_reviewed:type_name -> parley.art.QuestionReviewed
-	31, // 34: parley.art.Event.picture_added:type_name -> parley.art.Picture
-	32, // 35: parley.art.Event.pictures_expired:type_name -> parley.art.PicturesExpired
-	33, // 36: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
-	29, // 37: parley.art.Event.category_put:type_name -> parley.art.CategoryPut
-	30, // 38: parley.art.Event.category_removed:type_name -> parley.art.CategoryRemoved
-	16, // 39: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
-	1,  // 40: parley.art.ArticlePut.article:type_name -> parley.art.Article
-	2,  // 41: parley.art.CategoryPut.category:type_name -> parley.art.Category
-	11, // 42: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
-	43, // [43:43] is the sub-list for method output_type
-	43, // [43:43] is the sub-list for method input_type
-	43, // [43:43] is the sub-list for extension type_name
-	43, // [43:43] is the sub-list for extension extendee
-	0,  // [0:43] is the sub-list for field type_name
+	20, // 21: parley.art.Find.similar:type_name -> parley.art.Similar
+	0,  // 22: parley.art.Find.up_to:type_name -> parley.art.Visibility
+	0,  // 23: parley.art.Find.only:type_name -> parley.art.Visibility
+	20, // 24: parley.art.Suggest.similar:type_name -> parley.art.Similar
+	0,  // 25: parley.art.Suggest.up_to:type_name -> parley.art.Visibility
+	0,  // 26: parley.art.Get.up_to:type_name -> parley.art.Visibility
+	34, // 27: parley.art.Reply.picture:type_name -> parley.art.Picture
+	15, // 28: parley.art.Reply.open_questions:type_name -> parley.art.OpenQuestion
+	24, // 29: parley.art.Reply.found:type_name -> parley.art.Found
+	23, // 30: parley.art.Reply.categories:type_name -> parley.art.CategoryCount
+	2,  // 31: parley.art.CategoryCount.category:type_name -> parley.art.Category
+	1,  // 32: parley.art.Found.article:type_name -> parley.art.Article
+	26, // 33: parley.art.View.articles:type_name -> parley.art.ArticleVersion
+	28, // 34: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
+	31, // 35: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
+	29, // 36: parley.art.Event.question_reviewed:type_name -> parley.art.QuestionReviewed
+	34, // 37: parley.art.Event.picture_added:type_name -> parley.art.Picture
+	35, // 38: parley.art.Event.pictures_expired:type_name -> parley.art.PicturesExpired
+	36, // 39: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
+	32, // 40: parley.art.Event.category_put:type_name -> parley.art.CategoryPut
+	33, // 41: parley.art.Event.category_removed:type_name -> parley.art.CategoryRemoved
+	16, // 42: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
+	1,  // 43: parley.art.ArticlePut.article:type_name -> parley.art.Article
+	2,  // 44: parley.art.CategoryPut.category:type_name -> parley.art.Category
+	11, // 45: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
+	46, // [46:46] is the sub-list for method output_type
+	46, // [46:46] is the sub-list for method input_type
+	46, // [46:46] is the sub-list for extension type_name
+	46, // [46:46] is the sub-list for extension extendee
+	0,  // [0:46] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_art_art_proto_init() }
@@ -2765,7 +2949,7 @@ func file_engine_msg_art_art_proto_init() {
 		(*Command_RemoveCategory)(nil),
 		(*Command_CountImpressions)(nil),
 	}
-	file_engine_msg_art_art_proto_msgTypes[23].OneofWrappers = []any{
+	file_engine_msg_art_art_proto_msgTypes[26].OneofWrappers = []any{
 		(*Event_ArticlePut)(nil),
 		(*Event_ArticleRemoved)(nil),
 		(*Event_QuestionReviewed)(nil),
@@ -2782,7 +2966,7 @@ func file_engine_msg_art_art_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_art_art_proto_rawDesc), len(file_engine_msg_art_art_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   34,
+			NumMessages:   37,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -49,6 +49,7 @@ type Command struct {
 	//	*Command_PutRule
 	//	*Command_PutIntegration
 	//	*Command_ChangeIntegration
+	//	*Command_PutEmbeddings
 	//	*Command_RotateSecretKey
 	//	*Command_EndOverlap
 	Body   isCommand_Body `protobuf_oneof:"body"`
@@ -288,6 +289,15 @@ func (x *Command) GetChangeIntegration() *ChangeIntegration {
 	return nil
 }
 
+func (x *Command) GetPutEmbeddings() *centre.Embeddings {
+	if x != nil {
+		if x, ok := x.Body.(*Command_PutEmbeddings); ok {
+			return x.PutEmbeddings
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetRotateSecretKey() *RotateSecretKey {
 	if x != nil {
 		if x, ok := x.Body.(*Command_RotateSecretKey); ok {
@@ -422,6 +432,10 @@ type Command_ChangeIntegration struct {
 	ChangeIntegration *ChangeIntegration `protobuf:"bytes,1001,opt,name=change_integration,json=changeIntegration,proto3,oneof"`
 }
 
+type Command_PutEmbeddings struct {
+	PutEmbeddings *centre.Embeddings `protobuf:"bytes,1600,opt,name=put_embeddings,json=putEmbeddings,proto3,oneof"`
+}
+
 type Command_RotateSecretKey struct {
 	RotateSecretKey *RotateSecretKey `protobuf:"bytes,1500,opt,name=rotate_secret_key,json=rotateSecretKey,proto3,oneof"` // from the operator, as end_overlap
 }
@@ -471,6 +485,8 @@ func (*Command_PutRule) isCommand_Body() {}
 func (*Command_PutIntegration) isCommand_Body() {}
 
 func (*Command_ChangeIntegration) isCommand_Body() {}
+
+func (*Command_PutEmbeddings) isCommand_Body() {}
 
 func (*Command_RotateSecretKey) isCommand_Body() {}
 
@@ -1126,6 +1142,7 @@ type Event struct {
 	//	*Event_ApiKeyPut
 	//	*Event_RulePut
 	//	*Event_IntegrationPut
+	//	*Event_EmbeddingsPut
 	//	*Event_SecretKeysPut
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
@@ -1322,6 +1339,15 @@ func (x *Event) GetIntegrationPut() *centre.Integration {
 	return nil
 }
 
+func (x *Event) GetEmbeddingsPut() *centre.Embeddings {
+	if x != nil {
+		if x, ok := x.Body.(*Event_EmbeddingsPut); ok {
+			return x.EmbeddingsPut
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetSecretKeysPut() *centre.SecretKeys {
 	if x != nil {
 		if x, ok := x.Body.(*Event_SecretKeysPut); ok {
@@ -1403,6 +1429,10 @@ type Event_IntegrationPut struct {
 	IntegrationPut *centre.Integration `protobuf:"bytes,1000,opt,name=integration_put,json=integrationPut,proto3,oneof"`
 }
 
+type Event_EmbeddingsPut struct {
+	EmbeddingsPut *centre.Embeddings `protobuf:"bytes,1600,opt,name=embeddings_put,json=embeddingsPut,proto3,oneof"`
+}
+
 type Event_SecretKeysPut struct {
 	SecretKeysPut *centre.SecretKeys `protobuf:"bytes,1500,opt,name=secret_keys_put,json=secretKeysPut,proto3,oneof"`
 }
@@ -1440,6 +1470,8 @@ func (*Event_ApiKeyPut) isEvent_Body() {}
 func (*Event_RulePut) isEvent_Body() {}
 
 func (*Event_IntegrationPut) isEvent_Body() {}
+
+func (*Event_EmbeddingsPut) isEvent_Body() {}
 
 func (*Event_SecretKeysPut) isEvent_Body() {}
 
@@ -1493,7 +1525,7 @@ var File_engine_msg_cfg_cfg_proto protoreflect.FileDescriptor
 const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/cfg/cfg.proto\x12\n" +
-	"parley.cfg\x1a\x1aengine/centre/centre.proto\x1a\x1fengine/centre/integration.proto\x1a\x1aengine/centre/signin.proto\x1a\x18engine/rules/rules.proto\x1a engine/sensitive/sensitive.proto\"\xa1\v\n" +
+	"parley.cfg\x1a\x1aengine/centre/centre.proto\x1a\x1fengine/centre/integration.proto\x1a\x1aengine/centre/signin.proto\x1a\x18engine/rules/rules.proto\x1a engine/sensitive/sensitive.proto\"\xe6\v\n" +
 	"\aCommand\x12<\n" +
 	"\fput_settings\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vputSettings\x120\n" +
 	"\bput_pool\x18\x02 \x01(\v2\x13.parley.centre.PoolH\x00R\aputPool\x123\n" +
@@ -1520,7 +1552,8 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x06resume\x18\xa7\x04 \x01(\v2\x12.parley.cfg.ResumeH\x00R\x06resume\x120\n" +
 	"\bput_rule\x18\xf0\x06 \x01(\v2\x12.parley.rules.RuleH\x00R\aputRule\x12F\n" +
 	"\x0fput_integration\x18\xe8\a \x01(\v2\x1a.parley.centre.IntegrationH\x00R\x0eputIntegration\x12O\n" +
-	"\x12change_integration\x18\xe9\a \x01(\v2\x1d.parley.cfg.ChangeIntegrationH\x00R\x11changeIntegration\x12J\n" +
+	"\x12change_integration\x18\xe9\a \x01(\v2\x1d.parley.cfg.ChangeIntegrationH\x00R\x11changeIntegration\x12C\n" +
+	"\x0eput_embeddings\x18\xc0\f \x01(\v2\x19.parley.centre.EmbeddingsH\x00R\rputEmbeddings\x12J\n" +
 	"\x11rotate_secret_key\x18\xdc\v \x01(\v2\x1b.parley.cfg.RotateSecretKeyH\x00R\x0frotateSecretKey\x12\"\n" +
 	"\vend_overlap\x18\xdd\v \x01(\rH\x00R\n" +
 	"endOverlap\x12\x16\n" +
@@ -1572,7 +1605,7 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x05Reply\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x12\x13\n" +
 	"\x04more\x18\xf8\n" +
-	" \x01(\bR\x04more\"\xc2\b\n" +
+	" \x01(\bR\x04more\"\x87\t\n" +
 	"\x05Event\x12<\n" +
 	"\fsettings_put\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vsettingsPut\x120\n" +
 	"\bpool_put\x18\x02 \x01(\v2\x13.parley.centre.PoolH\x00R\apoolPut\x123\n" +
@@ -1595,7 +1628,8 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"mailboxPut\x128\n" +
 	"\vapi_key_put\x18\x90\x03 \x01(\v2\x15.parley.centre.APIKeyH\x00R\tapiKeyPut\x120\n" +
 	"\brule_put\x18\xf0\x06 \x01(\v2\x12.parley.rules.RuleH\x00R\arulePut\x12F\n" +
-	"\x0fintegration_put\x18\xe8\a \x01(\v2\x1a.parley.centre.IntegrationH\x00R\x0eintegrationPut\x12D\n" +
+	"\x0fintegration_put\x18\xe8\a \x01(\v2\x1a.parley.centre.IntegrationH\x00R\x0eintegrationPut\x12C\n" +
+	"\x0eembeddings_put\x18\xc0\f \x01(\v2\x19.parley.centre.EmbeddingsH\x00R\rembeddingsPut\x12D\n" +
 	"\x0fsecret_keys_put\x18\xdc\v \x01(\v2\x19.parley.centre.SecretKeysH\x00R\rsecretKeysPutB\x06\n" +
 	"\x04body\" \n" +
 	"\x04Head\x12\x18\n" +
@@ -1642,11 +1676,12 @@ var file_engine_msg_cfg_cfg_proto_goTypes = []any{
 	(*centre.APIKey)(nil),          // 24: parley.centre.APIKey
 	(*rules.Rule)(nil),             // 25: parley.rules.Rule
 	(*centre.Integration)(nil),     // 26: parley.centre.Integration
-	(*centre.SignIn)(nil),          // 27: parley.centre.SignIn
-	(*centre.Group)(nil),           // 28: parley.centre.Group
-	(*centre.ExternalAccount)(nil), // 29: parley.centre.ExternalAccount
-	(*centre.Override)(nil),        // 30: parley.centre.Override
-	(*centre.SecretKeys)(nil),      // 31: parley.centre.SecretKeys
+	(*centre.Embeddings)(nil),      // 27: parley.centre.Embeddings
+	(*centre.SignIn)(nil),          // 28: parley.centre.SignIn
+	(*centre.Group)(nil),           // 29: parley.centre.Group
+	(*centre.ExternalAccount)(nil), // 30: parley.centre.ExternalAccount
+	(*centre.Override)(nil),        // 31: parley.centre.Override
+	(*centre.SecretKeys)(nil),      // 32: parley.centre.SecretKeys
 }
 var file_engine_msg_cfg_cfg_proto_depIdxs = []int32{
 	13, // 0: parley.cfg.Command.put_settings:type_name -> parley.centre.Settings
@@ -1669,37 +1704,39 @@ var file_engine_msg_cfg_cfg_proto_depIdxs = []int32{
 	25, // 17: parley.cfg.Command.put_rule:type_name -> parley.rules.Rule
 	26, // 18: parley.cfg.Command.put_integration:type_name -> parley.centre.Integration
 	1,  // 19: parley.cfg.Command.change_integration:type_name -> parley.cfg.ChangeIntegration
-	4,  // 20: parley.cfg.Command.rotate_secret_key:type_name -> parley.cfg.RotateSecretKey
-	3,  // 21: parley.cfg.ChangeIntegration.secret:type_name -> parley.cfg.NewSecret
-	2,  // 22: parley.cfg.ChangeIntegration.stop:type_name -> parley.cfg.StopWebhook
-	27, // 23: parley.cfg.Provision.sign_in:type_name -> parley.centre.SignIn
-	28, // 24: parley.cfg.Provision.group:type_name -> parley.centre.Group
-	29, // 25: parley.cfg.Provision.account:type_name -> parley.centre.ExternalAccount
-	17, // 26: parley.cfg.Provision.agent:type_name -> parley.centre.Agent
-	30, // 27: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
-	13, // 28: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
-	14, // 29: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
-	15, // 30: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
-	16, // 31: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
-	17, // 32: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
-	18, // 33: parley.cfg.Event.team_put:type_name -> parley.centre.Team
-	19, // 34: parley.cfg.Event.role_put:type_name -> parley.centre.CustomRole
-	20, // 35: parley.cfg.Event.label_put:type_name -> parley.centre.Label
-	21, // 36: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
-	22, // 37: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
-	27, // 38: parley.cfg.Event.sign_in_put:type_name -> parley.centre.SignIn
-	29, // 39: parley.cfg.Event.external_account_put:type_name -> parley.centre.ExternalAccount
-	28, // 40: parley.cfg.Event.group_put:type_name -> parley.centre.Group
-	23, // 41: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
-	24, // 42: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
-	25, // 43: parley.cfg.Event.rule_put:type_name -> parley.rules.Rule
-	26, // 44: parley.cfg.Event.integration_put:type_name -> parley.centre.Integration
-	31, // 45: parley.cfg.Event.secret_keys_put:type_name -> parley.centre.SecretKeys
-	46, // [46:46] is the sub-list for method output_type
-	46, // [46:46] is the sub-list for method input_type
-	46, // [46:46] is the sub-list for extension type_name
-	46, // [46:46] is the sub-list for extension extendee
-	0,  // [0:46] is the sub-list for field type_name
+	27, // 20: parley.cfg.Command.put_embeddings:type_name -> parley.centre.Embeddings
+	4,  // 21: parley.cfg.Command.rotate_secret_key:type_name -> parley.cfg.RotateSecretKey
+	3,  // 22: parley.cfg.ChangeIntegration.secret:type_name -> parley.cfg.NewSecret
+	2,  // 23: parley.cfg.ChangeIntegration.stop:type_name -> parley.cfg.StopWebhook
+	28, // 24: parley.cfg.Provision.sign_in:type_name -> parley.centre.SignIn
+	29, // 25: parley.cfg.Provision.group:type_name -> parley.centre.Group
+	30, // 26: parley.cfg.Provision.account:type_name -> parley.centre.ExternalAccount
+	17, // 27: parley.cfg.Provision.agent:type_name -> parley.centre.Agent
+	31, // 28: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
+	13, // 29: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
+	14, // 30: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
+	15, // 31: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
+	16, // 32: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
+	17, // 33: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
+	18, // 34: parley.cfg.Event.team_put:type_name -> parley.centre.Team
+	19, // 35: parley.cfg.Event.role_put:type_name -> parley.centre.CustomRole
+	20, // 36: parley.cfg.Event.label_put:type_name -> parley.centre.Label
+	21, // 37: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
+	22, // 38: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
+	28, // 39: parley.cfg.Event.sign_in_put:type_name -> parley.centre.SignIn
+	30, // 40: parley.cfg.Event.external_account_put:type_name -> parley.centre.ExternalAccount
+	29, // 41: parley.cfg.Event.group_put:type_name -> parley.centre.Group
+	23, // 42: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
+	24, // 43: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
+	25, // 44: parley.cfg.Event.rule_put:type_name -> parley.rules.Rule
+	26, // 45: parley.cfg.Event.integration_put:type_name -> parley.centre.Integration
+	27, // 46: parley.cfg.Event.embeddings_put:type_name -> parley.centre.Embeddings
+	32, // 47: parley.cfg.Event.secret_keys_put:type_name -> parley.centre.SecretKeys
+	48, // [48:48] is the sub-list for method output_type
+	48, // [48:48] is the sub-list for method input_type
+	48, // [48:48] is the sub-list for extension type_name
+	48, // [48:48] is the sub-list for extension extendee
+	0,  // [0:48] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_cfg_cfg_proto_init() }
@@ -1729,6 +1766,7 @@ func file_engine_msg_cfg_cfg_proto_init() {
 		(*Command_PutRule)(nil),
 		(*Command_PutIntegration)(nil),
 		(*Command_ChangeIntegration)(nil),
+		(*Command_PutEmbeddings)(nil),
 		(*Command_RotateSecretKey)(nil),
 		(*Command_EndOverlap)(nil),
 	}
@@ -1755,6 +1793,7 @@ func file_engine_msg_cfg_cfg_proto_init() {
 		(*Event_ApiKeyPut)(nil),
 		(*Event_RulePut)(nil),
 		(*Event_IntegrationPut)(nil),
+		(*Event_EmbeddingsPut)(nil),
 		(*Event_SecretKeysPut)(nil),
 	}
 	type x struct{}

@@ -42,7 +42,12 @@ func FromCentre(ctx context.Context, api centrefile.API, inbox string) (source s
 			if a.Inbox != "" && inbox == "" && len(names) > 1 {
 				return "", nil, fmt.Errorf("the inboxes have different articles; choose one with --inbox: %s", strings.Join(names, ", "))
 			}
-			all, find.After = append(all, Article{ID: a.ID, Title: a.Title, Text: a.Text, Language: a.Language}), a.Cursor
+			article := Article{ID: a.ID, Title: a.Title, Text: a.Text, Language: a.Language}
+			if a.Questions != nil {
+				article.Questions = *a.Questions
+			}
+			all = append(all, article)
+			find.After = a.Cursor
 		}
 		more = ok.More && len(ok.Articles) > 0
 	}

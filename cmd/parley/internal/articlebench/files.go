@@ -35,12 +35,17 @@ func ReadQuestions(file string) ([]Set, error) {
 	return sets, err
 }
 
-// ReadArticles reads a table with the columns title and text, and optionally id and language, or one set in JSON.
+// ReadArticles reads a table with the columns title and text, and optionally id, language and
+// questions (one in each line of the cell), or one set in JSON.
 func ReadArticles(file string) ([]Article, error) {
 	sets, err := read(file, func(text string) (s Set, _ error) {
-		rows, err := readTable(text, []column{{"title"}, {"text", "body"}, {"id"}, {"language"}}, 2)
+		rows, err := readTable(text, []column{{"title"}, {"text", "body"}, {"id"}, {"language"}, {"questions"}}, 2)
 		for _, r := range rows {
-			s.Articles = append(s.Articles, Article{Title: r.cells[0], Text: r.cells[1], ID: r.cells[2], Language: r.cells[3]})
+			a := Article{Title: r.cells[0], Text: r.cells[1], ID: r.cells[2], Language: r.cells[3]}
+			for line := range strings.Lines(r.cells[4]) {
+				a.Questions = append(a.Questions, strings.TrimSpace(line))
+			}
+			s.Articles = append(s.Articles, a)
 		}
 		return s, err
 	})

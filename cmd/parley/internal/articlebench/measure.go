@@ -1,6 +1,7 @@
 package articlebench
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"fmt"
@@ -18,34 +19,62 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/art"
 	"parley/engine/msg/conv"
+	"parley/engine/spelling"
+	"parley/gateway/protocol"
 	"parley/service"
 	"parley/service/assistant"
 	"parley/service/backend"
 	"parley/service/conversations"
+	"parley/service/meaning"
 )
 
 // pageResults is how many results of the article page count.
 const pageResults = 10
 
-// Measure asks each question as a customer who reads a language, which may be empty: in the widget, of the assistant, and on the article page.
+// Options say how a set is measured.
+type Options struct {
+	Language   string      // that the customers read; may be empty
+	Embeddings *Embeddings // nil: only the ranking by words is measured
+	Progress   func(stage string, done, of int)
+}
+
+// Measure asks each question in the widget, of the assistant, and on the article page.
 // The error lists the questions whose article is unknown.
-func Measure(ctx context.Context, s Set, language string, progress func(stage string, done, of int)) (Result, error) {
+func Measure(ctx context.Context, s Set, o Options) (Result, error) {
 	if len(s.Articles) > articles.MaxArticles {
 		return Result{}, fmt.Errorf("there are %d articles, and a centre can have %d", len(s.Articles), articles.MaxArticles)
 	}
-	wanted, err := s.expected(language)
+	wanted, err := s.expected(o.Language)
 	if err != nil {
 		return Result{}, err
 	}
 	base := load(s.Articles)
-	r := Result{Name: s.Name, Source: s.Source, Articles: len(s.Articles), Missed: []Miss{}}
+	r := Result{Name: s.Name, Source: s.Source, Articles: len(s.Articles)}
+	r.Ranking, err = base.measure(ctx, s, wanted, o)
+	if err != nil || o.Embeddings == nil {
+		return r, err
+	}
+	base.startMeaning(o.Embeddings)
+	defer base.meaning.Close()
+	stage := strings.TrimSpace("indexing the articles " + s.Name)
+	if err := base.awaitVectors(ctx, func(done int) { o.Progress(stage, done, r.Articles) }); err != nil {
+		return r, err
+	}
+	withMeaning, err := base.measure(ctx, s, wanted, o)
+	r.WithMeaning = &withMeaning
+	return r, err
+}
+
+// measure asks the questions of a set. wanted has the index of the article for each.
+func (b *knowledgeBase) measure(ctx context.Context, s Set, wanted []int, o Options) (Ranking, error) {
+	r := Ranking{Missed: []Miss{}}
 	stage := strings.TrimSpace("asking the questions " + s.Name)
 	var times []time.Duration
 	for n, q := range s.Questions {
-		progress(stage, n, len(s.Questions))
-		got, err := base.ask(ctx, q.Text, language)
+		o.Progress(stage, n, len(s.Questions))
+		got, err := b.ask(ctx, q.Text, o.Language)
 		if err != nil {
-			return Result{}, err
+			return r, err
 		}
 		times = append(times, got.took)
 		miss := Miss{Question: q.Text, Suggested: []string{}}
@@ -71,7 +100,7 @@ func Measure(ctx context.Context, s Set, language string, progress func(stage st
 			r.Missed = append(r.Missed, miss)
 		}
 	}
-	progress(stage, len(s.Questions), len(s.Questions))
+	o.Progress(stage, len(s.Questions), len(s.Questions))
 	r.Search = quantiles(times)
 	return r, nil
 }
@@ -80,20 +109,22 @@ func Measure(ctx context.Context, s Set, language string, progress func(stage st
 type knowledgeBase struct {
 	backend.Backend // nil
 
-	state *articles.State
-	env   entity.Env
+	state   *articles.State
+	env     entity.Env
+	meaning *meaning.Search // nil: words alone decide
 }
 
 func load(all []Article) *knowledgeBase {
 	b := &knowledgeBase{state: articles.New(), env: entity.Env{Config: &centre.Config{}, ClusterVersion: entity.Version}}
 	for i, a := range all {
 		put := &art.Article{Id: binary.BigEndian.AppendUint64(make([]byte, 8), uint64(i+1)), Title: a.Title, Text: a.Text, Language: strings.ToLower(a.Language)}
+		put.Questions = slices.DeleteFunc(slices.Clone(a.Questions), spelling.Blank)
 		b.state.Evolve(&event.Event{Body: &art.Event{Body: &art.Event_ArticlePut{ArticlePut: &art.ArticlePut{Article: put}}}})
 	}
 	return b
 }
 
-func indexOf(a *art.Article) int { return int(binary.BigEndian.Uint64(a.Id[8:])) - 1 }
+func indexOf(article []byte) int { return int(binary.BigEndian.Uint64(article[8:])) - 1 }
 
 // Config returns a centre without settings.
 func (b *knowledgeBase) Config() *centre.Config { return b.env.Config }
@@ -117,13 +148,26 @@ func (b *knowledgeBase) ask(ctx context.Context, question, language string) (f f
 	if err := ctx.Err(); err != nil {
 		return f, err
 	}
+	// The widget is first, because the later searches reuse the vector of the question.
+	began := time.Now()
+	suggest := &art.Suggest{Text: conversation.OwnWords(&conv.Posted{Text: question}), Inbox: anyInbox.Bytes(), Language: language}
+	suggest.Similar = b.meaning.Similar(ctx, suggest.Text, anyInbox, suggest.UpTo)
+	reply, failed := service.AskArticles(ctx, b, &art.Command{Body: &art.Command_Suggest{Suggest: suggest}})
+	if failed != nil {
+		return f, failed
+	}
+	f.took = time.Since(began)
+	for _, one := range reply.GetFound() {
+		f.widget = append(f.widget, indexOf(one.Article.Id))
+	}
+
 	bot := assistant.Assistant{Locale: language, Search: func(ctx context.Context, q assistant.Query) (all []assistant.Article, _ error) {
-		reply, err := service.AskArticles(ctx, b, q.Command(anyInbox))
+		reply, err := service.AskArticles(ctx, b, q.Command(ctx, anyInbox, b.meaning))
 		if err != nil {
 			return nil, err
 		}
 		for _, f := range reply.GetFound() {
-			all = append(all, assistant.Article{ID: strconv.Itoa(indexOf(f.Article)), Title: f.Article.Title, Text: f.Article.Text})
+			all = append(all, assistant.Article{ID: strconv.Itoa(indexOf(f.Article.Id)), Title: f.Article.Title, Text: f.Article.Text})
 		}
 		return all, nil
 	}}
@@ -136,25 +180,18 @@ func (b *knowledgeBase) ask(ctx context.Context, question, language string) (f f
 		f.assistant = append(f.assistant, i)
 	}
 
-	began := time.Now()
-	suggest := &art.Suggest{Text: conversation.OwnWords(&conv.Posted{Text: question}), Inbox: anyInbox.Bytes(), Language: language}
-	reply, failed := service.AskArticles(ctx, b, &art.Command{Body: &art.Command_Suggest{Suggest: suggest}})
+	env := &service.Env{Backend: b, Meaning: b.meaning}
+	browse := &protocol.BrowseArticles{Query: question, Language: language, Limit: pageResults}
+	page, failed := conversations.BrowseArticles(ctx, env, anyInbox, browse)
 	if failed != nil {
 		return f, failed
 	}
-	f.took = time.Since(began)
-	for _, one := range reply.GetFound() {
-		f.widget = append(f.widget, indexOf(one.Article))
-	}
-
-	listed, failed := conversations.PublicArticles(ctx, b, anyInbox, question)
-	if failed != nil {
-		return f, failed
-	}
-	for n, a := range listed {
-		if len(f.page) < pageResults && (n == 0 || readable(a.Language, language)) { // the page shows the best match in any language
-			f.page = append(f.page, indexOf(a))
+	for _, a := range page.Articles {
+		article, err := id.Parse(id.Articles, a.ID)
+		if err != nil {
+			return f, err
 		}
+		f.page = append(f.page, indexOf(article.Bytes()))
 	}
-	return f, ctx.Err()
+	return f, cmp.Or(ctx.Err(), b.meaningFailure())
 }

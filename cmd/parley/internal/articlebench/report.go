@@ -17,6 +17,7 @@ type Report struct {
 	Scenario string   `json:"scenario"`
 	Commit   string   `json:"commit"`
 	Language string   `json:"language,omitempty"` // of the customers
+	Model    string   `json:"model,omitempty"`    // of the embeddings
 	Sets     []Result `json:"sets"`
 
 	ListMissed bool `json:"-"` // Write lists the missed questions
@@ -28,12 +29,18 @@ type Result struct {
 	Source   string `json:"source"`
 	Articles int    `json:"articles"`
 
+	Ranking              // by words alone
+	WithMeaning *Ranking `json:"with_meaning,omitempty"`
+}
+
+// Ranking is how well one ranking finds the articles.
+type Ranking struct {
 	Widget       Share `json:"widget"`       // questions whose article is suggested
 	Unanswerable Share `json:"unanswerable"` // questions without an article that get a suggestion
 	Assistant    Share `json:"assistant"`    // questions whose article the model gets
 	Page         Share `json:"page"`         // questions whose article is among the first ten on the article page
 
-	Search bench.Quantiles `json:"search_ms"` // of the widget, without the network
+	Search bench.Quantiles `json:"search_ms"` // of the widget, with the request for the vector
 	Missed []Miss          `json:"missed"`
 }
 
@@ -72,17 +79,28 @@ func (r *Report) Write(w io.Writer) {
 	fmt.Fprintf(w, "articles: how often a question finds its article, commit %s\n", r.Commit)
 	for _, s := range r.Sets {
 		fmt.Fprintf(w, "\n%s\n  articles: %d, questions: %d\n", cmp.Or(s.Name, "With "+s.Source), s.Articles, s.Widget.Of+s.Unanswerable.Of)
-		s.Widget.write(w, "among the widget's three suggestions")
-		s.Assistant.write(w, "among the articles that the model gets")
-		s.Page.write(w, "among the first ten on the article page")
-		s.Unanswerable.write(w, "no article, but a suggestion (less is better)")
-		fmt.Fprintf(w, "  %-46s p50 %.2f  p99 %.2f ms\n", "time of a search", s.Search.P50, s.Search.P99)
-		if r.ListMissed {
-			s.writeMissed(w)
+		if s.WithMeaning == nil {
+			s.write(w, r.ListMissed)
+			continue
 		}
+		fmt.Fprintln(w, "\n  By words alone")
+		s.write(w, false)
+		fmt.Fprintf(w, "\n  By words and meaning, with %s\n", r.Model)
+		s.WithMeaning.write(w, r.ListMissed)
 	}
 	if !r.ListMissed && slices.ContainsFunc(r.Sets, func(s Result) bool { return len(s.Missed) > 0 }) {
 		fmt.Fprintln(w, "\n--missed lists the questions that were missed.")
+	}
+}
+
+func (r *Ranking) write(w io.Writer, listMissed bool) {
+	r.Widget.write(w, "among the widget's three suggestions")
+	r.Assistant.write(w, "among the articles that the model gets")
+	r.Page.write(w, "among the first ten on the article page")
+	r.Unanswerable.write(w, "no article, but a suggestion (less is better)")
+	fmt.Fprintf(w, "  %-46s p50 %.2f  p99 %.2f ms\n", "time of a search", r.Search.P50, r.Search.P99)
+	if listMissed {
+		r.writeMissed(w)
 	}
 }
 
@@ -95,7 +113,7 @@ func (s Share) write(w io.Writer, name string) {
 }
 
 // writeMissed lists the missed questions by article, first the article that has most of them.
-func (r *Result) writeMissed(w io.Writer) {
+func (r *Ranking) writeMissed(w io.Writer) {
 	byArticle := map[string][]Miss{}
 	var titles []string
 	for _, m := range r.Missed {

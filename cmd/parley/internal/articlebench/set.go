@@ -15,10 +15,11 @@ import (
 
 // Article is an article that can be found.
 type Article struct {
-	ID       string `json:"id"` // may be empty
-	Title    string `json:"title"`
-	Text     string `json:"text"`
-	Language string `json:"language"`
+	ID        string   `json:"id"` // may be empty
+	Title     string   `json:"title"`
+	Text      string   `json:"text"`
+	Language  string   `json:"language"`
+	Questions []string `json:"questions"` // examples, which are searched too
 }
 
 // Question is a question of a customer.

@@ -82,9 +82,12 @@ var errRole = errors.New("the API key cannot read the whole configuration: it ne
 func read(ctx context.Context, api API, atLeast uint64) (*snapshot, error) {
 	for range attempts {
 		answers, same := values{}, true
-		for _, command := range []string{"config", "bots", "rules", "policies"} {
+		for _, command := range []string{"config", "bots", "embeddings", "rules", "policies"} {
 			var ok values
 			if command == "bots" && answers["bots"] == nil { // so that a key needs no permission for what the centre does not have
+				continue
+			}
+			if command == "embeddings" && answers["search_by_meaning"] == nil {
 				continue
 			}
 			if err := api.call(ctx, command, protocol.Empty{}, &ok); err != nil {
@@ -178,6 +181,7 @@ func listSecrets(answers values) error {
 		v, _ := bot.(values)
 		mark(v["model"], "key", "has_key")
 	}
+	mark(answers["embeddings"], "key", "has_key")
 	answers["mail_accounts"], answers["identity_keys"] = accounts, keys
 	return nil
 }

@@ -63,7 +63,8 @@ func export(ctx context.Context, api API, withRetired bool, skip []string) ([]by
 	for _, k := range kinds {
 		// Forms and rules name an attribute by its key, which is no reference, so all attributes are exported.
 		all := slices.DeleteFunc(s.objects[k], func(o *object) bool { return !withRetired && o.retired() && !used[o.id] && k.nameBy.name != "key" })
-		if !slices.Contains(skip, k.section) {
+		unused := k.optional && len(all[0].values) == 0
+		if !unused && !slices.Contains(skip, k.section) {
 			duplicates = append(duplicates, sameNames(all))
 			w.section(k, all)
 		}
@@ -112,7 +113,7 @@ func (w *writer) section(k *kind, all []*object) {
 		w.WriteString(" {}\n")
 	case k.id == 0:
 		w.WriteString("\n")
-		w.block(k.shape, all[0].values, "  ", "  ", "")
+		w.block(k.shape, all[0].values, "  ", "  ", k.section)
 	default:
 		w.WriteString("\n")
 		for _, o := range all {

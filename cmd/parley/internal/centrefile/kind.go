@@ -23,10 +23,11 @@ type kind struct {
 	shape   *shape  // of an object, without its id
 	nameBy  *shape  // the field that identifies an object in files; nil = there is only one object
 
-	ofInbox bool   // an object is a part of an inbox, and has its id
-	ordered bool   // the order of the objects has a meaning, and is stored in their field order
-	retire  string // the flag that is set instead of deleting an object
-	delete  string // the command that deletes an object
+	ofInbox  bool   // an object is a part of an inbox, and has its id
+	ordered  bool   // the order of the objects has a meaning, and is stored in their field order
+	optional bool   // an export leaves out the only object if it is empty
+	retire   string // the flag that is set instead of deleting an object
+	delete   string // the command that deletes an object
 }
 
 // kinds has the sections in the order of an export, which is also the order in which writes are tried.
@@ -58,7 +59,9 @@ func listKinds() (all []*kind) {
 	for _, k := range []*kind{rules, policies} {
 		k.shape.fields = slices.DeleteFunc(k.shape.fields, func(f *shape) bool { return f.name == "order" })
 	}
-	return append(all, mail, keys, bots, rules, policies)
+	embeddings := newKind("embeddings", "embeddings server", "put_embeddings", 0, nil)
+	embeddings.optional = true
+	return append(all, mail, keys, bots, embeddings, rules, policies)
 }
 
 func newKind(section, noun, put string, of id.Kind, settings []centre.Setting) *kind {

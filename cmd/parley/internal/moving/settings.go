@@ -100,12 +100,18 @@ func (w *writer) sendSetting(ctx context.Context, command string, body, ok any) 
 		body = bot
 	} else if redacted && command == "put_mail" {
 		w.summary.problem("mail accounts: one %s", needsPassword)
+	} else if redacted && command == "put_embeddings" {
+		w.summary.problem("the embeddings server %s", needsPassword)
 	}
 	err := w.centre.API(ctx, command, body, ok)
 	if isBot && refusedField(err) == "url" {
 		w.summary.problem("bots: %q is disabled until you enter another address: %s", bot.Name, refusedContent(err))
 		bot.URL, bot.Disabled = noAddress, true
 		err = w.centre.callOnce(ctx, command, bot, ok)
+	}
+	if command == "put_embeddings" && refusedField(err) == "url" {
+		w.summary.problem("search by meaning is off until you enter another address: %s", refusedContent(err))
+		err = w.centre.callOnce(ctx, command, protocol.PutEmbeddings{}, ok)
 	}
 	if v, is := ok.(*protocol.VersionOK); is {
 		w.version = cmp.Or(v.Version, w.version)

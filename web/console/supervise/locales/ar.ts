@@ -136,6 +136,7 @@ export const words = {
     label: 'الوسم',
     attribute: 'السمة',
     identity_key: 'مصادقة الزوار',
+    embeddings: 'البحث بالمعنى',
     secret_key: 'مفتاح الأسرار',
     sign_in: 'تسجيل الدخول',
     external_account: 'حساب الشركة',

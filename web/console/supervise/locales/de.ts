@@ -138,6 +138,7 @@ export const words = {
     label: 'Label',
     attribute: 'Attribut',
     identity_key: 'Besucherauthentifizierung',
+    embeddings: 'Suche nach Bedeutung',
     secret_key: 'Schlüssel für Geheimnisse',
     sign_in: 'Anmeldung',
     external_account: 'Firmenkonto',

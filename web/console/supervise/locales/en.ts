@@ -138,6 +138,7 @@ export const words = {
     label: 'Label',
     attribute: 'Attribute',
     identity_key: 'Visitor authentication',
+    embeddings: 'Search by meaning',
     secret_key: 'Key for secrets',
     sign_in: 'Sign-in',
     external_account: 'Company account',

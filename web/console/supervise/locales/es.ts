@@ -138,6 +138,7 @@ export const words = {
     label: 'Etiqueta',
     attribute: 'Atributo',
     identity_key: 'Autenticación de visitantes',
+    embeddings: 'Búsqueda por significado',
     secret_key: 'Clave de los secretos',
     sign_in: 'Inicio de sesión',
     external_account: 'Cuenta de empresa',

@@ -139,6 +139,7 @@ export const words = {
     label: 'Étiquette',
     attribute: 'Attribut',
     identity_key: 'Authentification des visiteurs',
+    embeddings: 'Recherche par le sens',
     secret_key: 'Clé des secrets',
     sign_in: 'Connexion',
     external_account: 'Compte d’entreprise',

@@ -138,6 +138,7 @@ export const words = {
     label: 'Etykieta',
     attribute: 'Atrybut',
     identity_key: 'Uwierzytelnianie odwiedzających',
+    embeddings: 'Wyszukiwanie według znaczenia',
     secret_key: 'Klucz sekretów',
     sign_in: 'Logowanie',
     external_account: 'Konto firmowe',

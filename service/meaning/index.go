@@ -1,0 +1,71 @@
+package meaning
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"slices"
+	"strings"
+
+	"parley/engine/id"
+	"parley/engine/msg/art"
+)
+
+// maxSimilar is how many articles a search passes to the knowledge base.
+const maxSimilar = 200
+
+// entry has the vectors of an article. It is not changed once a search can see it.
+type entry struct {
+	id         id.ID
+	inbox      id.ID
+	visibility art.Visibility
+	version    string
+	digest     [sha256.Size]byte // of the texts, which many changes of an article leave as they are
+	parts      []packed          // one for each text
+	whole      packed            // the mean of the parts
+}
+
+// newEntry returns an entry without vectors.
+func newEntry(f *art.Found, texts []string) *entry {
+	return &entry{
+		id:         id.FromBytes(f.Article.Id),
+		inbox:      id.FromBytes(f.Article.Inbox),
+		visibility: f.Article.Visibility,
+		version:    f.Version,
+		digest:     sha256.Sum256([]byte(strings.Join(texts, "\x00"))),
+	}
+}
+
+func (e *entry) setVectors(parts []vector) {
+	sum := make(vector, len(parts[0]))
+	for _, v := range parts {
+		sum.add(v, 1)
+		e.parts = append(e.parts, pack(v))
+	}
+	e.whole = pack(normalize(sum))
+}
+
+// nearest returns the articles that are most similar to a question. It chooses them by their
+// whole vectors, so that the time hardly depends on the length of the articles.
+func nearest(entries []*entry, question packed) []*art.Similar {
+	type candidate struct {
+		*entry
+		cosine float32
+	}
+	candidates := make([]candidate, len(entries))
+	for i, e := range entries {
+		candidates[i] = candidate{e, e.whole.cosine(question)}
+	}
+	slices.SortFunc(candidates, func(a, b candidate) int {
+		return cmp.Or(cmp.Compare(b.cosine, a.cosine), bytes.Compare(a.id[:], b.id[:]))
+	})
+	var similar []*art.Similar
+	for _, c := range candidates[:min(len(candidates), maxSimilar)] {
+		best := float32(-1)
+		for _, part := range c.parts {
+			best = max(best, part.cosine(question))
+		}
+		similar = append(similar, &art.Similar{Id: c.id.Bytes(), Similarity: (best + c.cosine) / 2})
+	}
+	return similar
+}

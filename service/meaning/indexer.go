@@ -1,0 +1,244 @@
+package meaning
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"time"
+
+	"parley/actors"
+	"parley/engine/articles"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/art"
+	"parley/internal/backoff"
+	"parley/internal/openai"
+	"parley/service/backend"
+)
+
+const (
+	batchArticles = 8
+	batchTexts    = 32 // of one request
+	batchWithin   = time.Minute
+	firstRetry    = time.Second
+	lastRetry     = 30 * time.Second
+	// checkEvery is how often a server that is in use must show that it still has the same model.
+	checkEvery = time.Minute
+)
+
+// errUnread is a failure of the cluster, and not of the server.
+var errUnread = errors.New("an article cannot be read")
+
+// runIndexer embeds the articles that have changed, and tries a server that is down.
+func (m *model) runIndexer() {
+	for retries := 0; m.ctx.Err() == nil; {
+		err := m.catchUp()
+		if err == nil {
+			retries = 0
+			select {
+			case <-m.work:
+			case <-m.ctx.Done():
+			}
+			continue
+		}
+		if !errors.Is(err, errUnread) {
+			m.mu.Lock()
+			m.suspendLocked(err)
+			if errors.Is(err, errOtherModel) {
+				m.dropVectorsLocked()
+			}
+			m.mu.Unlock()
+		}
+		backoff.Sleep(m.ctx, backoff.Delay(firstRetry, lastRetry, retries))
+		retries++
+	}
+}
+
+// catchUp does all that is due. It returns nil if the server can take questions.
+func (m *model) catchUp() error {
+	in, err := m.checkServer()
+	if err != nil {
+		return err
+	}
+	m.mu.Lock()
+	stale, listed := maps.Clone(m.mu.stale), m.mu.listed
+	m.mu.Unlock()
+	for batch := range slices.Chunk(slices.Collect(maps.Keys(stale)), batchArticles) {
+		var updates []*update
+		for _, article := range batch {
+			u, err := m.read(article, stale[article])
+			if err != nil {
+				return err
+			}
+			updates = append(updates, u)
+		}
+		if err := m.index(in, updates); err != nil {
+			return err
+		}
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.mu.built = listed
+	return nil
+}
+
+// checkServer returns the space of the server's model. It asks the server only if that is due.
+func (m *model) checkServer() (*space, error) {
+	m.mu.Lock()
+	in, down := m.mu.space, m.mu.down
+	due := down || m.Now().Sub(m.mu.checked) >= checkEvery
+	m.mu.Unlock()
+	switch {
+	case in == nil:
+		vectors, err := m.embed(unrelated, batchWithin)
+		if err != nil {
+			return nil, err
+		}
+		in = newSpace(vectors)
+	case due:
+		began := m.Now()
+		if err := m.sendSample(in); err != nil {
+			return nil, err
+		}
+		if down && m.Now().Sub(began) > m.Wait {
+			return nil, errSlow
+		}
+	default:
+		return in, nil
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.mu.down {
+		m.Logger.Info("the embeddings server answers again")
+	}
+	m.mu.space = in
+	m.mu.down = false
+	m.mu.checked = m.Now()
+	for article := range m.mu.refused {
+		m.markLocked(article)
+	}
+	return in, nil
+}
+
+func (m *model) sendSample(in *space) error {
+	vectors, err := m.embed([]string{sample}, TryWithin)
+	if err != nil {
+		return err
+	}
+	return in.verify(vectors[0])
+}
+
+// update is an article that the indexer has read.
+type update struct {
+	article id.ID
+	change  uint64 // its value in stale before it was read
+	title   string
+	entry   *entry   // nil if the article is deleted or a draft
+	texts   []string // none if the entry has its vectors
+}
+
+// read returns the present version of an article. Errors: errUnread.
+func (m *model) read(article id.ID, change uint64) (*update, error) {
+	get := &art.Get{Id: article.Bytes(), UpTo: art.Visibility_INTERNAL}
+	answer := backend.Await(m.ctx, m.Backend, actors.Ask{
+		Target: articles.Base, By: event.System, Body: &art.Command{Body: &art.Command_Get{Get: get}},
+	})
+	u := &update{article: article, change: change}
+	if errors.Is(backend.Failure(answer), entity.ErrUnknownEntity) {
+		return u, nil
+	}
+	reply, _ := answer.Reply.(*art.Reply)
+	if len(reply.GetFound()) == 0 {
+		return nil, errUnread
+	}
+	found := reply.Found[0]
+	u.title = found.Article.Title
+	u.texts = textsOf(found.Article)
+	u.entry = newEntry(found, u.texts)
+
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if old := m.mu.entries[article]; old != nil && old.digest == u.entry.digest {
+		u.entry.parts, u.entry.whole = old.parts, old.whole
+		u.texts = nil
+	}
+	return u, nil
+}
+
+// index embeds and stores articles. One that the server refuses does not hold up the others.
+func (m *model) index(in *space, updates []*update) error {
+	err := m.addVectors(in, updates)
+	if err == nil {
+		for _, u := range updates {
+			m.store(u, nil)
+		}
+		return nil
+	}
+	// The status does not tell whose fault it is: llama.cpp refuses a long text with 500.
+	failed, _ := errors.AsType[*openai.Error](err)
+	if failed == nil || failed.OfNetwork || failed.Status == http.StatusTooManyRequests {
+		return err
+	}
+	if err := m.sendSample(in); err != nil {
+		return err
+	}
+	if len(updates) == 1 {
+		m.store(updates[0], err)
+		return nil
+	}
+	for one := range slices.Chunk(updates, 1) {
+		if err := m.index(in, one); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addVectors completes the entries of all updates, or of none.
+func (m *model) addVectors(in *space, updates []*update) error {
+	var texts []string
+	for _, u := range updates {
+		texts = append(texts, u.texts...)
+	}
+	var vectors []vector
+	for batch := range slices.Chunk(texts, batchTexts) {
+		answer, err := m.embed(batch, batchWithin)
+		if err != nil {
+			return err
+		}
+		for _, raw := range answer {
+			v, err := in.place(raw)
+			if err != nil {
+				return err
+			}
+			vectors = append(vectors, v)
+		}
+	}
+	for _, u := range updates {
+		if len(u.texts) > 0 {
+			u.entry.setVectors(vectors[:len(u.texts)])
+			vectors = vectors[len(u.texts):]
+		}
+	}
+	return nil
+}
+
+// store applies an update, unless the article has changed again. refusal may be nil.
+func (m *model) store(u *update, refusal error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.mu.stale[u.article] != u.change {
+		return
+	}
+	delete(m.mu.stale, u.article)
+	delete(m.mu.entries, u.article)
+	if refusal != nil {
+		m.mu.refused[u.article] = true
+		m.noteLocked(fmt.Errorf("the article %q is not indexed: %w", u.title, refusal))
+	} else if u.entry != nil {
+		m.mu.entries[u.article] = u.entry
+	}
+}

@@ -1,0 +1,121 @@
+package meaning
+
+import (
+	"context"
+	"maps"
+	"sync"
+	"time"
+
+	"parley/engine/id"
+	"parley/gateway/protocol"
+	"parley/internal/openai"
+)
+
+// model has the vectors for one version of the settings.
+type model struct {
+	*Options
+	server  openai.Model
+	ctx     context.Context // ends with close
+	stop    context.CancelFunc
+	running sync.WaitGroup
+	work    signal // wakes the indexer
+
+	mu struct {
+		sync.Mutex
+		space   *space // nil until the server has answered
+		entries map[id.ID]*entry
+		stale   map[id.ID]uint64 // the articles to read again, with the number of their last change
+		refused map[id.ID]bool   // the articles that a working server has not embedded
+		changes uint64
+		listed  bool // the knowledge base has said which articles it has
+		built   bool // each article has had its turn since the space was made
+
+		questions questionCache
+		asking    int       // the requests for questions that are under way
+		failures  int       // of questions in a row
+		down      bool      // no question is sent until the indexer has got an answer in time
+		checked   time.Time // when the indexer last sent the sample
+		failure   string
+		failedAt  int64
+	}
+}
+
+// startModel begins to index the articles. It keeps the vectors of old, which may be nil, if only
+// the key has changed.
+func startModel(ctx context.Context, o *Options, server openai.Model, old *model) *model {
+	m := &model{Options: o, server: server, work: make(signal, 1)}
+	m.ctx, m.stop = context.WithCancel(ctx)
+	m.mu.entries = map[id.ID]*entry{}
+	m.mu.stale = map[id.ID]uint64{}
+	m.mu.refused = map[id.ID]bool{}
+	if old != nil && old.server.URL == server.URL && old.server.Name == server.Name {
+		old.mu.Lock()
+		m.mu.space = old.mu.space
+		m.mu.entries = maps.Clone(old.mu.entries)
+		old.mu.Unlock()
+	}
+	m.running.Go(m.followArticles)
+	m.running.Go(m.runIndexer)
+	return m
+}
+
+func (m *model) close() {
+	m.mu.Lock() // no search starts a request after this
+	m.stop()
+	m.mu.Unlock()
+	m.running.Wait()
+}
+
+func (m *model) embed(texts []string, within time.Duration) ([][]float32, error) {
+	ctx, cancel := context.WithTimeout(m.ctx, within)
+	defer cancel()
+	return openai.Embed(ctx, m.Outgoing, m.server, texts, m.Now)
+}
+
+// noteLocked keeps a failure for the status.
+func (m *model) noteLocked(err error) {
+	m.mu.failure = err.Error()
+	m.mu.failedAt = m.Now().UnixMilli()
+}
+
+// suspendLocked stops the questions after a failure.
+func (m *model) suspendLocked(err error) {
+	if !m.mu.down && m.ctx.Err() == nil {
+		m.Logger.Warn("the embeddings server fails, so articles are found by words alone", "err", err)
+	}
+	m.noteLocked(err)
+	m.mu.down = true
+}
+
+// dropVectorsLocked forgets all that came from the server. Only the indexer calls it, so that it
+// stores no vector of the former space afterwards.
+func (m *model) dropVectorsLocked() {
+	for article := range m.mu.entries {
+		m.markLocked(article)
+	}
+	clear(m.mu.entries)
+	m.mu.space = nil
+	m.mu.built = false
+	m.mu.questions = questionCache{}
+}
+
+func (m *model) status() protocol.EmbeddingsStatus {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	s := protocol.EmbeddingsStatus{Failure: m.mu.failure, FailedAt: m.mu.failedAt}
+	for article := range m.mu.entries {
+		if m.mu.stale[article] == 0 {
+			s.Indexed++
+		}
+	}
+	s.Articles = s.Indexed + len(m.mu.stale) + len(m.mu.refused)
+	switch {
+	case m.mu.down:
+		s.State = protocol.EmbeddingsFailing
+	case m.mu.built:
+		s.State = protocol.EmbeddingsReady
+	default:
+		s.State = protocol.EmbeddingsIndexing
+	}
+	return s
+}

@@ -1,0 +1,150 @@
+package meaning
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"time"
+
+	"parley/engine/msg/art"
+	"parley/internal/cpushare"
+)
+
+const (
+	maxAsking   = 64 // requests for questions at a time; further searches use words alone
+	maxFailures = 3  // of questions in a row, after which the server counts as down
+	// questionWithin is longer than a search waits, because ending a request closes its connection,
+	// and opening the next one would make that request late too.
+	questionWithin = 5 * time.Second
+	maxCached      = 1000
+	cachedFor      = time.Minute
+)
+
+var errSlow = fmt.Errorf("the server took more than %d ms", MaxWait.Milliseconds())
+
+// question is a request for a vector. Searches for the same text share it, such as those of the
+// assistant and the pages of one result.
+type question struct {
+	space  *space
+	done   chan struct{} // is closed when the result is set
+	result string
+	vector packed
+}
+
+// questionCache has the recent questions by the hashes of their texts. It is emptied as a whole.
+type questionCache struct {
+	byHash map[[sha256.Size]byte]*question
+	since  time.Time
+}
+
+// search returns the nearest of the readable articles, and one of the results.
+func (m *model) search(
+	ctx context.Context, text string, readable func(*entry) bool,
+) ([]*art.Similar, string) {
+	q := m.ask(text)
+	if q == nil {
+		return nil, ResultSkipped
+	}
+	result := ResultSlow
+	cpushare.Wait(ctx, func() {
+		select {
+		case <-q.done:
+			result = q.result
+		case <-ctx.Done():
+		}
+	})
+	if result != ResultOK {
+		return nil, result
+	}
+	return nearest(m.entriesIn(q.space, readable), q.vector), ResultOK
+}
+
+// entriesIn returns nothing if the space has been replaced.
+func (m *model) entriesIn(in *space, readable func(*entry) bool) []*entry {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.mu.space != in {
+		return nil
+	}
+	entries := make([]*entry, 0, len(m.mu.entries))
+	for _, e := range m.mu.entries {
+		if readable(e) {
+			entries = append(entries, e)
+		}
+	}
+	return entries
+}
+
+// ask returns the request for a text, or nil if the server is not to be asked.
+func (m *model) ask(text string) *question {
+	hash, now := sha256.Sum256([]byte(text)), m.Now()
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.mu.down || !m.mu.built || m.ctx.Err() != nil {
+		return nil
+	}
+	if now.Sub(m.mu.checked) >= checkEvery {
+		m.work.send()
+	}
+	cache := &m.mu.questions
+	if len(cache.byHash) >= maxCached || now.Sub(cache.since) >= cachedFor {
+		*cache = questionCache{byHash: map[[sha256.Size]byte]*question{}, since: now}
+	}
+	if known := cache.byHash[hash]; known != nil {
+		return known
+	}
+	if m.mu.asking >= maxAsking || len(m.mu.entries) == 0 {
+		return nil
+	}
+	q := &question{space: m.mu.space, done: make(chan struct{})}
+	cache.byHash[hash] = q
+	m.mu.asking++
+	m.running.Go(func() {
+		m.request(q, text)
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		m.mu.asking--
+		if q.result != ResultOK {
+			delete(m.mu.questions.byHash, hash)
+		}
+	})
+	return q
+}
+
+// request gives a question its result in time, and returns when the server has answered.
+func (m *model) request(q *question, text string) {
+	late := time.AfterFunc(m.Wait, func() { m.finish(q, nil, errSlow) })
+	defer late.Stop()
+	var v vector
+	answer, err := m.embed([]string{text}, max(questionWithin, m.Wait))
+	if err == nil {
+		v, err = q.space.place(answer[0])
+	}
+	m.finish(q, v, err)
+}
+
+// finish sets the result of a question, unless it has one.
+func (m *model) finish(q *question, v vector, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if q.result != "" {
+		return
+	}
+	defer close(q.done)
+	if err == nil {
+		q.result, q.vector = ResultOK, pack(v)
+		m.mu.failures = 0
+		return
+	}
+	q.result = ResultFailed
+	if errors.Is(err, errSlow) {
+		q.result = ResultSlow
+	}
+	m.noteLocked(err)
+	m.mu.failures++
+	if m.mu.failures >= maxFailures || errors.Is(err, errOtherModel) {
+		m.suspendLocked(err)
+		m.work.send()
+	}
+}

@@ -1,0 +1,72 @@
+package meaning
+
+import (
+	"errors"
+	"slices"
+)
+
+// sample is the question with which a server is tested.
+const sample = "How long does it take to boil an egg?"
+
+// unrelated are texts that have only their form in common. The first one is the sample.
+var unrelated = []string{
+	sample,
+	"Why is the sky blue?",
+	"my neighbour plays the trumpet every evening",
+	"Who won the match yesterday?",
+	"Medieval castles",
+	"I can't remember the name of that poem",
+	"Can penguins fly?",
+	"tell me a joke",
+	"Hello, I have a question",
+	"Can you help me please?",
+	"ok thanks",
+	"What is the square root of 81?",
+	"Volcanoes\nMagma rises through cracks in the crust, and cools to form new rock.",
+	"Chess openings\nMove a pawn to the centre first. Then develop your knights and bishops.",
+	"Pruning roses\nYou can cut them back in early spring, when the buds begin to swell.",
+	"Elections\nThe parliament is elected every four years.",
+}
+
+// errOtherModel means that the server's vectors cannot be compared with its earlier ones.
+var errOtherModel = errors.New("the server's vectors have changed, so all articles are indexed again")
+
+// space makes the cosines of different models comparable. Unrelated texts have a cosine of about
+// 0.05 in some models and of 0.75 in others, because all of their vectors share one part. A space
+// removes that part.
+type space struct {
+	common vector // the mean of the unrelated texts, which is shorter than 1
+	sample packed
+}
+
+// newSpace takes the server's vectors of the unrelated texts.
+func newSpace(vectors [][]float32) *space {
+	s := &space{common: make(vector, len(vectors[0]))}
+	for _, v := range vectors {
+		s.common.add(normalize(v), 1/float32(len(vectors)))
+	}
+	placed, _ := s.place(vectors[0]) // it has the right length
+	s.sample = pack(placed)
+	return s
+}
+
+// place converts a vector of the server. Errors: errOtherModel.
+func (s *space) place(raw []float32) (vector, error) {
+	if len(raw) != len(s.common) {
+		return nil, errOtherModel
+	}
+	v := normalize(slices.Clone(raw))
+	v.add(s.common, -1)
+	return normalize(v), nil
+}
+
+// verify checks a new vector of the sample. Some servers ignore the name of the model, and many
+// models have vectors of the same length. Errors: errOtherModel.
+func (s *space) verify(raw []float32) error {
+	const same = 0.95 // servers do not compute exactly the same numbers each time
+	v, err := s.place(raw)
+	if err == nil && pack(v).cosine(s.sample) < same {
+		return errOtherModel
+	}
+	return err
+}
