@@ -28,7 +28,8 @@ var (
 	after    = regexp.MustCompile(`[\s\p{Pe}\p{Pi}\p{Pf}\p{Pd}"'*_~:.,;!?…\x{3000}-\x{10ffff}]`)
 	notFirst = regexp.MustCompile(`[\s\p{Pe}.,;:!?/\\|=]`)
 
-	bare = regexp.MustCompile(`(?i)(?:https?://|\bwww\.)[^\s<>"“”„«»‹›\x{3000}-\x{3002}\x{3008}-\x{3011}\x{ff01}-\x{ff0f}\x{ff1a}-\x{ff1f}]+|[\w%+-][\w.%+-]{0,63}@[\p{Latin}\d-]{1,63}(?:\.[\p{Latin}\d-]{1,63}){1,8}`)
+	// bare matches the start of a URL, or an e-mail address.
+	bare = regexp.MustCompile(`(?i)(https?://|\bwww\.)|[\w%+-][\w.%+-]{0,63}@[\p{Latin}\d-]{1,63}(?:\.[\p{Latin}\d-]{1,63}){1,8}`)
 	web  = regexp.MustCompile(`(?i)^https?://[^/?#.]`)
 	www  = regexp.MustCompile(`(?i)^www\.[^/?#.]+\.[^/?#.]`)
 	post = regexp.MustCompile(`@.+\.\pL{2,}$`)
@@ -316,7 +317,7 @@ func (l *markedLine) end(tag string) {
 // text reads a part of the line that may have addresses and marks.
 func (l *markedLine) text(from, to int) {
 	for from < to {
-		m, href := nextAddress(l.line, from, to)
+		m, href := NextAddress(l.line, from, to)
 		l.words(from, m[0])
 		if href != "" {
 			l.put(l.to.link(href, l.to.Text(l.line[m[0]:m[1]])))
@@ -331,11 +332,17 @@ func (l *markedLine) words(from, to int) {
 	for _, m := range marks.FindAllStringIndex(l.line[from:to], -1) {
 		at, next := from+m[0], from+m[1]
 		mark := l.line[at:next]
-		left, _ := utf8.DecodeLastRuneInString(l.line[:at])
+		left, right := ' ', ' '
+		if at > 0 {
+			left, _ = utf8.DecodeLastRuneInString(l.line[:at])
+		}
+		if next < len(l.line) {
+			right, _ = utf8.DecodeRuneInString(l.line[next:])
+		}
 		depth := slices.IndexFunc(l.open, func(s *span) bool { return s.mark == mark })
-		closes := depth > 0 && !unicode.IsSpace(left) && (next == len(l.line) || after.MatchString(first(l.line[next:]))) &&
+		closes := depth > 0 && CanClose(left, right) &&
 			strings.ContainsFunc(l.line[l.open[max(depth, 0)].from:at], func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) })
-		opens := depth < 0 && (at == 0 || before.MatchString(string(left))) && next < len(l.line) && !notFirst.MatchString(first(l.line[next:]))
+		opens := depth < 0 && CanOpen(left, right)
 		if l.tags[mark] == "" || !closes && !opens {
 			continue
 		}
@@ -353,25 +360,55 @@ func (l *markedLine) words(from, to int) {
 	l.put(l.to.Text(l.line[done:to]))
 }
 
-func first(s string) string {
-	_, n := utf8.DecodeRuneInString(s)
-	return s[:n]
+// CanOpen reports whether a mark between two characters can begin emphasis. The ends of a line
+// count as spaces.
+func CanOpen(left, right rune) bool {
+	return before.MatchString(string(left)) && !notFirst.MatchString(string(right))
 }
 
-// nextAddress finds the next address in a part of a line. Without one it returns the end of the part and no target.
-func nextAddress(line string, from, to int) (at [2]int, href string) {
+// CanClose is like CanOpen for the end of emphasis.
+func CanClose(left, right rune) bool {
+	return !unicode.IsSpace(left) && after.MatchString(string(right))
+}
+
+// Linkify returns a line without formatting as HTML, with links for its addresses.
+func Linkify(line string) string {
+	l := &markedLine{to: Renderer{HTML: true}, line: line, open: []*span{{}}}
+	l.text(0, len(line))
+	return l.open[0].out.String()
+}
+
+// NextAddress finds the next address in a part of a line. Without one it returns the end of the part and no target.
+func NextAddress(line string, from, to int) (at [2]int, href string) {
 	if s := line[from:to]; !strings.ContainsAny(s, ":@") && !strings.Contains(s, "w.") && !strings.Contains(s, "W.") {
 		return [2]int{to, to}, "" // bare is slow on ordinary words
 	}
-	for m := bare.FindStringIndex(line[from:to]); m != nil; m = bare.FindStringIndex(line[from:to]) {
-		start := from + m[0]
-		found := trimmed(line[start : from+m[1]])
+	for {
+		m := bare.FindStringSubmatchIndex(line[from:to])
+		if m == nil {
+			break
+		}
+		start, end := from+m[0], from+m[1]
+		if m[2] >= 0 {
+			end = to // trimmed finds the end of a URL, and reads no further
+		}
+		found := trimmed(line[start:end])
 		if href := target(found); href != "" {
 			return [2]int{start, start + len(found)}, href
 		}
-		from += m[1]
+		from = end
+		if n := strings.IndexFunc(line[start:end], endsURL); n >= 0 {
+			from = start + n
+		}
 	}
 	return [2]int{to, to}, ""
+}
+
+// endsURL reports whether r is a space, a quotation mark or East Asian punctuation.
+func endsURL(r rune) bool {
+	return strings.ContainsRune(" \t\n\f\r<>\"“”„«»‹›", r) ||
+		r >= 0x3000 && r <= 0x3002 || r >= 0x3008 && r <= 0x3011 ||
+		r >= 0xff01 && r <= 0xff0f || r >= 0xff1a && r <= 0xff1f
 }
 
 // trimmed removes what belongs to the sentence around an address: a closing bracket without an opening one and all after it, and
@@ -381,6 +418,10 @@ func trimmed(s string) string {
 	closes := map[rune]rune{')': '(', ']': '[', '}': '{'}
 	end := len(s)
 	for i, r := range s {
+		if endsURL(r) {
+			end = i
+			break
+		}
 		if strings.ContainsRune("([{", r) {
 			open = append(open, r)
 		} else if o := closes[r]; o != 0 {
