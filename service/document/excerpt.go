@@ -1,0 +1,113 @@
+package document
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/yuin/goldmark/ast"
+)
+
+const (
+	maxQueryWords = 32 // people paste whole messages
+	stemLength    = 5  // words count as the same if they share so many first letters
+)
+
+// Excerpt returns at most length code points of the words of an article, on one line. It begins
+// at the sentence that fits a query best, or at the start. An ellipsis marks a cut.
+func Excerpt(text, query string, length int) string {
+	sentences := sentencesOf(text)
+	if len(sentences) == 0 || length < 1 {
+		return ""
+	}
+	whole := strings.Join(sentences, "")
+	if utf8.RuneCountInString(whole) <= length {
+		return strings.TrimSpace(whole)
+	}
+	best, match := bestSentence(sentences, stemsOf(query))
+	rest := []rune(strings.TrimSpace(strings.Join(sentences[best:], "")))
+	if match > length*2/3 {
+		start := match - length/3
+		start += 1 + slices.Index(rest[start:match], ' ')
+		rest = append([]rune("…"), rest[start:]...)
+	}
+	if len(rest) <= length {
+		return string(rest)
+	}
+	cut := string(rest[:length-1])
+	space := strings.LastIndexByte(cut, ' ')
+	if space > len(cut)/2 {
+		cut = cut[:space]
+	}
+	return strings.TrimRight(cut, " .,:;·") + "…"
+}
+
+// sentencesOf divides the words of an article at the ends of lines and sentences. Each part ends
+// with what separates it from the next one.
+func sentencesOf(text string) []string {
+	root, source := parse(text)
+	for _, heading := range descendants[*ast.Heading](root) {
+		last, _ := utf8.DecodeLastRuneInString(wordsOf(heading, source))
+		if isAlphanumeric(last) && heading.NextSibling() != nil {
+			heading.AppendChild(heading, literal(":"))
+		}
+	}
+	var all []string
+	for line := range strings.Lines(writer{source: source}.blocks(root)) {
+		line = strings.Join(strings.Fields(line), " ")
+		if line != "" {
+			all = append(all, strings.Split(sentenceEnds.Replace(line)+" ", "\n")...)
+		}
+	}
+	return all
+}
+
+var sentenceEnds = strings.NewReplacer(". ", ". \n", "? ", "? \n", "! ", "! \n", "。", "。\n")
+
+// stemsOf returns the beginnings of the words of a query, and pairs of characters in the scripts
+// that have no spaces.
+func stemsOf(query string) []string {
+	var stems []string
+	separator := func(r rune) bool { return !isAlphanumeric(r) && !unicode.IsMark(r) }
+	for field := range strings.FieldsFuncSeq(strings.ToLower(query), separator) {
+		word := []rune(field)
+		if !unicode.In(word[0], unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai) {
+			stems = append(stems, string(word[:min(len(word), stemLength)]))
+			continue
+		}
+		for i := range max(1, len(word)-1) {
+			stems = append(stems, string(word[i:min(len(word), i+2)]))
+		}
+	}
+	return stems[:min(len(stems), maxQueryWords)]
+}
+
+// bestSentence returns the index of the sentence that has the most stems, and the code point in it
+// at which the weightiest one begins. Long and rare stems weigh more.
+func bestSentence(sentences []string, stems []string) (best, match int) {
+	whole := strings.ToLower(strings.Join(sentences, ""))
+	weights := make([]float64, len(stems))
+	for i, stem := range stems {
+		weights[i] = float64(len(stem)*len(stem)) / float64(4+strings.Count(whole, stem))
+	}
+	highest := 0.0
+	for i, sentence := range sentences {
+		sentence = strings.ToLower(sentence)
+		score, weightiest, at := 0.0, 0.0, 0
+		for j, stem := range stems {
+			before, _, found := strings.Cut(sentence, stem)
+			if !found {
+				continue
+			}
+			score += weights[j]
+			if weights[j] > weightiest {
+				weightiest, at = weights[j], utf8.RuneCountInString(before)
+			}
+		}
+		if score > highest {
+			highest, best, match = score, i, at
+		}
+	}
+	return best, match
+}

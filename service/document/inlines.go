@@ -1,0 +1,192 @@
+package document
+
+import (
+	"bytes"
+	"regexp"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/yuin/goldmark/ast"
+	extast "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/text"
+
+	"parley/engine/markup"
+)
+
+const (
+	// maxMarks bounds the brackets and marks of emphasis in one paragraph, because pairing them
+	// takes quadratic time. Further ones are text.
+	maxMarks = 1000
+	// maxWord is how many bytes before and after a mark are examined as its word.
+	maxWord = 128
+)
+
+// markCount is the number of marks in the block that is being parsed.
+type markCount struct {
+	block ast.Node
+	marks int
+}
+
+var markCountKey = parser.NewContextKey()
+
+// admitMark counts a mark, and reports whether it is within maxMarks.
+func admitMark(block ast.Node, pc parser.Context) bool {
+	count, _ := pc.Get(markCountKey).(*markCount)
+	if count == nil || count.block != block {
+		count = &markCount{block: block}
+		pc.Set(markCountKey, count)
+	}
+	count.marks++
+	return count.marks <= maxMarks
+}
+
+// take consumes n bytes as text.
+func take(r text.Reader, n int) ast.Node {
+	line, _ := r.PeekLine()
+	r.Advance(n)
+	return ast.NewString(line[:n])
+}
+
+// runLength returns how often the first byte of a line is repeated at its start.
+func runLength(line []byte) int { return len(line) - len(bytes.TrimLeft(line, string(line[:1]))) }
+
+// wordAround returns the bounds of the word that contains an offset.
+func wordAround(source []byte, at int) (start, stop int) {
+	start, stop = at, at
+	for start > max(0, at-maxWord) && source[start-1] > ' ' {
+		start--
+	}
+	for stop < min(len(source), at+maxWord) && source[stop] > ' ' {
+		stop++
+	}
+	return start, stop
+}
+
+// backslashParser reads escapes, but keeps the backslashes of paths and regular expressions.
+type backslashParser struct{}
+
+func (backslashParser) Trigger() []byte { return []byte{'\\'} }
+
+func (backslashParser) Parse(_ ast.Node, r text.Reader, _ parser.Context) ast.Node {
+	line, segment := r.PeekLine()
+	start, stop := wordAround(r.Source(), segment.Start)
+	if len(line) > 1 && onlyEscapes(r.Source()[start:stop]) {
+		r.Advance(1)
+	}
+	return take(r, 1)
+}
+
+// verbatimWord matches C:\*.txt, \\server and the shrug.
+var verbatimWord = regexp.MustCompile(`^(?:[("']?(?:[A-Za-z]:\\[^\\]|\\\\\w\w)|¯)`)
+
+// onlyEscapes reports whether each backslash of a word precedes a mark of Markdown.
+func onlyEscapes(word []byte) bool {
+	for i := 0; i < len(word); i++ {
+		if word[i] != '\\' {
+			continue
+		}
+		if i+1 == len(word) {
+			return len(word) >= maxWord // then the word was cut
+		}
+		endsNumber := word[i+1] == '.' && i > 0 && unicode.IsDigit(rune(word[i-1]))
+		if !endsNumber && strings.IndexByte("\\`*_~[]()<>#+-=!|&", word[i+1]) < 0 {
+			return false
+		}
+		i++
+	}
+	return !verbatimWord.Match(word)
+}
+
+// codeParser reads code that ends on the same line.
+type codeParser struct{ parser.InlineParser }
+
+func (c codeParser) Parse(block ast.Node, r text.Reader, pc parser.Context) ast.Node {
+	line, _ := r.PeekLine()
+	n := runLength(line)
+	if !bytes.Contains(line[n:], line[:n]) {
+		return take(r, n)
+	}
+	return c.InlineParser.Parse(block, r, pc)
+}
+
+// emphasisParser reads bold, italic and deleted text by the rules of messages, so 2*3*4 is text.
+// In addition, a part of a word can be bold.
+type emphasisParser struct{}
+
+func (emphasisParser) Trigger() []byte { return []byte("*_~") }
+
+func (emphasisParser) Parse(block ast.Node, r text.Reader, pc parser.Context) ast.Node {
+	line, segment := r.PeekLine()
+	n := runLength(line)
+	left, right := r.PrecendingCharacter(), ' '
+	if !block.HasChildren() {
+		left = ' ' // not the bar of a table
+	}
+	if n < len(line) {
+		right, _ = utf8.DecodeRune(line[n:])
+	}
+	opens, closes := flanking(string(line[:n]), left, right)
+	inURL := line[0] != '*' && insideURL(r.Source(), segment.Start)
+	if !opens && !closes || inURL || !admitMark(block, pc) {
+		return take(r, n)
+	}
+	m := &mark{char: line[0], lineEnd: segment.Stop, content: segment.Stop}
+	content := bytes.IndexFunc(line[:min(len(line), maxWord)], isAlphanumeric)
+	if content >= 0 {
+		m.content = segment.Start + content
+	}
+	d := parser.NewDelimiter(opens, closes, n, line[0], m)
+	d.Segment = segment.WithStop(segment.Start + n)
+	r.Advance(n)
+	pc.PushDelimiter(d)
+	return d
+}
+
+// flanking reports whether a run of marks between two characters can open and close emphasis.
+func flanking(run string, left, right rune) (opens, closes bool) {
+	opens = markup.CanOpen(left, right) || unicode.IsSpace(left) && unicode.IsLetter(right)
+	closes = markup.CanClose(left, right) ||
+		!unicode.IsSpace(left) && (unicode.IsSpace(right) || strings.ContainsRune("،؛؟।", right))
+	switch run {
+	case "*", "_", "~~", "***":
+		return opens, closes
+	case "**":
+		endsWord := (unicode.IsLetter(left) || left == ':') && !unicode.IsDigit(right)
+		return opens || unicode.IsLetter(right) || unicode.IsSpace(left) && right == '\\',
+			closes || endsWord
+	}
+	return false, false
+}
+
+// insideURL reports whether an offset is in a URL that is not the target of a link.
+func insideURL(source []byte, at int) bool {
+	start, _ := wordAround(source, at)
+	word := source[start:at]
+	return bytes.Contains(word, []byte("://")) && !bytes.ContainsAny(word, ")`")
+}
+
+func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) }
+
+// mark pairs an opening mark with a closing one on its line, if a letter or a digit is between them.
+type mark struct {
+	char    byte
+	content int // the offset of the next letter or digit
+	lineEnd int // the offset of the end of the line
+}
+
+func (m *mark) IsDelimiter(b byte) bool { return b == m.char }
+
+func (m *mark) CanOpenCloser(opener, closer *parser.Delimiter) bool {
+	at := closer.Segment.Start
+	fits := opener.Length == closer.Length || max(opener.Length, closer.Length) == 3
+	return fits && closer.Char == m.char && m.content < at && at < m.lineEnd
+}
+
+func (m *mark) OnMatch(length int) ast.Node {
+	if m.char == '~' {
+		return extast.NewStrikethrough()
+	}
+	return ast.NewEmphasis(length)
+}
