@@ -19,13 +19,17 @@ const omission = "\n[…]\n"
 // passage is a part of a text.
 type passage struct {
 	text     string
+	context  string // the headings and the header of a table under which it begins
 	slot     slot
 	priority float64
 	kept     bool
 }
 
 // cost is the most code points that a passage adds to an excerpt.
-func (p *passage) cost() int { return utf8.RuneCountInString(p.text + omission) }
+func (p *passage) cost() int { return utf8.RuneCountInString(p.standalone() + omission) }
+
+// standalone returns a passage below its headings and the header of its table.
+func (p *passage) standalone() string { return p.context + p.text }
 
 // Excerpts shortens texts, of which the first is the best match, to room code points together, by leaving out the passages that fit the
 // questions least. A text that fits into an equal share of the room stays whole, and each other one keeps its best passage if that fits.
@@ -74,7 +78,7 @@ func Excerpts(texts, questions []string, room int) []string {
 func prioritize(passages []*passage, questions []string) {
 	x := newIndex()
 	for _, p := range passages {
-		p.slot = x.add("", p.text, "")
+		p.slot = x.add("", p.standalone(), "")
 	}
 	scope := x.scope()
 	for _, p := range passages {
@@ -102,8 +106,11 @@ func weigh(passages []*passage, place int) {
 	}
 }
 
-// passagesOf divides a text into paragraphs, and long ones at the end of a line, a sentence or a word.
+// passagesOf divides a text into sections and paragraphs, and long ones at the end of a line, a
+// sentence or a word.
 func passagesOf(text string) (passages []*passage) {
+	outline := outlineOf(text)
+	at := 0 // in bytes
 	for rest := []rune(text); len(rest) > 0; {
 		part := string(rest[:min(len(rest), maxPassage)])
 		heading := len(string(rest[:min(len(rest), maxHeading)]))
@@ -117,7 +124,10 @@ func passagesOf(text string) (passages []*passage) {
 				}
 			}
 		}
-		passages, rest = append(passages, &passage{text: part}), rest[utf8.RuneCountInString(part):]
+		part = part[:outline.cut(at, at+len(part))-at]
+		passages = append(passages, &passage{text: part, context: outline.contextAt(at)})
+		at += len(part)
+		rest = rest[utf8.RuneCountInString(part):]
 	}
 	return passages
 }
@@ -126,6 +136,9 @@ func passagesOf(text string) (passages []*passage) {
 func join(passages []*passage) string {
 	var b strings.Builder
 	for i, p := range passages {
+		if p.kept && i > 0 && !passages[i-1].kept {
+			b.WriteString(p.context)
+		}
 		switch {
 		case !p.kept:
 		case i+1 < len(passages) && !passages[i+1].kept:

@@ -56,3 +56,16 @@ func TestExcerptsFitTheRoom(t *testing.T) {
 		}
 	})
 }
+
+func TestAPassageKeepsItsHeadingsAndTheHeaderOfItsTable(t *testing.T) {
+	const header = "| Country | Cost |\n|---|---|\n"
+	rows := strings.Repeat("| Austria | Free |\n", 200)
+	text := "## Delivery\n\nIt is quick.\n\n## Returns\n\n```\n# a comment\n```\n\n### Abroad\n\n" +
+		header + rows + "| Peru | 9 euros |\n" + rows
+	got := articles.Excerpts([]string{text}, []string{"Peru"}, 680)[0]
+	for _, want := range []string{"## Returns\n### Abroad\n" + header + "| ", "| Peru | 9 euros |"} {
+		if !strings.Contains(got, want) || utf8.RuneCountInString(got) > 680 {
+			t.Errorf("want %q in 680 characters: %q", want, got)
+		}
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"parley/engine/articles"
 	"parley/engine/id"
 	"parley/engine/msg/art"
+	"parley/service/document"
 	"parley/service/meaning"
 )
 
@@ -49,7 +50,8 @@ func (a *Assistant) Retrieve(ctx context.Context, hint string, lines []Line) ([]
 	}
 	room, texts := maxKnowledge, make([]string, len(found))
 	for i, article := range found {
-		room, texts[i] = room-utf8.RuneCountInString(heading(i, article)), article.Text
+		room -= utf8.RuneCountInString(heading(i, article))
+		texts[i] = document.Prompt(article.Text)
 	}
 	for i, text := range articles.Excerpts(texts, asked, room) {
 		found[i].Text = text

@@ -304,3 +304,18 @@ func TestGeneratedLinesDoNotShowTheLanguage(t *testing.T) {
 		}
 	}
 }
+
+func TestTheModelReadsDocumentsAndTheCustomerAMessage(t *testing.T) {
+	const table = "## Costs\n\n| Country | Cost |\n|---|---|\n| Peru | 9 |\n\n"
+	r := newRig(table + "That is all [1].")
+	r.Search = func(context.Context, assistant.Query) ([]assistant.Article, error) {
+		return numbered("a", table+"![The label](picture:abc)")[:1], nil
+	}
+	got, err := r.Answer(t.Context(), lines("What does it cost?"), func(string) {})
+	if err != nil || !strings.HasPrefix(got.Text, "**Costs**\n\n- Country: Peru · Cost: 9\n\nThat is all.") {
+		t.Fatalf("got %q and %v", got.Text, err)
+	}
+	if got.Articles[0].Text != table+"The label" {
+		t.Errorf("the model got %q", got.Articles[0].Text)
+	}
+}

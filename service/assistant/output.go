@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"parley/service/document"
 )
 
 // The markers of prompts.go, also in the forms in which models copy them badly.
@@ -17,6 +19,9 @@ var (
 	// unfinished matches the end of a text that may become a marker or a citation.
 	unfinished = regexp.MustCompile(`[ *]*(?:[\[【][^\]】\n]{0,24}(?:[\]】](?:\*+|\([^\s)]*)?)?|\b[A-Z]{1,8})?$`)
 )
+
+// documentMarks matches headings and tables, which models copy from articles despite the prompt.
+var documentMarks = regexp.MustCompile(`(?m)^(?:#{1,6} |\| ?:?--)`)
 
 // output is the text of a model, taken apart.
 type output struct {
@@ -45,6 +50,9 @@ func parse(raw string, known addresses) output {
 func plain(raw string, known addresses) string {
 	for _, marker := range []*regexp.Regexp{handoverMarker, chatMarker, doneMarker, citation} {
 		raw = marker.ReplaceAllString(raw, "")
+	}
+	if documentMarks.MatchString(raw) {
+		raw = document.Message(raw)
 	}
 	return strings.TrimSpace(known.only(raw))
 }
