@@ -82,7 +82,7 @@ func TestCustomersReadOnlyPublicNames(t *testing.T) {
 			}},
 			{"a second tab", frames(again), []string{`"name":"Max"`}},
 			{"the proactive card", page("/proactive.js?key=" + key), []string{`"from":"Mia"`}},
-			{"the articles", page("/articles/" + key), []string{"<title>Nordlicht</title>"}},
+			{"the articles", page("/articles/" + key), []string{"<title>Help centre · Nordlicht</title>"}},
 			{"the export", asJSON(export.Conversations), []string{`"inbox":"Nordlicht"`, `"name":"Mia"`, `"name":"Nordlicht"`}},
 		} {
 			if strings.Contains(c.got, "MARKER") || slices.ContainsFunc(c.want, func(s string) bool { return !strings.Contains(c.got, s) }) {

@@ -3,7 +3,6 @@ package gateway
 import (
 	"context"
 	"fmt"
-	"html/template"
 	"io"
 	"log/slog"
 	"net"
@@ -21,6 +20,7 @@ import (
 	"parley/engine/msg/agt"
 	"parley/gateway/auth"
 	"parley/gateway/files"
+	"parley/gateway/helpcentre"
 	"parley/gateway/hub"
 	"parley/gateway/live"
 	"parley/gateway/rest"
@@ -87,7 +87,6 @@ type Options struct {
 	PausedMail      func(context.Context) int // as in settings.Options
 	NextChange      func() <-chan struct{}    // as in integrations.Options
 	Epoch           func() uint64             // as in session.Options
-	Format          func(string) string       // returns the HTML of a message, for articles; nil: they are shown as they were typed
 	Upgrading       func() bool               // whether nodes of the previous release may be in the cluster; nil: no
 
 	Unsent func(context.Context) []actors.Unsent // as in integrations.Options
@@ -123,9 +122,6 @@ func New(o Options) *Gateway {
 	}
 	if o.Outgoing == nil {
 		o.Outgoing = outgoing.New(outgoing.Options{})
-	}
-	if o.Format == nil {
-		o.Format = template.HTMLEscapeString
 	}
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
@@ -165,9 +161,7 @@ func New(o Options) *Gateway {
 	g.mux.HandleFunc("GET /proactive-visit.js", g.proactiveVisit)
 	g.mux.HandleFunc("GET /proactive-shown.js", g.proactiveShown)
 	g.mux.HandleFunc("GET /chat/{inbox}", g.hosted)
-	articles := newPublicPages(g.service.Conversations, l.PagesMinute, o.Registerer).handler(g.articles)
-	g.mux.HandleFunc("GET /articles/{inbox}", articles)
-	g.mux.HandleFunc("GET /articles/{inbox}/{article}", articles)
+	helpcentre.Register(g.mux, g.service.Conversations, l.PagesMinute, o.Registerer)
 	g.mux.HandleFunc("/", g.pages)
 	return g
 }

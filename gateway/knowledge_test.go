@@ -45,7 +45,7 @@ func TestArticlesAnswerFirst(t *testing.T) {
 			t.Errorf("the list: %s", list)
 		}
 		one := page("/articles/" + inbox + "/" + returns.Article)
-		if !strings.Contains(one, "**30 days**") || strings.Contains(one, "<script") || strings.Contains(one, `="javascript`) {
+		if !strings.Contains(one, "<strong>30 days</strong>") || strings.Contains(one, "<script") || strings.Contains(one, `="javascript`) {
 			t.Errorf("the article: %s", one)
 		}
 		for _, nowhere := range []string{"/articles/x", "/articles/" + inbox + "/x", "/articles/" + inbox + "/" + id.Format(id.Articles, id.ID{9})} {
@@ -75,7 +75,7 @@ func TestThePublicPageRanksAQuestion(t *testing.T) {
 		for _, c := range []struct{ query, browser, want string }{
 			{"q=Hi,+when+do+I+get+my+refunds%3F", "en", "Refunds, Invoices"},
 			{"q=" + strings.Repeat("When+do+I+get+my+refunds%3F+", 380), "en", "Refunds, Invoices"},
-			{"q=Refunds", "de", "Refunds, Refund (englisch)"},
+			{"q=Opening+hours", "de", "Opening hours"},
 			{"q=Refunds&lang=de", "de", "Refund (englisch)"},
 			{"q=zebra", "en", ""},
 			{"q=", "en", "Invoices, Opening hours, Refunds"},
@@ -83,7 +83,7 @@ func TestThePublicPageRanksAQuestion(t *testing.T) {
 			req := r.request("GET", "/articles/"+inbox+"?"+c.query, "", nil)
 			req.Header.Set("Accept-Language", c.browser)
 			var titles []string
-			for _, link := range regexp.MustCompile(`dir="auto">([^<]*)</a></li>`).FindAllStringSubmatch(string(r.do(req).body), -1) {
+			for _, link := range regexp.MustCompile(`class="title">([^<]*)</a>`).FindAllStringSubmatch(string(r.do(req).body), -1) {
 				titles = append(titles, link[1])
 			}
 			if got := strings.Join(titles, ", "); got != c.want {

@@ -13,6 +13,9 @@ import (
 	"parley/service/limit"
 )
 
+// pictureWithin is how long a request for a picture may wait.
+const pictureWithin = 10 * time.Second
+
 // picturesPerPage is how many more pictures than public pages an address may request.
 const picturesPerPage = 20
 
@@ -52,7 +55,7 @@ func (p *pictures) serve(w http.ResponseWriter, r *http.Request) *protocol.Error
 			return protocol.NewError(protocol.RateLimited).After(wait)
 		}
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), pageWithin)
+	ctx, cancel := context.WithTimeout(r.Context(), pictureWithin)
 	defer cancel()
 	name := r.PathValue("name")
 	hash, err := p.svc.PictureAt(ctx, r.PathValue("article"), name, r.URL.Query().Get("token"))

@@ -21,7 +21,6 @@ import (
 	"parley/cluster/filestore"
 	"parley/cluster/journal"
 	"parley/cluster/replica"
-	"parley/engine/markup"
 	"parley/gateway"
 	"parley/gateway/protocol"
 	"parley/gateway/webpush"
@@ -170,7 +169,7 @@ func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *disc
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(),
 		Push:     gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices), Client: webpush.NewClient(o.Network)},
 		WhatsApp: n.whatsapp, Traces: o.Traces, NodeName: n.nodeName, Unsent: n.unsent,
-		Proxies: proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: markup.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
+		Proxies: proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 	}, o.Gateway))
 	n.assistants.Start(n.gateway.Service().Integrations)
 	n.registerBackupMetrics(registry)

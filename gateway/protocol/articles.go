@@ -71,6 +71,7 @@ type ArticleRow struct {
 	Cursor    string `json:"cursor" class:"plain"`
 	Helpful   uint64 `json:"helpful,omitempty" doc:"the number of readers who found it helpful"`
 	Unhelpful uint64 `json:"unhelpful,omitempty" doc:"the number of readers who did not"`
+	Message   string `json:"message,omitempty" class:"text" doc:"the text in the formatting of messages; only if the article was requested by its id"`
 	Document
 }
 

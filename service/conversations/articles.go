@@ -23,6 +23,7 @@ import (
 	"parley/internal/cpushare"
 	"parley/service"
 	"parley/service/backend"
+	"parley/service/document"
 )
 
 const (
@@ -114,6 +115,7 @@ func findArticles(ctx context.Context, x *service.Exec, b *protocol.FindArticles
 		row := articleRow(f, x.Caller)
 		if b.Article != "" {
 			row.Document = documentOf(x.Env, f.Article)
+			row.Message = document.Message(f.Article.Text)
 		}
 		ok.Articles = append(ok.Articles, row)
 	}
@@ -256,6 +258,12 @@ func findForInbox(ctx context.Context, b backend.Backend, inbox id.ID, asked *ar
 		}
 		after, limit = reply.Found[len(reply.Found)-1].After, articles.MaxFound
 	}
+}
+
+// AllPublicArticles returns the articles for the customers of an inbox, with the start of their texts.
+func AllPublicArticles(ctx context.Context, b backend.Backend, inbox id.ID) ([]*art.Found, *protocol.Error) {
+	reply, err := findForInbox(ctx, b, inbox, &art.Find{Limit: articles.MaxArticles, Brief: true})
+	return reply.GetFound(), err
 }
 
 // PublicArticle returns an article for the customers of an inbox.

@@ -17,24 +17,40 @@ import (
 // usesEvery is how long uses are gathered before they are written.
 const usesEvery = 30 * time.Second
 
-// uses counts messages that came from canned responses, and suggested articles. A message costs an addition in memory; see engine/DESIGN.md.
+// uses counts messages that came from canned responses, suggested articles and votes.
+// A message costs an addition in memory; see engine/DESIGN.md.
 type uses struct {
 	sync.Mutex
-	counts map[id.Ref]map[id.ID]uint64 // by the entity that has the response
-	timer  *time.Timer                 // nil: nothing has been counted since the last time
+	counts map[id.Ref]map[id.ID]tally // by the entity that has the response
+	timer  *time.Timer                // nil: nothing has been counted since the last time
 }
 
-func (svc *Service) addUse(home id.Ref, answer id.ID) {
+// tally is what was counted for one canned response or article.
+type tally struct{ uses, helpful, unhelpful uint64 }
+
+func (svc *Service) addUse(home id.Ref, answer id.ID) { svc.addTally(home, answer, tally{uses: 1}) }
+
+// CountVote counts a reader's answer to whether an article was helpful.
+func (svc *Service) CountVote(article id.ID, helpful bool) {
+	vote := tally{unhelpful: 1}
+	if helpful {
+		vote = tally{helpful: 1}
+	}
+	svc.addTally(articles.Base, article, vote)
+}
+
+func (svc *Service) addTally(home id.Ref, of id.ID, t tally) {
 	u := &svc.uses
 	u.Lock()
 	defer u.Unlock()
 	if u.timer == nil {
-		u.counts, u.timer = map[id.Ref]map[id.ID]uint64{}, time.AfterFunc(usesEvery, svc.FlushUses)
+		u.counts, u.timer = map[id.Ref]map[id.ID]tally{}, time.AfterFunc(usesEvery, svc.FlushUses)
 	}
 	if u.counts[home] == nil {
-		u.counts[home] = map[id.ID]uint64{}
+		u.counts[home] = map[id.ID]tally{}
 	}
-	u.counts[home][answer]++
+	old := u.counts[home][of]
+	u.counts[home][of] = tally{old.uses + t.uses, old.helpful + t.helpful, old.unhelpful + t.unhelpful}
 }
 
 // FlushUses writes what was counted. Nobody waits for it, and what cannot be written is lost.
@@ -52,12 +68,14 @@ func (svc *Service) FlushUses() {
 	}
 }
 
-// counting returns the command that adds counts to an entity: the uses of canned responses, or the customers to whom articles were suggested.
-func counting(home id.Ref, of map[id.ID]uint64) event.Message {
+// counting returns the command that adds counts to an entity of canned responses or of articles.
+func counting(home id.Ref, of map[id.ID]tally) event.Message {
 	use, count := &ans.Use{}, &art.Count{}
 	for i, n := range of {
-		use.Uses = append(use.Uses, &ans.Uses{Id: i.Bytes(), Count: n})
-		count.Counts = append(count.Counts, &art.Counts{Id: i.Bytes(), Suggested: n})
+		use.Uses = append(use.Uses, &ans.Uses{Id: i.Bytes(), Count: n.uses})
+		count.Counts = append(count.Counts, &art.Counts{
+			Id: i.Bytes(), Suggested: n.uses, Helpful: n.helpful, Unhelpful: n.unhelpful,
+		})
 	}
 	if home == articles.Base {
 		return &art.Command{Body: &art.Command_Count{Count: count}}

@@ -5461,6 +5461,8 @@ export interface components {
             inbox?: string;
             /** @description of the text: en, pt-BR; any when left out */
             language?: string;
+            /** @description the text in the formatting of messages; only if the article was requested by its id */
+            message?: string;
             /** @description up to 50 example questions of 300 characters, which are searched; only those with article.edit read them; unchanged when left out */
             questions?: string[];
             /**

@@ -1,4 +1,4 @@
-package gateway
+package helpcentre
 
 import (
 	"crypto/sha256"
@@ -15,28 +15,25 @@ const (
 	pageOverhead   = 256
 )
 
-// pageKey has everything of a request that its page depends on.
-type pageKey struct{ path, query, language, accepted string }
-
 // pageVersion has what this node knows of the changes that pages depend on.
 type pageVersion struct{ config, articles uint64 }
 
 // renderedPage is never modified.
 type renderedPage struct {
-	html []byte
+	body []byte
 	etag string
 }
 
-func newRenderedPage(html []byte) *renderedPage {
-	sum := sha256.Sum256(html)
-	return &renderedPage{html: html, etag: fmt.Sprintf(`"%x"`, sum[:12])}
+func newRenderedPage(body []byte) *renderedPage {
+	sum := sha256.Sum256(body)
+	return &renderedPage{body: body, etag: fmt.Sprintf(`"%x"`, sum[:12])}
 }
 
 // pageCache keeps public pages. All of them are removed together: when they are too old or too many, and when the version changes.
 type pageCache struct {
 	mu struct {
 		sync.Mutex
-		pages   map[pageKey]*renderedPage
+		pages   map[request]*renderedPage
 		version pageVersion
 		since   time.Time
 		bytes   int
@@ -44,21 +41,21 @@ type pageCache struct {
 }
 
 // get returns nil if the page is not kept.
-func (c *pageCache) get(k pageKey, v pageVersion, now time.Time) *renderedPage {
+func (c *pageCache) get(k request, v pageVersion, now time.Time) *renderedPage {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if v != c.mu.version || now.Sub(c.mu.since) >= pagesFor || c.mu.bytes >= pageCacheBytes {
-		c.mu.pages, c.mu.version, c.mu.since, c.mu.bytes = map[pageKey]*renderedPage{}, v, now, 0
+		c.mu.pages, c.mu.version, c.mu.since, c.mu.bytes = map[request]*renderedPage{}, v, now, 0
 	}
 	return c.mu.pages[k]
 }
 
 // put keeps a page that get has missed, unless the version has changed since.
-func (c *pageCache) put(k pageKey, v pageVersion, p *renderedPage) {
+func (c *pageCache) put(k request, v pageVersion, p *renderedPage) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if v == c.mu.version {
 		c.mu.pages[k] = p
-		c.mu.bytes += pageOverhead + len(k.path) + len(k.query) + len(k.language) + len(k.accepted) + cap(p.html)
+		c.mu.bytes += pageOverhead + k.size() + cap(p.body)
 	}
 }

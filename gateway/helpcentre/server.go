@@ -1,0 +1,138 @@
+// Package helpcentre serves the public pages of articles. They have no scripts and set no cookies.
+// Their links are relative, because a proxy may serve them below a path.
+package helpcentre
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"net/http"
+	"net/netip"
+	"strconv"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
+
+	"parley/gateway/protocol"
+	"parley/gateway/session"
+	"parley/service/conversations"
+	"parley/service/limit"
+)
+
+// pageWithin is how long a public page may take, including the wait for its turn.
+const pageWithin = 10 * time.Second
+
+const policy = "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:; " +
+	"form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
+
+// server caches the pages, and limits the requests of each address.
+type server struct {
+	svc      *conversations.Service
+	cache    pageCache
+	voters   voters
+	requests limit.Buckets[netip.Addr]
+	answers  *prometheus.CounterVec
+}
+
+// Register adds the routes below /articles/. perMinute limits the requests of one address.
+func Register(mux *http.ServeMux, svc *conversations.Service, perMinute int, r prometheus.Registerer) {
+	s := &server{svc: svc}
+	s.answers = promauto.With(r).NewCounterVec(prometheus.CounterOpts{
+		Name: "parley_public_pages_total",
+		Help: "Requests for public pages of articles by how they ended: cached, rendered or the code of the error.",
+	}, []string{"result"})
+	s.requests.Rate = float64(perMinute) / 60
+	s.requests.Burst = max(1, perMinute/6)
+	mux.HandleFunc("GET /articles/{inbox}", s.serve)
+	mux.HandleFunc("GET /articles/{inbox}/{article}", s.serve)
+	mux.HandleFunc("POST /articles/{inbox}/{article}", s.vote)
+}
+
+func (s *server) serve(w http.ResponseWriter, r *http.Request) {
+	from, err := s.admit(r)
+	if err != nil {
+		s.refuse(w, err)
+		return
+	}
+	req := requestOf(r)
+	page, result, err := s.load(r.Context(), from, req)
+	if page == nil {
+		s.refuse(w, err)
+		return
+	}
+	h := w.Header()
+	h.Set("Content-Type", "text/html; charset=utf-8")
+	if req.article == sitemapName {
+		h.Set("Content-Type", "application/xml; charset=utf-8")
+	}
+	h.Set("Cache-Control", "no-cache")
+	h.Set("Vary", "Accept-Language")
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Referrer-Policy", "no-referrer")
+	h.Set("Content-Security-Policy", policy)
+	if err != nil {
+		s.answers.WithLabelValues(err.Code).Inc()
+		w.WriteHeader(err.Row().Status)
+		_, _ = w.Write(page.body) // the reader may have left
+		return
+	}
+	s.answers.WithLabelValues(result).Inc()
+	h.Set("ETag", page.etag)
+	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(page.body))
+}
+
+// admit returns the address of a request, or an error if it has sent too many.
+func (s *server) admit(r *http.Request) (netip.Addr, *protocol.Error) {
+	from, loopback := session.AddressOf(r.RemoteAddr)
+	if loopback {
+		return from, nil
+	}
+	wait, ok := s.requests.Take(from, s.svc.Now())
+	if !ok {
+		return from, protocol.NewError(protocol.RateLimited).After(wait)
+	}
+	return from, nil
+}
+
+func (s *server) refuse(w http.ResponseWriter, err *protocol.Error) {
+	s.answers.WithLabelValues(err.Code).Inc()
+	if err.RetryAfterMS > 0 {
+		w.Header().Set("Retry-After", strconv.FormatInt((err.RetryAfterMS+999)/1000, 10))
+	}
+	http.Error(w, err.Message, err.Row().Status)
+}
+
+// load returns a page from the cache, or renders it as a query of the reader's address. result says
+// which. A page that is returned with an error explains that error, and is not cached.
+func (s *server) load(
+	ctx context.Context, from netip.Addr, req request,
+) (page *renderedPage, result string, err *protocol.Error) {
+	result = "cached"
+	page = s.cache.get(req, s.version(), s.svc.Now())
+	if page != nil {
+		return page, result, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, pageWithin)
+	defer cancel()
+	refused := s.svc.InTurn(ctx, from.As16(), func(ctx context.Context) {
+		version := s.version()
+		page = s.cache.get(req, version, s.svc.Now())
+		if page != nil { // another request has rendered it meanwhile
+			return
+		}
+		var body []byte
+		body, err = render(ctx, s.svc.Env, req)
+		if body != nil {
+			page, result = newRenderedPage(body), "rendered"
+		}
+		if err == nil {
+			s.cache.put(req, version, page)
+		}
+	})
+	return page, result, cmp.Or(refused, err)
+}
+
+func (s *server) version() pageVersion {
+	return pageVersion{config: s.svc.Backend.Config().Version, articles: s.svc.ArticleChanges()}
+}

@@ -1,0 +1,52 @@
+package helpcentre
+
+import (
+	"context"
+	"encoding/xml"
+	"maps"
+	"slices"
+
+	"parley/engine/id"
+	"parley/engine/locale"
+	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/conversations"
+)
+
+// sitemapName stands in the place of an article in the address of the sitemap.
+const sitemapName = "sitemap.xml"
+
+type urlSet struct {
+	XMLName xml.Name     `xml:"http://www.sitemaps.org/schemas/sitemap/0.9 urlset"`
+	URLs    []sitemapURL `xml:"url"`
+}
+
+type sitemapURL struct {
+	Location string `xml:"loc"`
+}
+
+// sitemap lists the home page, the categories and the articles of an inbox in all languages.
+func sitemap(ctx context.Context, env *service.Env, inbox id.ID) ([]byte, *protocol.Error) {
+	all, failed := conversations.AllPublicArticles(ctx, env.Backend, inbox)
+	if failed != nil {
+		return nil, failed
+	}
+	home := env.PublicURL + "/articles/" + id.Format(id.Inbox, inbox)
+	urls := map[string]bool{home: true}
+	for _, f := range all {
+		language := locale.Written(f.Article.Language)
+		category := id.Format(id.Category, id.FromBytes(f.Category))
+		urls[withQuery(home, "lang", language)] = true
+		urls[withQuery(home, "lang", language, "category", category)] = true
+		urls[home+"/"+id.Format(id.Articles, id.FromBytes(f.Article.Id))] = true
+	}
+	var set urlSet
+	for _, url := range slices.Sorted(maps.Keys(urls)) {
+		set.URLs = append(set.URLs, sitemapURL{url})
+	}
+	body, err := xml.Marshal(set)
+	if err != nil {
+		return nil, service.Fault(err)
+	}
+	return append([]byte(xml.Header), body...), nil
+}
