@@ -1,31 +1,64 @@
 package demo
 
 import (
-	"slices"
+	"embed"
+	"strings"
 
 	"parley/engine/msg/art"
 )
 
-// shopArticles are the titles and texts of the shop's knowledge base. They agree with the shop's page and with the example bot.
-var shopArticles = [][2]string{
-	{"Returns and refunds", "Returns are free for 60 days. Send the item back with the return label from your parcel. We refund the price within five working days after it has reached us."},
-	{"Delivery times and tracking", "Orders arrive within three working days. When your parcel leaves our warehouse, you get an e-mail with a link to track it."},
-	{"Exchanging a size", "If a jacket or a pair of boots does not fit, send it back and note the size that you need on the return label. The exchange is free."},
-	{"Repairs and spare parts", "Tents, backpacks and jackets have a guarantee of two years. If a tent pole, a zip or a buckle is broken, send us a photo and your order number, and we replace the part."},
-	{"Changing or cancelling an order", "You can change the delivery address or cancel an order until it has left our warehouse. Write to us with your order number."},
+// articleFiles begin with their titles. They agree with the shop's page and with the example bot.
+//
+//go:embed articles/*.md
+var articleFiles embed.FS
+
+const (
+	ordersCategory    = "Orders and delivery"
+	returnsCategory   = "Returns and exchanges"
+	equipmentCategory = "Equipment and care"
+)
+
+var shopArticles = []struct {
+	file, category string
+	visibility     art.Visibility
+}{
+	{"delivery", ordersCategory, art.Visibility_PUBLISHED},
+	{"changing", ordersCategory, art.Visibility_PUBLISHED},
+	{"returns", returnsCategory, art.Visibility_PUBLISHED},
+	{"exchange", returnsCategory, art.Visibility_PUBLISHED},
+	{"goodwill", returnsCategory, art.Visibility_INTERNAL},
+	{"repairs", equipmentCategory, art.Visibility_PUBLISHED},
+	{"washing", equipmentCategory, art.Visibility_PUBLISHED},
+	{"renting", equipmentCategory, art.Visibility_DRAFT},
 }
 
-// unpublishedArticles show the other two states.
-var unpublishedArticles = []*art.Article{
-	{Visibility: art.Visibility_INTERNAL, Title: "Goodwill vouchers", Text: "You can give a voucher of up to 20 euros without asking. For more, ask a supervisor in a note."},
-	{Visibility: art.Visibility_DRAFT, Title: "Renting equipment", Text: "From next spring you can rent tents and sleeping bags by the week."},
+// ArticleCategories returns the categories of a centre with a history, in their order.
+func ArticleCategories() []*art.Category {
+	return []*art.Category{
+		{Name: ordersCategory, Description: "Track a parcel, change an address or cancel an order."},
+		{Name: returnsCategory, Description: "Send something back, and get a refund or another size."},
+		{Name: equipmentCategory, Description: "Keep your tent, backpack and jacket going for years."},
+	}
 }
 
-// Articles returns the knowledge base of a centre with a history. An assistant answers from it.
-func Articles() []*art.Article {
-	all := slices.Clone(unpublishedArticles)
+// Articles returns the articles for one of ArticleCategories, once it is saved and has an id.
+func Articles(category *art.Category) []*art.Article {
+	var all []*art.Article
 	for _, a := range shopArticles {
-		all = append(all, &art.Article{Title: a[0], Text: a[1]})
+		if a.category != category.Name {
+			continue
+		}
+		content, err := articleFiles.ReadFile("articles/" + a.file + ".md")
+		if err != nil {
+			panic(err)
+		}
+		title, text, _ := strings.Cut(string(content), "\n")
+		all = append(all, &art.Article{
+			Title:      strings.TrimPrefix(title, "# "),
+			Text:       strings.TrimSpace(text),
+			Category:   category.Id,
+			Visibility: a.visibility,
+		})
 	}
 	return all
 }

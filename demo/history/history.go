@@ -139,6 +139,9 @@ func (g *generator) observe(ref id.Ref, e event.Event) {
 			g.held[ref.ID]--
 		}
 	case *art.Event:
+		if put := b.GetCategoryPut(); put != nil {
+			g.addArticles(put.Category)
+		}
 		if a := b.GetArticlePut().GetArticle(); a != nil && a.Visibility == art.Visibility_PUBLISHED {
 			g.articles = append(g.articles, id.FromBytes(a.Id))
 		}

@@ -52,11 +52,20 @@ func (c *configuration) change(now time.Time, by event.Author, commands ...*cfg.
 	}
 }
 
-// addContent adds the articles and the canned responses.
+// addContent adds the categories of articles and the canned responses.
 func (g *generator) addContent() {
-	for _, a := range demo.Articles() {
-		g.Send(articles.Base, supervisor, &art.Command{Body: &art.Command_Put{Put: &art.Put{Article: a}}})
+	for _, c := range demo.ArticleCategories() {
+		put := &art.PutCategory{Category: c}
+		g.Send(articles.Base, supervisor, &art.Command{Body: &art.Command_PutCategory{PutCategory: put}})
 	}
 	put := &ans.Put{Answers: demo.CannedResponses()}
 	g.Send(answers.Shared, administrator, &ans.Command{Body: &ans.Command_Put{Put: put}})
+}
+
+// addArticles adds the articles of a category that has just got its id.
+func (g *generator) addArticles(category *art.Category) {
+	for _, a := range demo.Articles(category) {
+		put := &art.Put{Article: a}
+		g.Send(articles.Base, supervisor, &art.Command{Body: &art.Command_Put{Put: put}})
+	}
 }
