@@ -25,8 +25,9 @@ func TestOnlyPicturesThatNoVersionNamesExpire(t *testing.T) {
 	do(t, s, editor, addPicture(unused))
 	do(t, s, editor, remove(do(t, s, editor, putWithPicture(used)).Id))
 	do(t, s, editor, addPicture(used))
-	if err := s.Check(); err != nil {
-		t.Fatal(err)
+	loaded, err := s.Load()
+	if err != nil || !loaded.Wake().Equal(s.Now.Add(articles.UnusedPictureLife)) {
+		t.Fatalf("the deadline is not in the rows: %v", err)
 	}
 
 	s.Advance(articles.UnusedPictureLife)
@@ -37,9 +38,6 @@ func TestOnlyPicturesThatNoVersionNamesExpire(t *testing.T) {
 	do(t, s, editor, putWithPicture(used))
 	if _, err := s.Command(editor, putWithPicture(unused)); !errors.Is(err, articles.ErrPictureUnknown) {
 		t.Errorf("an expired picture: %v", err)
-	}
-	if err := s.Check(); err != nil {
-		t.Fatal(err)
 	}
 }
 

@@ -53,7 +53,9 @@ func rewriteAddresses(root *html.Node, o Options) {
 		href := rewrite(withoutRedirect(attribute(n, "href")), o.Link, IsExternal)
 		if href == "" {
 			rename(n, "span")
+			continue
 		}
+		joinLines(n)
 		n.Attr = []html.Attribute{{Key: "href", Val: href}}
 	}
 }

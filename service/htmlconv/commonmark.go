@@ -13,7 +13,6 @@ import (
 var standard = goldmark.New(
 	goldmark.WithExtensions(
 		extension.Table, extension.Strikethrough, extension.TaskList,
-		extension.NewCJK(extension.WithEastAsianLineBreaks(extension.EastAsianLineBreaksCSS3Draft)),
 		extension.NewFootnote(extension.WithFootnoteBacklinkHTML("")),
 	),
 	goldmark.WithRendererOptions(html.WithUnsafe()), // Convert lets no HTML through
@@ -30,6 +29,9 @@ var usualTags = strings.Fields(`a abbr aside audio b blockquote br caption cente
 // ConvertMarkdown is Convert for the Markdown of other programs. Unlike that of articles, it has
 // wrapped lines, links by reference, entities and HTML.
 func ConvertMarkdown(source string, o Options) (Result, error) {
+	if len(source) > MaxBytes {
+		return Result{}, ErrTooLarge
+	}
 	var b strings.Builder
 	if err := standard.Convert([]byte(source), &b); err != nil {
 		return Result{}, err

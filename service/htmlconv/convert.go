@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/JohannesKaufmann/dom"
 	"golang.org/x/net/html"
@@ -16,8 +17,12 @@ import (
 // MaxBytes is the size of the largest HTML, with the pictures that it contains.
 const MaxBytes = 20 << 20
 
-// maxTags bounds the time of a conversion. It allows two for each character of an article.
-const maxTags = 40_000
+// These limits bound the time of a conversion.
+const (
+	maxTags       = 40_000  // two for each character of an article
+	maxCharacters = 200_000 // of ten articles
+	maxIndent     = 20      // levels of lists and quotes
+)
 
 // ErrTooLarge is returned for HTML with too many bytes, elements or levels.
 var ErrTooLarge = errors.New("the HTML is too large or too deeply nested")
@@ -53,6 +58,9 @@ func Convert(source string, o Options) (Result, error) {
 	if err != nil {
 		return Result{}, fmt.Errorf("%w: %w", ErrTooLarge, err)
 	}
+	if len(elements(root)) > maxTags { // the parser repeats elements that are not closed
+		return Result{}, ErrTooLarge
+	}
 	result := Result{Language: attribute(elements(root, "html")[0], "lang")}
 	for _, title := range elements(root, "title") {
 		if title.Namespace == "" && result.Title == "" {
@@ -65,6 +73,9 @@ func Convert(source string, o Options) (Result, error) {
 	}
 	removeHidden(root)
 	rebuildLists(root)
+	if utf8.RuneCountInString(plainText(root)) > maxCharacters || indentOf(root) > maxIndent {
+		return Result{}, ErrTooLarge
+	}
 	rewriteBlocks(root)
 	if heading := titleHeading(root); heading != nil && o.Title != nil && o.Title(plainText(heading)) {
 		for _, picture := range elements(heading, "img") {
@@ -78,4 +89,15 @@ func Convert(source string, o Options) (Result, error) {
 	rebuildEmphasis(root)
 	result.Text, err = markdown(root)
 	return result, err
+}
+
+// indentOf returns how deeply lists and quotes are nested.
+func indentOf(n *html.Node) (levels int) {
+	for child := range n.ChildNodes() {
+		levels = max(levels, indentOf(child))
+	}
+	if is(n, "ul", "ol", "blockquote") {
+		levels++
+	}
+	return levels
 }

@@ -32,6 +32,10 @@ func TestConvert(t *testing.T) {
 		{"a file of Google Docs", "<style>.c1{color:red;font-style:italic}</style><span class=c1>a</span>", "*a*"},
 		{"blocks in cells", "<table><tr><td colspan=2><h3>a</h3><tr><td><p>b|</p><p>c<td><ul><li><code>d|e</code>",
 			"| a |  |\n|---|---|\n| b\\| c | • `d\\|e` |"},
+		{"addresses", "https://a.example/_a_b?c=1&d first_last@a.example", "https://a.example/_a_b?c=1&d first_last@a.example"},
+		{"neighbours", "<b>a</b><i> b</i>", "**a** *b*"},
+		{"a long list", "<ol start=9><li>a<li>b</ol><pre>c\n01. d</pre>", "9.  a\n10. b\n\n```\nc\n01. d\n```"},
+		{"a row of totals", "<table><tr><td>a<td>1<tr><th>b<td>2", "| a | 1 |\n|---|---|\n| **b** | 2 |"},
 		{"layout", "<table><tr><td><h2>a</h2><p>b", "## a\n\nb"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

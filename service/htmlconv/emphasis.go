@@ -68,10 +68,18 @@ func rebuildEmphasis(root *html.Node) {
 		}
 		freePunctuation(n)
 	}
+	for _, n := range elements(root, "strong", "em") {
+		if is(n.PrevSibling, "strong", "em") { // the converter would give both the style of the first
+			n.Parent.InsertBefore(newElement("wbr"), n)
+		}
+	}
 }
 
 // padding matches no-break spaces that indent or fill, and not one between a number and its unit.
 var padding = regexp.MustCompile(`[\s\x{a0}]{2,}|^\x{a0}|\x{a0}$`)
+
+// wrapped matches a line feed inside a script that has no spaces.
+var wrapped = regexp.MustCompile(`([\p{Han}\x{3001}-\x{30ff}，])\n *([\p{Han}\x{3001}-\x{30ff}])`)
 
 // restyle moves the content of from to the end of to, which may be the same node.
 func restyle(from, to *html.Node, e emphasis) {
@@ -82,7 +90,7 @@ func restyle(from, to *html.Node, e emphasis) {
 	for _, n := range children {
 		switch {
 		case n.Type == html.TextNode && n.Data != "":
-			n.Data = padding.ReplaceAllString(n.Data, " ")
+			n.Data = padding.ReplaceAllString(wrapped.ReplaceAllString(n.Data, "$1$2"), " ")
 			appendText(to, n, e)
 		case n.Type != html.ElementNode:
 		case is(n, "pre"), is(n, inlineCode...):
@@ -115,12 +123,12 @@ func isText(n *html.Node) bool { return n != nil && n.Type == html.TextNode }
 // freePunctuation moves punctuation out of an emphasis where a letter touches it from outside.
 // Markdown would show the marks of "**Note:**text", which is usual in scripts without spaces.
 func freePunctuation(n *html.Node) {
-	if precedesLetter(n) && isText(n.LastChild) {
+	if precedesLetter(n) && isText(n.NextSibling) && isText(n.LastChild) {
 		text := n.LastChild.Data
 		n.LastChild.Data = strings.TrimRightFunc(text, isPunctuation)
 		n.NextSibling.Data = text[len(n.LastChild.Data):] + n.NextSibling.Data
 	}
-	if followsLetter(n) && isText(n.FirstChild) {
+	if followsLetter(n) && isText(n.PrevSibling) && isText(n.FirstChild) {
 		text := n.FirstChild.Data
 		n.FirstChild.Data = strings.TrimLeftFunc(text, isPunctuation)
 		n.PrevSibling.Data += strings.TrimSuffix(text, n.FirstChild.Data)
@@ -129,20 +137,20 @@ func freePunctuation(n *html.Node) {
 
 // followsLetter reports whether the text of an element follows a letter without a space.
 func followsLetter(n *html.Node) bool {
-	if !isText(n.PrevSibling) {
+	if n.PrevSibling == nil {
 		return false
 	}
-	outside, _ := utf8.DecodeLastRuneInString(n.PrevSibling.Data)
+	outside, _ := utf8.DecodeLastRuneInString(dom.CollectText(n.PrevSibling))
 	inside, _ := utf8.DecodeRuneInString(dom.CollectText(n))
 	return isWordPart(outside) && !unicode.IsSpace(inside)
 }
 
 // precedesLetter reports whether a letter follows the text of an element without a space.
 func precedesLetter(n *html.Node) bool {
-	if !isText(n.NextSibling) {
+	if n.NextSibling == nil {
 		return false
 	}
 	inside, _ := utf8.DecodeLastRuneInString(dom.CollectText(n))
-	outside, _ := utf8.DecodeRuneInString(n.NextSibling.Data)
+	outside, _ := utf8.DecodeRuneInString(dom.CollectText(n.NextSibling))
 	return isWordPart(outside) && !unicode.IsSpace(inside)
 }

@@ -37,6 +37,11 @@ func rebuildLists(root *html.Node) {
 			dom.UnwrapNode(n)
 		}
 	}
+	for _, n := range elements(root, "ul", "ol") {
+		for is(dom.FirstChildElement(n), "ul", "ol") { // Markdown cannot skip a level
+			dom.UnwrapNode(dom.FirstChildElement(n))
+		}
+	}
 	var open []openList
 	for _, n := range elements(root, "p", "ul", "ol") {
 		items := flatItems(n)
@@ -59,7 +64,8 @@ func rebuildLists(root *html.Node) {
 func appendItem(open []openList, item flatItem, place *html.Node) []openList {
 	for len(open) > 0 {
 		last := open[len(open)-1]
-		if last.level < item.level || last.level == item.level && is(last.node, item.list) {
+		continues := last.level == item.level && is(last.node, item.list) && item.start != "1"
+		if last.level < item.level || continues {
 			break
 		}
 		open = open[:len(open)-1]
@@ -103,7 +109,10 @@ func flatItems(n *html.Node) []flatItem {
 		if level < 1 || !is(child, "li") {
 			return nil
 		}
-		items = append(items, flatItem{child, level, n.Data, attribute(n, "start")})
+		items = append(items, flatItem{node: child, level: level, list: n.Data})
+	}
+	if len(items) > 0 && is(n, "ol") {
+		items[0].start = attribute(n, "start")
 	}
 	return items
 }

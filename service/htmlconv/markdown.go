@@ -2,9 +2,11 @@ package htmlconv
 
 import (
 	"bytes"
+	"regexp"
 	"strings"
 
 	"github.com/JohannesKaufmann/html-to-markdown/v2/converter"
+	"github.com/JohannesKaufmann/html-to-markdown/v2/marker"
 	"github.com/JohannesKaufmann/html-to-markdown/v2/plugin/base"
 	"github.com/JohannesKaufmann/html-to-markdown/v2/plugin/commonmark"
 	"github.com/JohannesKaufmann/html-to-markdown/v2/plugin/strikethrough"
@@ -30,6 +32,8 @@ func markdown(root *html.Node) (string, error) {
 	c.Register.Renderer(render, converter.PriorityEarly)
 	c.Register.TextTransformer(protectAmpersands, converter.PriorityEarly)
 	c.Register.TextTransformer(restoreSigns, converter.PriorityLate)
+	c.Register.TextTransformer(settleEscapes, converter.PriorityLate+1)
+	c.Register.PostRenderer(unpadNumbers, converter.PriorityEarly)
 	text, err := c.ConvertNode(root)
 	return string(text), err
 }
@@ -77,4 +81,30 @@ func restoreSigns(_ converter.Context, text string) string {
 		text = `\` + text
 	}
 	return signs.Replace(text)
+}
+
+// mayEscape is what the converter puts before a character that it escapes if the context needs it.
+const mayEscape = string(marker.MarkerEscaping)
+
+// literal matches addresses and words with underscores, where a backslash would break a link.
+var literal = regexp.MustCompile(`(https?://|www` + mayEscape + `?\.)[^\s|\[\]]*[\w/]|` +
+	`[\pL\pN]+(` + mayEscape + `_[\pL\pN]+)+`)
+
+func settleEscapes(_ converter.Context, text string) string {
+	text = literal.ReplaceAllStringFunc(text, func(word string) string {
+		return strings.ReplaceAll(word, mayEscape, "")
+	})
+	// The converter would search the rest of the line for each bracket.
+	return strings.ReplaceAll(text, mayEscape+"[", `\[`)
+}
+
+var paddedNumber = regexp.MustCompile(`(?m)^[ >]*0+\d+\. `)
+
+// unpadNumbers turns the "01. " of a long list into "1.  ", which keeps the indent of its lines.
+// It does not reach code, whose line feeds are still placeholders.
+func unpadNumbers(_ converter.Context, text []byte) []byte {
+	return paddedNumber.ReplaceAllFunc(text, func(start []byte) []byte {
+		indent, number, _ := strings.Cut(string(start), "0")
+		return []byte(indent + number + " ")
+	})
 }

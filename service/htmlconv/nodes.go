@@ -44,6 +44,17 @@ func move(n, parent *html.Node) {
 	parent.AppendChild(n)
 }
 
+// joinLines replaces the blocks and line breaks in an element with spaces.
+func joinLines(parent *html.Node) {
+	for _, n := range elements(parent) {
+		if is(n, "br", "tr", "td", "th") || dom.NameIsBlockNode(n.Data) {
+			rename(n, "span")
+			n.InsertBefore(newText(" "), n.FirstChild)
+			n.AppendChild(newText(" "))
+		}
+	}
+}
+
 func attribute(n *html.Node, key string) string {
 	return strings.TrimSpace(dom.GetAttributeOr(n, key, ""))
 }

@@ -20,7 +20,8 @@ func simplifyTables(root *html.Node) {
 	for _, table := range elements(root, "table") {
 		cells := elements(table, "td", "th")
 		layout := len(cells) < 2 || attribute(table, "role") == "presentation" ||
-			len(elements(table, "table", "pre")) > 0
+			len(elements(table, "table", "pre")) > 0 ||
+			plainText(table) == "" && len(elements(table, "img")) == 0
 		if !layout {
 			room -= limitSpans(table)
 		}
@@ -29,6 +30,10 @@ func simplifyTables(root *html.Node) {
 			continue
 		}
 		for _, cell := range cells {
+			if is(cell, "th") && cell.Parent != cells[0].Parent { // its row would move to the top
+				rename(cell, "td")
+				setAttribute(cell, "style", "font-weight:bold")
+			}
 			flatten(cell)
 		}
 	}
@@ -79,12 +84,9 @@ func flatten(cell *html.Node) {
 			item.InsertBefore(newText(marker), item.FirstChild)
 		}
 	}
+	joinLines(cell)
 	for _, n := range elements(cell) {
 		switch {
-		case is(n, "br") || dom.NameIsBlockNode(n.Data):
-			rename(n, "span")
-			n.InsertBefore(newText(" "), n.FirstChild)
-			n.AppendChild(newText(" "))
 		case is(n, inlineCode...): // the converter escapes a bar only in plain text
 			code := newElement("code")
 			code.AppendChild(newText(strings.ReplaceAll(dom.CollectText(n), "|", `\|`)))
