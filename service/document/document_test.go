@@ -38,6 +38,8 @@ func TestHTML(t *testing.T) {
 		{"code", "```go\n<b>\n```", `<pre dir="ltr" tabindex="0"><code>&lt;b&gt;</code></pre>`},
 		{"escapes", `1\. \*a\* C:\\x`, `<p>1. *a* C:\x</p>`},
 		{"emphasis", "***a*** un**fair**", "<p><em><strong>a</strong></em> un<strong>fair</strong></p>"},
+		{"bold symbols", "**.env** **+**/**5**%",
+			"<p><strong>.env</strong> <strong>+</strong>/<strong>5</strong>%</p>"},
 		{"picture", `![A "box"](picture:a.png)`,
 			`<p><img src="/p/a.png" alt="A &#34;box&#34;" loading="lazy"></p>`},
 		{"missing picture", "![A box](picture:b.png)", "<p>A box</p>"},
@@ -125,7 +127,7 @@ func TestFormatsOtherThanHTML(t *testing.T) {
 func TestExcerpt(t *testing.T) {
 	filler := strings.Repeat("The rules apply. ", 10)
 	for _, c := range []struct{ text, query, want string }{
-		{"## Costs\n\nIt is **free**.", "free", "Costs: It is free."},
+		{"## Costs\n\nIt is **free**.\n## Next\nText", "", "Costs: It is free."},
 		{filler, "zebra", "The rules apply. The rules…"},
 		{filler + "We refund it.", "Where are the refunds?", "We refund it."},
 		{strings.Repeat("word ", 50) + "bicycle", "bicycles", "…word bicycle"},

@@ -15,25 +15,29 @@ const (
 )
 
 // Excerpt returns at most length code points of the words of an article, on one line. It begins
-// at the sentence that fits a query best, or at the start. An ellipsis marks a cut.
+// at the sentence that fits a query best, or at the start, and ends with that section unless it is
+// very short. An ellipsis marks a cut.
 func Excerpt(text, query string, length int) string {
 	sentences := sentencesOf(text)
 	if len(sentences) == 0 || length < 1 {
 		return ""
 	}
-	whole := strings.Join(sentences, "")
-	if utf8.RuneCountInString(whole) <= length {
-		return strings.TrimSpace(whole)
-	}
 	best, match := bestSentence(sentences, stemsOf(query))
-	rest := []rune(strings.TrimSpace(strings.Join(sentences[best:], "")))
-	if match > length*2/3 {
+	var rest []rune
+	for _, sentence := range sentences[best:] {
+		if len(rest) > match+length || sentence == "" && len(rest) >= length/3 {
+			break
+		}
+		rest = append(rest, []rune(sentence)...)
+	}
+	rest = []rune(strings.TrimRight(string(rest), " "))
+	if len(rest) > length && match > length*2/3 {
 		start := match - length/3
 		start += 1 + slices.Index(rest[start:match], ' ')
 		rest = append([]rune("…"), rest[start:]...)
 	}
 	if len(rest) <= length {
-		return string(rest)
+		return strings.TrimSpace(string(rest))
 	}
 	cut := string(rest[:length-1])
 	space := strings.LastIndexByte(cut, ' ')
@@ -44,20 +48,24 @@ func Excerpt(text, query string, length int) string {
 }
 
 // sentencesOf divides the words of an article at the ends of lines and sentences. Each part ends
-// with what separates it from the next one.
+// with what separates it from the next one. An empty part precedes each heading.
 func sentencesOf(text string) []string {
 	root, source := parse(text)
-	for _, heading := range descendants[*ast.Heading](root) {
-		last, _ := utf8.DecodeLastRuneInString(wordsOf(heading, source))
-		if isAlphanumeric(last) && heading.NextSibling() != nil {
-			heading.AppendChild(heading, literal(":"))
-		}
-	}
 	var all []string
-	for line := range strings.Lines(writer{source: source}.blocks(root)) {
-		line = strings.Join(strings.Fields(line), " ")
-		if line != "" {
-			all = append(all, strings.Split(sentenceEnds.Replace(line)+" ", "\n")...)
+	for _, block := range children(root) {
+		words := writer{source: source}.block(block)
+		if block.Kind() == ast.KindHeading {
+			all = append(all, "")
+			last, _ := utf8.DecodeLastRuneInString(words)
+			if isAlphanumeric(last) {
+				words += ":"
+			}
+		}
+		for line := range strings.Lines(words) {
+			line = strings.Join(strings.Fields(line), " ")
+			if line != "" {
+				all = append(all, strings.Split(sentenceEnds.Replace(line)+" ", "\n")...)
+			}
 		}
 	}
 	return all

@@ -79,7 +79,7 @@ func (backslashParser) Parse(_ ast.Node, r text.Reader, _ parser.Context) ast.No
 }
 
 // verbatimWord matches C:\*.txt, \\server and the shrug.
-var verbatimWord = regexp.MustCompile(`^(?:[("']?(?:[A-Za-z]:\\[^\\]|\\\\\w\w)|¯)`)
+var verbatimWord = regexp.MustCompile(`^(?:[("']?(?:[A-Za-z]:\\[^\\]|\\\\\w\w)|¯\\_)`)
 
 // onlyEscapes reports whether each backslash of a word precedes a mark of Markdown.
 func onlyEscapes(word []byte) bool {
@@ -134,6 +134,9 @@ func (emphasisParser) Parse(block ast.Node, r text.Reader, pc parser.Context) as
 	}
 	m := &mark{char: line[0], lineEnd: segment.Stop, content: segment.Stop}
 	content := bytes.IndexFunc(line[:min(len(line), maxWord)], isAlphanumeric)
+	if n == 2 && line[0] == '*' {
+		content = n // a symbol can be bold too
+	}
 	if content >= 0 {
 		m.content = segment.Start + content
 	}
@@ -153,11 +156,19 @@ func flanking(run string, left, right rune) (opens, closes bool) {
 	case "*", "_", "~~", "***":
 		return opens, closes
 	case "**":
-		endsWord := (unicode.IsLetter(left) || left == ':') && !unicode.IsDigit(right)
-		return opens || unicode.IsLetter(right) || unicode.IsSpace(left) && right == '\\',
-			closes || endsWord
+		return opens || opensBold(left, right), closes || closesBold(left, right)
 	}
 	return false, false
+}
+
+// opensBold and closesBold accept most of what a person can select and make bold, but not 2**3**4
+// and src/**/*.ts.
+func opensBold(left, right rune) bool {
+	return unicode.IsLetter(right) || !isAlphanumeric(left) && !unicode.IsSpace(right) && right != '/'
+}
+
+func closesBold(left, right rune) bool {
+	return !unicode.IsSpace(left) && !strings.ContainsRune("(/", left) && !unicode.IsDigit(right)
 }
 
 // insideURL reports whether an offset is in a URL that is not the target of a link.
@@ -169,10 +180,10 @@ func insideURL(source []byte, at int) bool {
 
 func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) }
 
-// mark pairs an opening mark with a closing one on its line, if a letter or a digit is between them.
+// mark pairs an opening mark with a closing one on its line, if there is content between them.
 type mark struct {
 	char    byte
-	content int // the offset of the next letter or digit
+	content int // the offset of the next character that counts as content
 	lineEnd int // the offset of the end of the line
 }
 
