@@ -56,6 +56,7 @@ func Articles(category *art.Category) []*art.Article {
 		all = append(all, &art.Article{
 			Title:      strings.TrimPrefix(title, "# "),
 			Text:       strings.TrimSpace(text),
+			Language:   "en",
 			Category:   category.Id,
 			Visibility: a.visibility,
 		})

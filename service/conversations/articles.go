@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"google.golang.org/protobuf/proto"
 
@@ -26,10 +25,7 @@ import (
 	"parley/service/document"
 )
 
-const (
-	maxArticleQuery  = conversation.MaxText // people paste whole messages
-	maxPublicResults = 100                  // of a search on the public page, in all languages together
-)
+const maxArticleQuery = conversation.MaxText // people paste whole messages
 
 // ArticleChanges counts the articles that were saved or deleted at this node.
 func (svc *Service) ArticleChanges() uint64 { return svc.articles.Load() }
@@ -210,23 +206,6 @@ func solved(ctx context.Context, x *service.Exec, b *protocol.OfArticle) (*proto
 	}
 	_, err := service.AskArticles(ctx, x.Backend, &art.Command{Body: &art.Command_Count{Count: &art.Count{Counts: []*art.Counts{count}}}})
 	return &protocol.Empty{}, err
-}
-
-// PublicArticles returns the articles for the customers of an inbox: those that fit a query best, or without one all, by title.
-func PublicArticles(ctx context.Context, b backend.Backend, inbox id.ID, query string) ([]*art.Article, *protocol.Error) {
-	if utf8.RuneCountInString(query) > maxArticleQuery {
-		return nil, service.Invalid("q")
-	}
-	find := &art.Find{Query: query, Limit: articles.MaxArticles}
-	if strings.TrimSpace(query) != "" {
-		find.Limit = maxPublicResults
-	}
-	found, err := findForInbox(ctx, b, inbox, find)
-	var all []*art.Article
-	for _, f := range found.GetFound() {
-		all = append(all, f.Article)
-	}
-	return all, err
 }
 
 // findForInbox answers a Find with the articles that the customers of an inbox may read. Its limit may exceed articles.MaxFound.
