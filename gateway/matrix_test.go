@@ -23,6 +23,9 @@ var allowed = map[string]string{
 	"open": "asd", "close": "asd", "watch": "asd", "unwatch": "asd", "subscribe": "asd", "unsubscribe": "asd", "marks": "casd", "typing": "casd", "peek": "c", "viewing": "asd", "visit": "c", "delete_message": "casd", "redact_message": "asd", "read_mention": "asd", "exported": "asd", "ping": "casd",
 	"put_settings": "d", "put_pool": "d", "put_queue": "sd", "put_member": "sd", "shut_queue": "sd", "make_display": "sd", "displays": "sd", "end_display": "sd", "put_inbox": "d", "put_agent": "d", "config": "asd", "short_config": "asd", "agents": "asd", "audit": "d", "issue_link": "d", "set_password": "asd",
 	"put_team": "d",
+
+	"article_history": "sd", "deleted_articles": "sd", "restore_article": "sd",
+
 	"put_role": "d", "role_options": "d",
 	"invite_agent": "d", "accounts": "d",
 	"answers": "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
@@ -321,7 +324,9 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.PutWebhook{URL: "ftp://crm.test", Events: []string{"*"}}
 	case "rotate_secret", "rotate_token", "delete_integration", "test_webhook", "attempts":
 		return protocol.OfIntegration{ID: id.Format(id.Bot, id.ID{1: 1})}
-	case "audit":
+	case "article_history", "restore_article":
+		return protocol.OfArticle{Article: id.Format(id.Articles, id.ID{1: 1})}
+	case "audit", "deleted_articles":
 		return protocol.Audit{}
 	case "api_keys", "config", "short_config", "agents", "mailboxes", "outgoing_delays", "views", "ping", "push_key", "unsubscribe_push":
 		return protocol.Empty{}

@@ -48,7 +48,7 @@ func (s *State) mayChangeCategory(category []byte, by id.ID, env *entity.Env) er
 		return entity.ErrUnknownEntity
 	}
 	for _, a := range s.all {
-		if bytes.Equal(a.Category, category) && !managedBy(a.Article, env.Config, by) {
+		if bytes.Equal(a.Category, category) && !ManagedBy(a.Article, env.Config, by) {
 			return entity.ErrForbidden
 		}
 	}

@@ -77,6 +77,9 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	}
 	switch c := cmd.Body.(type) {
 	case *art.Command_Put:
+		if c.Put.GetRestore() {
+			return s.decideRestore(c.Put.Article, in.By.ID, env)
+		}
 		return s.decidePut(c.Put, in.By.ID, env)
 	case *art.Command_PutCategory:
 		return s.decidePutCategory(c.PutCategory, in.By.ID, env)
@@ -92,7 +95,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		switch old := s.all[id.FromBytes(c.Remove.Id)]; {
 		case old == nil:
 			return entity.Outcome{}, entity.ErrUnknownEntity
-		case !managedBy(old.Article, env.Config, in.By.ID):
+		case !ManagedBy(old.Article, env.Config, in.By.ID):
 			return entity.Outcome{}, entity.ErrForbidden
 		}
 		return emit(&art.Event{Body: &art.Event_ArticleRemoved{ArticleRemoved: &art.ArticleRemoved{Id: c.Remove.Id}}}), nil
@@ -102,8 +105,8 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 
 func emit(e *art.Event) entity.Outcome { return entity.Outcome{Events: []entity.New{{Body: e}}} }
 
-// managedBy reports whether a supervisor may change an article: the supervisor manages the queue of each inbox that shows it.
-func managedBy(a *art.Article, config *centre.Config, who id.ID) bool {
+// ManagedBy reports whether a supervisor may change an article: the supervisor manages the queue of each inbox that shows it.
+func ManagedBy(a *art.Article, config *centre.Config, who id.ID) bool {
 	if config.ManagesAll(who) {
 		return true
 	}
@@ -140,7 +143,7 @@ func (s *State) decidePut(c *art.Put, by id.ID, env *entity.Env) (entity.Outcome
 	switch {
 	case len(a.Id) > 0 && old == nil:
 		return entity.Outcome{}, entity.ErrUnknownEntity
-	case !managedBy(a, env.Config, by), old != nil && !managedBy(old.Article, env.Config, by):
+	case !ManagedBy(a, env.Config, by), old != nil && !ManagedBy(old.Article, env.Config, by):
 		return entity.Outcome{}, entity.ErrForbidden
 	case old != nil && bytes.Equal(entity.EncodeRow(old.Article), entity.EncodeRow(a)):
 		return entity.Outcome{Reply: &art.Reply{Id: a.Id}}, nil

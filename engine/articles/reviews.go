@@ -114,7 +114,7 @@ func (s *State) filterQuestions(c *art.FilterQuestions, by id.ID, config *centre
 		open := &art.OpenQuestion{Candidate: uint32(n)}
 		if len(q.Article) > 0 {
 			a := s.all[id.FromBytes(q.Article)]
-			if a == nil || !managedBy(a.Article, config, by) || a.hasQuestion(q.TextHash) {
+			if a == nil || !ManagedBy(a.Article, config, by) || a.hasQuestion(q.TextHash) {
 				continue
 			}
 			open.Title = a.Title

@@ -22,6 +22,12 @@ func ContentChanged(e *event.Event) (entries []*Entry) {
 		if a := body.GetArticleRemoved(); a != nil {
 			add(Content_ARTICLE, Content_DELETED, a.Id, "")
 		}
+		if c := body.GetCategoryPut().GetCategory(); c != nil {
+			add(Content_CATEGORY, Content_CHANGED, c.Id, c.Name)
+		}
+		if c := body.GetCategoryRemoved(); c != nil {
+			add(Content_CATEGORY, Content_DELETED, c.Id, "")
+		}
 	case *ans.Event:
 		if v := body.GetViewPut(); v != nil {
 			add(Content_VIEW, Content_CHANGED, v.Id, v.Name)

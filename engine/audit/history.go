@@ -12,11 +12,15 @@ const (
 	SignInHistory   = "sign_in"
 	DeletedRules    = "deleted_rules"
 	DeletedPolicies = "deleted_policies"
+	DeletedArticles = "deleted_articles"
 )
 
 // Histories returns the names of the histories to which the entry belongs, which are usually the bytes of one id. now is the whole
 // object after a change of the configuration, and nil for other entries. The mailbox and the identity key of an inbox have its id.
 func (x *Entry) Histories(now *cfg.Event) []string {
+	if x.DeletesArticle() {
+		return []string{string(x.Entity), DeletedArticles}
+	}
 	if x.Content != nil {
 		return []string{string(x.Entity)}
 	}

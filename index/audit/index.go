@@ -38,7 +38,7 @@ type Options struct {
 const Name = "audit"
 
 // format numbers the keys and values of the store, and the rules by which entries are made. An index of another format is rebuilt.
-const format = 7
+const format = 8
 
 // resetBatch is the number of entities that are written together when a shard is read again.
 const resetBatch = 1000
@@ -49,10 +49,13 @@ const (
 	keyEntry   = 3 // audit.EntryKind, audit.Entry.Position
 	keyObject  = 4 // kind and id of an object of the configuration: the object, with hashes in place of secrets
 	keyState   = 5 // agent, audit.Entry.Position without the agent: audit.State
-	keyName    = 6 // article, shared view or shared canned response: its last name
+	keyName    = 6 // article, category, shared view or shared canned response: its last name
 	keyDisplay = 7 // hash of a link for wall displays: agt.TokenOpened
 	keyBan     = 8 // ban: its contact
 	keyHistory = 9 // length and name of one of audit.Entry.Histories, audit.Entry.Position: the entry with its version
+
+	keyArticle  = 10 // article: its last entry, with the whole article
+	keyCategory = 11 // category: art.Category
 )
 
 // Index has the audit log of all shards that this node holds. It implements feed.Index, whose methods are called by one goroutine;
@@ -152,4 +155,4 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 }
 
 // Drop implements feed.Index.
-func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyHistory) }
+func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyCategory) }

@@ -36,6 +36,7 @@ type writer struct {
 	names    map[id.ID]string            // of content
 	displays map[string]*agt.TokenOpened // by hash; nil: the link has ended
 	bans     map[id.ID]id.ID             // the contact of each; zero: the ban has ended
+	articles articleChanges
 }
 
 // eventReader reads events of one shard, like feed.Pinned.Events.
@@ -45,6 +46,7 @@ func (x *Index) writer(shard uint16, events eventReader) *writer {
 	return &writer{
 		x: x, shard: shard, events: events, seqs: map[id.Ref]uint64{}, objects: map[string]*cfg.Event{}, versions: map[*audit.Entry]*cfg.Event{},
 		states: map[id.ID]*audit.State{}, names: map[id.ID]string{}, displays: map[string]*agt.TokenOpened{}, bans: map[id.ID]id.ID{},
+		articles: newArticleChanges(),
 	}
 }
 
@@ -166,7 +168,7 @@ func (w *writer) configured(e *event.Event) error {
 	return nil
 }
 
-// edited adds changes of articles, shared views and shared canned responses.
+// edited adds changes of articles, categories, shared views and shared canned responses.
 func (w *writer) edited(e *event.Event) error {
 	for _, entry := range audit.ContentChanged(e) {
 		of := id.FromBytes(entry.Entity)
@@ -179,6 +181,11 @@ func (w *writer) edited(e *event.Event) error {
 			name = string(stored)
 		}
 		entry.Content.After(name)
+		if body, ok := e.Body.(*art.Event); ok {
+			if err := w.knowledgeChanged(entry, body); err != nil {
+				return err
+			}
+		}
 		w.names[of] = entry.Content.Name
 		w.entries = append(w.entries, entry)
 	}
@@ -269,10 +276,12 @@ func (w *writer) commit(upTo uint64) error {
 		}
 		e.Version = w.versions[e]
 		for _, history := range e.Histories(e.Version) {
+			e.Article = e.ArticleIn(history, w.articles.versions[e])
 			value, _ := e.MarshalVT()
 			b.Set(append(historyPrefix(w.shard, []byte(history)), e.Position()...), value)
 		}
 	}
+	w.articles.write(b, w.shard)
 	for name, object := range w.objects {
 		value, _ := object.MarshalVT()
 		b.Set(store.Key(keyObject, w.shard, []byte(name)...), value)

@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 
 	"parley/engine/audit"
+	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/gateway/protocol"
@@ -26,16 +27,22 @@ func auditLog(ctx context.Context, x *service.Exec, b *protocol.Audit) (*protoco
 		return nil, service.Fault(entity.ErrClusterVersion)
 	}
 	page, partial := index.Audit.Ask(ctx, x.Backend, q)
-	ok := &protocol.AuditOK{Entries: []protocol.AuditEntry{}, Partial: partial}
-	for _, e := range page.Entries {
-		entry := wire.AuditEntry(e, x.Backend.Config())
+	return auditPage(x, page.Entries, int(q.Limit), partial, wire.AuditEntry), nil
+}
+
+// entryFormat converts an entry for the protocol.
+type entryFormat func(*audit.Entry, *centre.Config) protocol.AuditEntry
+
+// auditPage returns as many of the entries as the limit and the size of an answer allow.
+func auditPage(x *service.Exec, entries []*audit.Entry, limit int, partial bool, format entryFormat) *protocol.AuditOK {
+	all := []protocol.AuditEntry{}
+	for _, e := range entries[:min(limit, len(entries))] {
+		entry := format(e, x.Backend.Config())
 		entry.Cursor = base64.RawURLEncoding.EncodeToString(e.Position())
-		ok.Entries = append(ok.Entries, entry)
+		all = append(all, entry)
 	}
-	most := min(int(q.Limit), len(ok.Entries))
-	fit, cut := service.Fitting(ok.Entries[:most], false)
-	ok.Entries, ok.More = fit, cut || most < len(page.Entries)
-	return ok, nil
+	fit, _ := service.Fitting(all, false)
+	return &protocol.AuditOK{Entries: fit, More: len(fit) < len(entries), Partial: partial}
 }
 
 func auditQuery(b *protocol.Audit) (*audit.Query, *protocol.Error) {
@@ -66,7 +73,7 @@ func auditQuery(b *protocol.Audit) (*audit.Query, *protocol.Error) {
 
 // kindsWithHistory are the kinds of ids that the objects of entries have.
 var kindsWithHistory = []id.Kind{id.Pool, id.Queue, id.Inbox, id.Agent, id.Team, id.Role, id.Label, id.Attribute, id.Rule, id.Policy,
-	id.APIKey, id.Webhook, id.Bot, id.Channel, id.Panel, id.Articles, id.View, id.Answers}
+	id.APIKey, id.Webhook, id.Bot, id.Channel, id.Panel, id.Articles, id.Category, id.View, id.Answers}
 
 // historyOf parses the name of a history.
 func historyOf(name string) ([]byte, bool) {

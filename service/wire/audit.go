@@ -34,9 +34,19 @@ var setAsideTypes = map[audit.SetAside_Type]string{audit.SetAside_MAIL_ACCEPTED:
 var contentTypes = map[audit.Content_Type]struct {
 	word string
 	kind id.Kind
-}{audit.Content_ARTICLE: {"article", id.Articles}, audit.Content_VIEW: {"view", id.View}, audit.Content_ANSWER: {"answer", id.Answers}}
+}{
+	audit.Content_ARTICLE:  {"article", id.Articles},
+	audit.Content_CATEGORY: {"article_category", id.Category},
+	audit.Content_VIEW:     {"view", id.View},
+	audit.Content_ANSWER:   {"answer", id.Answers},
+}
 
-var contentChanges = map[audit.Content_Change]string{audit.Content_CREATED: "made", audit.Content_CHANGED: "changed", audit.Content_DELETED: "deleted"}
+var contentChanges = map[audit.Content_Change]string{
+	audit.Content_CREATED:  "made",
+	audit.Content_CHANGED:  "changed",
+	audit.Content_DELETED:  "deleted",
+	audit.Content_RESTORED: "restored",
+}
 
 // EntryKindOf parses the kind of an entry of the audit log.
 func EntryKindOf(word string) (audit.EntryKind, bool) {
@@ -86,6 +96,7 @@ func AuditEntry(e *audit.Entry, c *centre.Config) protocol.AuditEntry {
 	if e.Content != nil {
 		of := contentTypes[e.Content.Type]
 		out.Did = contentChanges[e.Content.Change]
+		out.Changes = changedContent(e.Content)
 		out.Object = &protocol.AuditObject{Kind: of.word, ID: id.Format(of.kind, id.FromBytes(e.Entity)), Name: e.Content.Name}
 	}
 	if e.After == nil {
