@@ -1,5 +1,5 @@
 import { Refusal } from './errors';
-import type { FileRef, WireError } from './wire';
+import type { AnswerOf, BodyOf, CommandName, FileRef, WireError } from './wire';
 
 /** The gateway for uploads and downloads, and the credentials. */
 export interface FileAccess {
@@ -34,6 +34,20 @@ export async function upload(
   return { ...((await answer.json()) as { file: FileRef }).file, name };
 }
 
+/** Sends a command whose body may be too large for a WebSocket frame. Errors: Refusal. */
+export async function post<C extends CommandName>(
+  access: FileAccess,
+  cmd: C,
+  body: BodyOf<C>,
+  abort?: AbortSignal,
+  progress?: (part: number) => void,
+): Promise<AnswerOf<C>> {
+  const json = new Blob([JSON.stringify(body)], { type: 'application/json' });
+  const init = { method: 'POST', body: json, signal: abort };
+  const answer = await ask(access, `/api/v1/${cmd}`, init, progress ? sender(progress) : fetch);
+  return (await answer.json()) as AnswerOf<C>;
+}
+
 /** Downloads a file. Errors: Refusal. */
 export async function download(access: FileAccess, conv: string, file: FileRef, abort?: AbortSignal): Promise<Blob> {
   const answer = await ask(access, `/api/v1/files/${conv}/${file.hash}`, { signal: abort });
@@ -53,7 +67,7 @@ function sender(progress: (part: number) => void) {
       request.onerror = () => reject(new TypeError('the upload failed'));
       request.onabort = () => reject(new DOMException('the upload was cancelled', 'AbortError'));
       signal?.addEventListener('abort', () => request.abort());
-      request.send(body as FormData);
+      request.send(body as FormData | Blob);
     });
 }
 

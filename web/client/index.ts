@@ -7,7 +7,7 @@ export { ANSWER_MS, Connection, type Options, PROTOCOL, type State } from './con
 export { Emitter } from './emitter';
 export { type Env, memory, type Socket, type Store, system } from './env';
 export { DISCONNECTED, NO_ANSWER, OFFLINE, Refusal } from './errors';
-export { download, type FileAccess, upload } from './files';
+export { download, type FileAccess, post, upload } from './files';
 export { makeKey, makeSecret } from './key';
 export { Lane } from './lane';
 export { type Draft, type Item, NEW, Outbox, type Sent, settled } from './outbox';

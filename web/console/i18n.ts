@@ -18,6 +18,7 @@ export const LANGUAGES: Record<Locale, string> = {
  */
 export type Namespace =
   | 'main'
+  | 'articles'
   | 'assistant'
   | 'canned'
   | 'keyboard'

@@ -32,15 +32,15 @@ test('ci: an administrator writes an article, and everybody can read it', async 
   await accessible(one, 'an article');
   await shot(page, 'article-edited');
   await page.getByRole('button', { name: 'Save as draft' }).click();
-  await page.getByRole('button', { name: /^Returning an item.*Draft/ }).click();
+  await page.getByRole('link', { name: /^Returning an item.*Draft/ }).click();
   await page.getByRole('radio', { name: /^Published/ }).check();
   assert.equal(await page.getByRole('link', { name: 'Public page' }).count(), 0);
   await page.getByRole('button', { name: 'Publish', exact: true }).click();
-  await page.getByRole('button', { name: /^Returning an item.*Published/ }).waitFor();
+  await page.getByRole('link', { name: /^Returning an item.*Published/ }).waitFor();
   await page.getByRole('button', { name: 'Draft', exact: true }).click();
   await page.getByText('No articles found.').waitFor();
   await page.getByRole('button', { name: 'Published', exact: true }).click();
-  await page.getByRole('button', { name: /^Returning an item/ }).click();
+  await page.getByRole('link', { name: /^Returning an item/ }).click();
   const [open] = await Promise.all([
     page.context().waitForEvent('page'),
     page.getByRole('link', { name: 'Public page' }).click(),
@@ -176,7 +176,7 @@ test('of two people who edit an article, neither undoes the change of the other 
   const { page, context } = await place.agent(0, { url: state.people.find((p) => p.role === 'administrator').url });
   await page.goto(`${place.demo.base}/settings/articles`);
   const [open, save] = [
-    page.getByRole('button', { name: /^Gift cards/ }),
+    page.getByRole('link', { name: /^Gift cards/ }),
     page.getByRole('button', { name: 'Save article' }),
   ];
   await open.click();
@@ -191,7 +191,7 @@ test('of two people who edit an article, neither undoes the change of the other 
   );
 
   await boss.call('put_article', { article, title: merged.title, text: 'They never expire.' });
-  await page.locator('.article textarea').fill('They are valid for three years.');
+  await page.getByLabel('Text', { exact: true }).fill('They are valid for three years.');
   await save.click();
   await page.getByRole('alert').filter({ hasText: 'Someone else has changed this article' }).waitFor();
   assert.equal((await saved()).text, 'They never expire.');
@@ -202,11 +202,173 @@ test('of two people who edit an article, neither undoes the change of the other 
   await open.click();
   await page.getByRole('radio', { name: /^Draft/ }).check();
   await page.getByRole('button', { name: 'Unpublish' }).click();
-  await page.getByRole('button', { name: /^Gift cards.*Draft/ }).click();
+  await page.getByRole('link', { name: /^Gift cards.*Draft/ }).click();
   await boss.call('put_article', { article, title: merged.title, text: 'They never expire.', state: 'published' });
   await page.getByLabel('Title').fill('Gift cards, unfinished');
   await page.getByRole('button', { name: 'Save as draft' }).click();
   await page.getByRole('alert').filter({ hasText: 'Someone else has changed this article' }).waitFor();
   assert.equal((await saved()).title, merged.title, 'changes to a draft do not become public by surprise');
   await context.close();
+});
+
+/** Opens a page below the list of articles as the supervisor, who cannot read the audit log. */
+async function openAsEditor(path) {
+  const one = await place.supervisor();
+  await one.page.goto(`${place.demo.base}/settings/articles${path}`);
+  const button = (name) => one.page.getByRole('button', { name, exact: true });
+  const text = one.page.getByLabel('Text', { exact: true });
+  return { one, page: one.page, button, text };
+}
+
+/** Pastes or drops texts, by their media types, and a PNG file that is given in base64. */
+function transfer(field, type, { png, ...texts }) {
+  const dispatch = (element, given) => {
+    const data = new DataTransfer();
+    for (const [format, text] of Object.entries(given.texts)) data.setData(format, text);
+    const bytes = Uint8Array.from(atob(given.png ?? ''), (c) => c.charCodeAt(0));
+    if (given.png) data.items.add(new File([bytes], 'label.png', { type: 'image/png' }));
+    const init = { clipboardData: data, dataTransfer: data, bubbles: true, cancelable: true };
+    element.focus();
+    element.dispatchEvent(new (given.type === 'paste' ? ClipboardEvent : DragEvent)(given.type, init));
+  };
+  return field.evaluate(dispatch, { type, png, texts });
+}
+
+test('ci: the editor formats text, takes pasted documents and pictures, and loses nothing', async () => {
+  const { one, page, button, text } = await openAsEditor('/new');
+  const preview = page.getByRole('group', { name: 'Preview' });
+  await page.getByLabel('Title').fill('Shipping abroad');
+  await text.fill('Prices');
+  for (const key of ['Shift+Tab', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+  assert.equal(await text.inputValue(), '### Prices');
+  await page.keyboard.press('Control+z');
+  assert.equal(await text.inputValue(), 'Prices');
+  await button('Heading').click();
+  await button('Table').click();
+  await page.keyboard.type('Country');
+  await preview.getByRole('columnheader', { name: 'Country' }).waitFor();
+
+  const buffer = await page.getByRole('toolbar').screenshot();
+  const png = buffer.toString('base64');
+  await page.keyboard.press('Control+End');
+  const html = `<h2>Customs</h2><img alt="Form" src="data:image/png;base64,${png}">
+    <img alt="Map" src="https://shop.example/map.png"><img src="file:///clip.png">`;
+  await transfer(text, 'paste', { 'text/plain': 'Customs', 'text/html': html, png });
+  await preview.getByRole('heading', { name: 'Customs' }).waitFor();
+  await page.getByText('shown only as a link').waitFor();
+  await page.getByText('could not be pasted with the text: 1').waitFor();
+  await page.keyboard.press('Control+z');
+  assert.match(await text.inputValue(), /\nCustoms$/);
+  await page.keyboard.press('Control+Shift+z');
+
+  const describe = async (description) => {
+    await page.getByLabel('Description').fill(description);
+    await shot(page, 'article-picture');
+    await button('Insert picture').click();
+  };
+  for (const type of ['paste', 'drop']) {
+    await transfer(text, type, { png });
+    await describe(`[${type}]`);
+  }
+  await page.locator('input[type=file]').setInputFiles([
+    { name: 'logo.svg', mimeType: 'image/svg+xml', buffer: Buffer.from('<svg/>') },
+    { name: 'large.png', mimeType: 'image/png', buffer: Buffer.alloc(11 << 20) },
+    { name: 'damaged.png', mimeType: 'image/png', buffer: Buffer.from('no picture') },
+    { name: 'label.png', mimeType: 'image/png', buffer },
+  ]);
+  for (const error of ['cannot be used', 'is larger than', 'cannot be used']) {
+    await page.getByRole('dialog').filter({ hasText: error }).getByRole('button', { name: 'Cancel' }).click();
+  }
+  await accessible(one, 'the sheet of a picture');
+  await describe('chosen');
+  for (const name of ['chosen', 'Form', '[paste]', '[drop]']) {
+    await preview.getByRole('img', { name }).evaluate((image) => image.decode());
+  }
+  await shot(page, 'article-editor');
+
+  await page.route('**/convert_article', (route) => route.fulfill({ status: 503 }));
+  await transfer(text, 'paste', { 'text/plain': 'Duties', 'text/html': '<b>Duties</b>' });
+  await page.getByText('pasted without formatting').waitFor();
+  const written = await text.inputValue();
+  assert.match(written, /Duties/);
+  await button('Cancel').click();
+  await page.getByRole('button', { name: /^Stay/ }).click();
+  page.once('dialog', (dialog) => dialog.accept());
+  await page.reload();
+  await page.getByText('Your unsaved changes were recovered').waitFor();
+  assert.equal(await text.inputValue(), written);
+  await text.fill('word '.repeat(4_001));
+  await page.getByText('20,005 of 20,000 characters').waitFor();
+  await text.fill(written);
+  await button('Save as draft').click();
+  await button('New article').click();
+  assert.equal(await text.inputValue(), '');
+  await one.context.close();
+});
+
+test('ci: a supervisor restores an earlier version and a deleted article', async () => {
+  const { article } = await boss.call('put_article', { title: 'Warranty', text: 'Two years.' });
+  await boss.call('put_article', { article, title: 'Guarantee', text: 'One year.', questions: ['Is it covered?'] });
+  const { one, page, button, text } = await openAsEditor(`/${article}`);
+  await button('History').click();
+  await page.getByText('Read this version').last().click();
+  await page.getByRole('dialog').getByText('Two years.').waitFor();
+  await accessible(one, 'the history of an article');
+  await shot(page, 'article-history');
+  await page.getByRole('button', { name: /^Restore the version/ }).click();
+  await page.getByText('The form shows the version').waitFor();
+  await button('Save article').click();
+  await page.getByRole('link', { name: /^Warranty.*Published/ }).click();
+  await button('Delete article').click();
+  await button('Press again to delete').click();
+  await button('Deleted').click();
+  await button('Restore “Warranty”').click();
+  assert.equal(await text.inputValue(), 'Two years.');
+  assert.equal(await page.getByLabel('Example questions').inputValue(), 'Is it covered?');
+
+  await text.fill('Three years.');
+  await boss.call('delete_article', { article });
+  await button('Save as draft').click();
+  await page.getByText('Someone has deleted this article').waitFor();
+  await button('Save as draft').click();
+  await page.getByRole('link', { name: /^Warranty.*Draft/ }).click();
+  assert.equal(await text.inputValue(), 'Three years.');
+  await one.context.close();
+});
+
+test('ci: categories are added, renamed and ordered, and a deleted one leaves its articles', async () => {
+  await boss.call('put_article_category', { name: 'Orders', description: 'Delivery and returns' });
+  const { article } = await boss.call('put_article', { title: 'Invoices', text: 'They come by e-mail.' });
+  const { one, page, button } = await openAsEditor(`/${article}`);
+  const name = async (text) => {
+    await page.getByLabel('Name', { exact: true }).fill(text);
+    await page.keyboard.press('Enter');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+  };
+  await button('New category').click();
+  await name('Money');
+  await button('Save article').click();
+  await page.getByRole('link', { name: /^Invoices.*Money/ }).waitFor();
+  await accessible(one, 'the list of articles');
+  await shot(page, 'article-list');
+  await page.getByRole('link', { name: 'Categories' }).click();
+  await button('Edit “Money”').click();
+  await name('Payment');
+  await page.getByRole('button', { name: /Payment.* up/ }).click();
+  await page.locator('.article-categories li').first().getByText('Payment').waitFor();
+  await accessible(one, 'the categories');
+  await shot(page, 'article-categories');
+  await page.getByRole('link', { name: 'Articles: 1' }).click();
+  await page.getByRole('link', { name: /^Invoices.*Payment/ }).waitFor();
+  assert.equal(await page.locator('.articles li').count(), 1);
+  await page.goBack();
+  await button('Delete “Payment”').click();
+  await page.getByText('Its articles stay').waitFor();
+  await button('Delete category').click();
+  await button('Edit “Payment”').waitFor({ state: 'detached' });
+  await page.goBack();
+  await page.getByLabel('Category').selectOption('No category');
+  await page.getByRole('link', { name: /^Invoices/ }).waitFor();
+  await narrow(one, 'the list of articles');
+  await one.context.close();
 });

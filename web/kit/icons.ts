@@ -47,6 +47,8 @@ export const moon = '<path d="M19.5 14.5A8 8 0 0 1 9.5 4.5a8 8 0 1 0 10 10z"/>';
 export const note = '<path d="M5 4.5h14v10L14.5 19.5H5zM14.5 19.5v-5H19M8.5 9h7M8.5 12.5h4"/>';
 export const oct = '<path d="M8.3 3.5h7.4l4.8 4.8v7.4l-4.8 4.8H8.3l-4.8-4.8V8.3zM12 8v5M12 16v.2"/>';
 export const pause = '<path d="M8.5 6v12M15.5 6v12"/>';
+export const pencil = '<path d="M4 20l1-4.5L16.5 4 20 7.5 8.5 19zM14 6.5l3.5 3.5"/>';
+export const picture = '<path d="M4 5h16v14H4zM4 16l5-5 5 5 2-2 4 4M15.5 9h.01"/>';
 export const play = '<path d="M7 5l12 7-12 7z"/>';
 export const plus = '<path d="M12 5v14M5 12h14"/>';
 export const power = '<path d="M12 4v8M7 6.5a8 8 0 1 0 10 0"/>';
@@ -72,6 +74,7 @@ export const stResolved =
   '<circle cx="12" cy="12" r="8.9" fill="currentColor" stroke="none"/><path d="M8.3 12.3l2.6 2.6 4.9-5.4" stroke="var(--surface)"/>';
 export const stSnoozed = '<circle cx="12" cy="12" r="8"/><path d="M9.8 9.5h4.4l-4.4 5h4.4"/>';
 export const swap = '<path d="M4 8.5h14M14 4.5l4 4-4 4M20 15.5H6M10 11.5l-4 4 4 4"/>';
+export const table = '<path d="M4 5h16v14H4zM4 10h16M4 14.5h16M10 5v14"/>';
 export const tag = '<path d="M4 4.5h7.5L20 13l-7 7-8.5-8.5zM8 8.5h.01"/>';
 export const term = '<path d="M4 5h16v14H4zM7.5 9.5 10.5 12l-3 2.5M12.5 15H16"/>';
 export const trash = '<path d="M4.5 7h15M9.5 7V4h5v3M6.5 7l1 13h9l1-13M10.5 11v5M13.5 11v5"/>';

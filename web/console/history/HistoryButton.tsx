@@ -24,6 +24,7 @@ export function HistoryButton<T>({
   of: string;
   restore?: ((version: Version<T>) => void) | undefined;
 }) {
+  if (!readsHistory()) return null;
   return (
     <SheetButton icon="hist" name={t('historyTitle')} hint={restore ? t('restoreMeans') : ''}>
       {(close) => (
@@ -39,6 +40,7 @@ export function HistoryButton<T>({
 
 /** Opens the list of deleted rules or policies. */
 export function DeletedButton({ of, path }: { of: 'deleted_rules' | 'deleted_policies'; path: string }) {
+  if (!readsHistory()) return null;
   return (
     <SheetButton icon="trash" name={t('deletedTitle')} hint={t('deletedMeans')}>
       {() => <DeletedList of={of} path={path} />}
@@ -46,7 +48,8 @@ export function DeletedButton({ of, path }: { of: 'deleted_rules' | 'deleted_pol
   );
 }
 
-function SheetButton({
+/** A button beside the title of a page, which opens a sheet with a history. */
+export function SheetButton({
   icon,
   name,
   hint,
@@ -59,7 +62,6 @@ function SheetButton({
 }) {
   const [open, setOpen] = useState(false);
   const close = () => setOpen(false);
-  if (!readsHistory()) return null;
   return (
     <>
       <ToolButton icon={icon} name={name} run={() => setOpen(true)} />

@@ -9,7 +9,7 @@ import { t as supervise } from '../supervise/locales';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { RowBoundary } from '../ui/RowBoundary';
 import { fullDateTooltip } from '../ui/When';
-import { useHistory } from './useHistory';
+import { type ReadPage, useAuditPages, useHistory } from './useHistory';
 import { type Version, versionAt } from './versions';
 import './history.css';
 
@@ -18,8 +18,9 @@ const PARTS = ['mail', 'identity_key', 'external_account'];
 
 /** The changes of one object. Without `restore`, its versions can only be read. */
 export function HistoryList({ of, restore }: { of: string; restore?: ((version: Version) => void) | undefined }) {
+  const read = useAuditPages(of);
   return (
-    <Entries key={of} of={of} none={t('noHistory')}>
+    <Entries key={of} read={read} none={t('noHistory')}>
       {(entry, index, entries) => {
         const version = versionAt(entries, index);
         const chip = changeText(entry);
@@ -52,8 +53,9 @@ export function HistoryList({ of, restore }: { of: string; restore?: ((version: 
 
 /** The deleted rules or policies, with links to their histories below `path`. */
 export function DeletedList({ of, path }: { of: string; path: string }) {
+  const read = useAuditPages(of);
   return (
-    <Entries key={of} of={of} none={t('nothingDeleted')}>
+    <Entries key={of} read={read} none={t('nothingDeleted')}>
       {(entry) => (
         <div className="row">
           <Link className="grow" to={`${path}/${entry.object?.id}`} dir="auto">
@@ -66,7 +68,7 @@ export function DeletedList({ of, path }: { of: string; path: string }) {
   );
 }
 
-function Author({ entry }: { entry: Entry }) {
+export function Author({ entry }: { entry: Entry }) {
   return (
     <>
       <b dir="auto">{whoDid(entry)}</b>
@@ -77,16 +79,17 @@ function Author({ entry }: { entry: Entry }) {
   );
 }
 
-function Entries({
-  of,
+/** The entries of a history, page by page. `none` is shown if it has none. */
+export function Entries({
+  read,
   none,
   children,
 }: {
-  of: string;
+  read: ReadPage;
   none: string;
   children: (entry: Entry, index: number, entries: readonly Entry[]) => ReactNode;
 }) {
-  const { entries, partial, error, more } = useHistory(of);
+  const { entries, partial, error, more } = useHistory(read);
   useMentionedAgents(entries?.map(changesOf));
   return (
     <div className="versions">

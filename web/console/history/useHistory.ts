@@ -1,7 +1,7 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
-import type { Entry } from '../settings/model/audit';
+import type { Entry, Page } from '../settings/model/audit';
 
 const PAGE = 20;
 
@@ -14,14 +14,22 @@ interface History {
   more?: (() => void) | undefined;
 }
 
-/** Loads a history of the audit log page by page, the newest entry first. Give its component the name as key. */
-export function useHistory(history: string): History {
+export type ReadPage = (page: { after: string | undefined; limit: number }) => Promise<Page>;
+
+/** Returns the function that reads a history with the command `audit`. */
+export function useAuditPages(history: string): ReadPage {
   const { connection } = useLive();
+  return (page) => connection.request('audit', { history, ...page });
+}
+
+/** Loads a history of the audit log page by page, the newest entry first. Give its component the name as key. */
+export function useHistory(read: ReadPage): History {
+  const readPage = useEffectEvent(read);
   const [wanted, want] = useState<{ after?: string | undefined }>({});
   const [state, setState] = useState<History>({});
   useEffect(() => {
     let current = true;
-    connection.request('audit', { history, after: wanted.after, limit: PAGE }).then(
+    readPage({ after: wanted.after, limit: PAGE }).then(
       ({ entries, more, partial }) =>
         current &&
         setState((before) => ({
@@ -33,6 +41,6 @@ export function useHistory(history: string): History {
         current && setState((before) => ({ ...before, error: errorText(error), more: () => want({ ...wanted }) })),
     );
     return () => void (current = false);
-  }, [connection, history, wanted]);
+  }, [wanted]);
   return state;
 }

@@ -6,7 +6,7 @@ import { t } from '../supervise/locales';
 import { Icon } from '../ui/Icon';
 import { useEditorState } from './editorContext';
 import { t as s } from './locales';
-import { changesOf, type Entry, fieldName, RULE, valueOf, type Words } from './model/audit';
+import { changesOf, type Entry, fieldName, INBOX, RULE, showsBefore, valueOf, type Words } from './model/audit';
 import { useValueText } from './useValueText';
 import './audit.css';
 
@@ -15,7 +15,10 @@ export function useWords(): Words {
   const { config } = useEditorState();
   const ofSettings = useValueText();
   const vocabulary = useMemo(() => config && new Vocabulary(config, []), [config]);
-  return (key, name, value) => (key === RULE ? ruleValueText(name, value, vocabulary!) : ofSettings(key, name, value));
+  return (key, name, value) => {
+    if (key === INBOX) return config?.inboxes.find((one) => one.id === value)?.name ?? '';
+    return key === RULE ? ruleValueText(name, value, vocabulary!) : ofSettings(key, name, value);
+  };
 }
 
 /** The fields that an entry of the audit log has changed, each with its values before and after. */
@@ -36,7 +39,7 @@ export function AuditChanges({ entry }: { entry: Entry }) {
             <span className="meta">{t('secretChanged')}</span>
           ) : (
             <span dir="auto">
-              {!entry.new && (
+              {showsBefore(entry, change) && (
                 <>
                   <s>{valueOf(entry, change, change.from, words)}</s> <Icon name="arrow" className="sm" />
                   <span className="vh"> {s('becomes')} </span>{' '}

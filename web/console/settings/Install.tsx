@@ -16,6 +16,9 @@ function link(page: string, inside: string): string {
   return `<a href="${page}" data-parley>${inside}</a>`;
 }
 
+/** Returns the address of the public articles of an inbox. */
+export const helpCentreAddress = (inbox: string): string => `${address()}/articles/${inbox}`;
+
 export function Install({
   id,
   fresh,
@@ -66,6 +69,19 @@ export function Install({
                 <Copy text={page} what={t('addressWord')} />
                 <a className="btn sm" href={page} target="_blank" rel="noreferrer">
                   {t('openIt')}
+                </a>
+              </div>
+            </div>
+          </Section>
+          <Section id="help-centre" title={t('helpCentre')} means={t('helpCentreMeans')}>
+            <div className="wide">
+              <pre className="code" tabIndex={0} aria-label={t('helpCentre')}>
+                {helpCentreAddress(id)}
+              </pre>
+              <div className="row">
+                <Copy text={helpCentreAddress(id)} what={t('addressWord')} />
+                <a className="btn sm" href={helpCentreAddress(id)} target="_blank" rel="noreferrer">
+                  {t('openHelpCentre')}
                 </a>
               </div>
             </div>

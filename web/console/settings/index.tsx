@@ -29,11 +29,12 @@ const ApiKeysPage = lazyPage(
   () => import('./ApiKeysPage'),
   (m) => m.ApiKeysPage,
 );
-const ArticlesPage = lazyPage(
-  'supervise',
-  () => import('../articles/ArticlesPage'),
-  (m) => m.ArticlesPage,
-);
+// Articles share texts with the audit log, the composer's toolbar and the lists.
+const articles = () =>
+  loadNamespace('supervise', loadNamespace('canned', loadNamespace('lists', import('../articles'))));
+const ArticlePage = lazyPage('articles', articles, (m) => m.ArticlePage);
+const CategoriesPage = lazyPage('articles', articles, (m) => m.CategoriesPage);
+const ArticlesPage = lazyPage('articles', articles, (m) => m.ArticlesPage);
 const AuditPage = lazyPage(
   'supervise',
   () => withAuditTexts(import('./AuditPage')),
@@ -83,6 +84,8 @@ const PoliciesPage = lazyPage('rules', rules, (m) => m.PoliciesPage);
 const SHARED = (
   <>
     <Route path="articles/questions" element={<QuestionsPage />} />
+    <Route path="articles/categories" element={<CategoriesPage />} />
+    <Route path="articles/:id" element={<ArticlePage />} />
     <Route path="articles" element={<ArticlesPage />} />
     <Route path="canned" element={<CannedPage />} />
     <Route path="queues" element={<QueuesPage />} />

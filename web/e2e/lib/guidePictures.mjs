@@ -94,6 +94,12 @@ export const GUIDE_PICTURES = {
     await page.getByText('Current version').waitFor();
     return page;
   },
+  async article({ open }) {
+    const page = await open('/settings/articles?q=return', 'Help centre');
+    await page.locator('.articles a').first().click();
+    await page.locator('.article-paper .document').waitFor();
+    return page;
+  },
   async masking({ open, inbox }) {
     const page = await open(`${inbox}/privacy`, 'Sensitive data');
     await page.getByLabel('Card numbers').check();

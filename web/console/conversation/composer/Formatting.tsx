@@ -4,6 +4,7 @@ import { t as main } from '../../i18n';
 import { inText, useCommand, useTip } from '../../keyboard/KeyListener';
 import { Icon } from '../../ui/Icon';
 import { formatText, type Style } from './formatText';
+import { replaceText } from './replaceText';
 import './formatting.css';
 
 interface Props {
@@ -16,12 +17,7 @@ export function Formatting({ box }: Props) {
   const press = (style: Style) => () => {
     const field = box.current;
     if (!field || (document.activeElement !== field && inText(document.activeElement))) return false;
-    const { from, to, text, select } = formatText(field.value, field.selectionStart, field.selectionEnd, style);
-    field.focus();
-    field.setSelectionRange(from, to);
-    // Unlike setRangeText, the command can be undone with Ctrl+Z.
-    document.execCommand(text === '' ? 'delete' : 'insertText', false, text);
-    field.setSelectionRange(from + select[0], from + select[1]);
+    replaceText(field, formatText(field.value, field.selectionStart, field.selectionEnd, style));
     return true;
   };
   useCommand('bold', press('bold'));

@@ -58,8 +58,9 @@ export function formatText(text: string, from: number, to: number, style: Style)
   return { from, to, text: changed, select: inner };
 }
 
-function wholeLines(text: string, from: number, to: number, change: (lines: string[]) => string[]): Edit {
-  const start = text.lastIndexOf('\n', from - 1) + 1;
+/** Returns the edit that changes all lines which a selection touches. */
+export function wholeLines(text: string, from: number, to: number, change: (lines: string[]) => string[]): Edit {
+  const start = text.slice(0, from).lastIndexOf('\n') + 1;
   const end = text.indexOf('\n', Math.max(from, to - 1));
   const stop = end < 0 ? text.length : end;
   const changed = change(text.slice(start, stop).split('\n')).join('\n');

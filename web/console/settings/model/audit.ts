@@ -9,6 +9,7 @@ import { list, t } from '../../supervise/locales';
 import { SETTINGS } from '../gen/settings';
 import { t as s } from '../locales';
 import { type Key, keyOf, type Kind, KINDS } from './config';
+import { contentLabel, contentValue, hasEarlierValue } from './contentFields';
 import { field } from './fields';
 import { integrationLabel, integrationValue } from './integrationFields';
 import { sideOfChange } from './references';
@@ -43,6 +44,9 @@ export function auditQuery(search: URLSearchParams, zone: string): Record<string
 /** Stands for any rule or policy in `Words`. */
 export const RULE: Key = 'rule';
 
+/** Stands for the inbox of an article in `Words`. */
+export const INBOX: Key = 'article-inbox';
+
 /** Formats the value of a field of the settings, see `useValueText`. */
 export type Words = (key: Key, name: string, value: unknown) => string;
 
@@ -65,10 +69,16 @@ export function changesOf(entry: Entry): Change[] {
   return (entry.changes ?? []).filter((c) => !ofKey(entry) || (c.field !== 'token' && c.field !== 'revoked'));
 }
 
+/** Reports whether the value before a change is shown. */
+export function showsBefore(entry: Entry, change: Change): boolean {
+  return entry.kind === 'content' ? hasEarlierValue(change.field) : !entry.new;
+}
+
 /** A field that has no label is named as in the protocol, such as `smtp.host`. */
 export function fieldName(entry: Entry, { field: name }: Change): string {
   const kind = kindOf(entry);
   if (setting(kind, name)) return field(kind!, name).label;
+  if (entry.kind === 'content') return contentLabel(name);
   if (ofRule(entry)) return ruleFieldName(name);
   if (ofKey(entry) && name === 'role') return field('agent', name).label;
   if (ofKey(entry) && name in KEY_FIELDS) return s(KEY_FIELDS[name as keyof typeof KEY_FIELDS]);
@@ -84,6 +94,8 @@ export function valueOf(entry: Entry, { field: name, from, to }: Change, value: 
     const side = sideOfChange(field(kind!, name), value, value === from ? to : from);
     return words(keyOf(kind!, entry.object?.id), name, side);
   }
+  if (entry.kind === 'content')
+    return name === 'inbox' && value ? words(INBOX, name, value) : contentValue(name, value);
   if (ofRule(entry)) return words(RULE, name, value);
   if (ofKey(entry) && name === 'role') return field('agent', name).words(value, {} as never);
   if (ofKey(entry) && Array.isArray(value))
@@ -180,6 +192,7 @@ export function changeText(entry: Entry): string {
   if (ofKey(entry) && entry.changes?.some((c) => c.field === 'revoked')) return t('auditRevoked');
   if (deletesRule(entry)) return t('auditGone');
   if (entry.new || entry.did === 'made') return t('auditNew');
+  if (entry.kind === 'content' && entry.did === 'restored') return t('auditContentRestored');
   return entry.kind === 'content' ? t(entry.did === 'deleted' ? 'auditGone' : 'auditChanged') : '';
 }
 
@@ -209,7 +222,10 @@ export function auditTable(entries: readonly Entry[], zone: string, words: Words
         fieldName(entry, change),
         ...(change.secret
           ? ['', t('secretChanged')]
-          : [entry.new ? '' : valueOf(entry, change, change.from, words), valueOf(entry, change, change.to, words)]),
+          : [
+              showsBefore(entry, change) ? valueOf(entry, change, change.from, words) : '',
+              valueOf(entry, change, change.to, words),
+            ]),
       ]);
     }),
   ];
