@@ -224,6 +224,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/article_history": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return the versions of an article that the caller may edit.
+         * @description Who: supervisor (article.edit).
+         */
+        post: operations["article_history"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/article_picture": {
         parameters: {
             query?: never;
@@ -861,6 +881,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/deleted_articles": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the deleted articles that the caller may restore.
+         * @description Who: supervisor (article.edit).
+         */
+        post: operations["deleted_articles"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/dismiss_question": {
         parameters: {
             query?: never;
@@ -952,6 +992,26 @@ export interface paths {
          * @description Who: agent (contact.edit).
          */
         post: operations["edit_contact"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/embeddings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return the embeddings server, the progress of indexing, and the last failure.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["embeddings"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2340,6 +2400,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/put_embeddings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Set or remove the embeddings server, with which articles are found by meaning.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["put_embeddings"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/put_identity_key": {
         parameters: {
             query?: never;
@@ -3048,6 +3128,26 @@ export interface paths {
          * @description Who: supervisor (conversation.delete).
          */
         post: operations["restore"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/restore_article": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Restore a deleted article as a draft, with its id. An article that exists stays as it is.
+         * @description Who: supervisor (article.edit).
+         */
+        post: operations["restore_article"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3765,6 +3865,26 @@ export interface paths {
          * @description Who: administrator (integration.manage).
          */
         post: operations["test_channel"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/test_embeddings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a sample question to an embeddings server, without saving the settings.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["test_embeddings"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5437,6 +5557,17 @@ export interface components {
             /** @description of its public page */
             url: string;
         };
+        ArticleHistory: {
+            /** @description cursor of the last entry of the page before */
+            after?: string;
+            /** @description it may be deleted */
+            article: string;
+            /**
+             * Format: int64
+             * @description 1 to 200; left out: 50
+             */
+            limit?: number;
+        };
         ArticlePictureOK: {
             /** @description in Base64 */
             content: string;
@@ -5709,10 +5840,10 @@ export interface components {
             partial?: boolean;
         };
         AuditObject: {
-            /** @description of the inbox for identity_key and mail; left out for settings and secret_key */
+            /** @description of the inbox for identity_key and mail; left out for settings, secret_key and embeddings */
             id?: string;
             /** @enum {string} */
-            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "team" | "role" | "label" | "attribute" | "identity_key" | "secret_key" | "sign_in" | "external_account" | "group" | "mail" | "api_key" | "webhook" | "bot" | "channel" | "panel" | "rule" | "policy" | "article" | "article_category" | "view" | "answer";
+            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "team" | "role" | "label" | "attribute" | "identity_key" | "secret_key" | "embeddings" | "sign_in" | "external_account" | "group" | "mail" | "api_key" | "webhook" | "bot" | "channel" | "panel" | "rule" | "policy" | "article" | "article_category" | "view" | "answer";
             name?: string;
         };
         AuditWho: {
@@ -6214,6 +6345,8 @@ export interface components {
             queues: components["schemas"]["Queue"][];
             /** @description the custom roles */
             roles?: components["schemas"]["RoleConfig"][];
+            /** @description the centre has an embeddings server */
+            search_by_meaning?: boolean;
             settings: components["schemas"]["Settings"];
             /**
              * Format: int64
@@ -6734,6 +6867,15 @@ export interface components {
             /** @description an agent, or none; the command is refused with owner_changed if any other agent has the conversation; left out: do not check */
             expect_owner?: string;
         };
+        DeletedArticles: {
+            /** @description cursor of the last entry of the page before */
+            after?: string;
+            /**
+             * Format: int64
+             * @description 1 to 200; left out: 50
+             */
+            limit?: number;
+        };
         DeliveryBody: {
             alias?: string;
             /** @description of failed: refused, unreachable, deleted, banned, or the error that send would have returned */
@@ -6867,6 +7009,47 @@ export interface components {
             contact: string;
             email?: string;
             name?: string;
+        };
+        Embeddings: {
+            /** @description in answers: a key is stored */
+            has_key?: boolean;
+            /** @description can be set and never read. Without the field the key stays, unless scheme, host or port of url change. An empty text removes it */
+            key?: string;
+            /** @description as the server calls the model */
+            model?: string;
+            /** @description such as https://api.openai.com/v1; without url and model, articles are found by their words alone */
+            url?: string;
+        };
+        EmbeddingsOK: {
+            embeddings: components["schemas"]["Embeddings"];
+            /** @description of the node that answers; each node has its own vectors */
+            status: components["schemas"]["EmbeddingsStatus"];
+            /**
+             * Format: int64
+             * @description of the configuration
+             */
+            version: number;
+        };
+        EmbeddingsStatus: {
+            /**
+             * Format: int64
+             * @description the published and the internal ones
+             */
+            articles: number;
+            /** Format: int64 */
+            failed_at?: number;
+            /** @description the reason of the last failure */
+            failure?: string;
+            /**
+             * Format: int64
+             * @description how many of them have their vectors
+             */
+            indexed: number;
+            /**
+             * @description words alone decide unless it is ready; paused: after a restore
+             * @enum {string}
+             */
+            state: "off" | "paused" | "indexing" | "ready" | "failing";
         };
         Empty: Record<string, never>;
         EndDisplay: {
@@ -11767,6 +11950,21 @@ export interface components {
         PutContactOK: {
             contact: string;
         };
+        PutEmbeddings: {
+            /**
+             * Format: int64
+             * @description version of the configuration that was read; the change is refused with config_changed if there is a newer one; 0 = do not check
+             */
+            expect?: number;
+            /** @description in answers: a key is stored */
+            has_key?: boolean;
+            /** @description can be set and never read. Without the field the key stays, unless scheme, host or port of url change. An empty text removes it */
+            key?: string;
+            /** @description as the server calls the model */
+            model?: string;
+            /** @description such as https://api.openai.com/v1; without url and model, articles are found by their words alone */
+            url?: string;
+        };
         PutIdentityKey: {
             /**
              * Format: int64
@@ -14480,6 +14678,19 @@ export interface components {
             /** @description only the first one if Meta refuses the access token or the phone number */
             findings: components["schemas"]["ChannelFinding"][];
         };
+        TestEmbeddingsOK: {
+            /**
+             * Format: int64
+             * @description the length of the vector
+             */
+            dimensions?: number;
+            /** @description why the server has returned no vector */
+            failure?: string;
+            /** @description a search would not have waited for this answer */
+            slow?: boolean;
+            /** Format: int64 */
+            took_ms: number;
+        };
         TestIdentity: {
             inbox: string;
             token: string;
@@ -15388,6 +15599,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CategoriesOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    article_history: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ArticleHistory"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AuditOK"];
                 };
             };
             default: components["responses"]["Failure"];
@@ -16352,6 +16592,35 @@ export interface operations {
             default: components["responses"]["Failure"];
         };
     };
+    deleted_articles: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["DeletedArticles"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AuditOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
     dismiss_question: {
         parameters: {
             query?: never;
@@ -16493,6 +16762,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    embeddings: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EmbeddingsOK"];
                 };
             };
             default: components["responses"]["Failure"];
@@ -18622,6 +18920,37 @@ export interface operations {
             default: components["responses"]["Failure"];
         };
     };
+    put_embeddings: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["PutEmbeddings"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VersionOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
     put_identity_key: {
         parameters: {
             query?: never;
@@ -19696,6 +20025,37 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["OfConv"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    restore_article: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfArticle"];
             };
         };
         responses: {
@@ -20791,6 +21151,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TestChannelOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    test_embeddings: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Embeddings"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TestEmbeddingsOK"];
                 };
             };
             default: components["responses"]["Failure"];
