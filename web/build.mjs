@@ -93,7 +93,7 @@ const withoutFixCodes = {
   load: (id) => (id.endsWith('/client/codes.ts') ? readFileSync(id, 'utf8').replace(/^ +\w+: 'fix',\n/gm, '') : null),
 };
 
-/** Most design tokens are the console's. The widget gets those that its sources or the kit name, and the avatars'. */
+/** Most design tokens are the console's. The widget gets those that its sources name, also in the kit, and the avatars'. */
 const withoutUnusedTokens = {
   name: 'without-unused-tokens',
   load(id) {
@@ -101,7 +101,7 @@ const withoutUnusedTokens = {
     const tokens = readFileSync(id, 'utf8').replace(/\/\*.*?\*\//gs, '');
     const sources = ['widget', 'kit']
       .flatMap((folder) => readdirSync(join(here, folder)).map((name) => join(here, folder, name)))
-      .filter((file) => /\.(css|tsx?)$/.test(file) && file !== id)
+      .filter((file) => /\.(css|tsx?)$/.test(file) && !/\/kit\/(tokens|parts|frame)\.css$/.test(file))
       .map((file) => readFileSync(file, 'utf8'));
     const used = new Set([...sources.join().match(/--[\w-]+/g), ...(tokens.match(/(?<=var\()--[\w-]+/g) ?? [])]);
     const isKept = (name) => used.has(name) || /^--p\di?$/.test(name);
