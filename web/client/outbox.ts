@@ -10,6 +10,8 @@ export interface Draft {
   files?: FileRef[];
   /** The button that the customer has pressed; text is its label. */
   choice?: { seq: number; value: string };
+  /** The article that is sent as a card. text is then its title, and is not sent. */
+  article?: string;
   /** The canned response that the text came from. */
   answer?: string;
   /** The server runs these with the message. */
@@ -178,14 +180,15 @@ export class Outbox extends Emitter<Heard> {
     this.#busy.add(lane);
     this.#put(item, { state: 'sending', tried: true });
     // The message may have got its conversation while it waited.
-    const { key, text, files, choice, answer, actions, undoMs, to, cc, original, start } = item;
+    const { key, text, files, choice, article, answer, actions, undoMs, to, cc, original, start } = item;
     const fresh = item.conv === NEW;
     const first = start && 'subject' in start ? 'ticket' : 'start';
     const body = fresh
       ? { ...start, text, files }
       : {
           conv: item.conv,
-          text,
+          text: article ? '' : text,
+          article,
           files,
           choice,
           answer,
@@ -283,8 +286,8 @@ export function settled(outbox: Outbox, conv: string): Promise<boolean> {
 }
 
 /** What the author wrote, without the state of the attempts to send it. */
-function draftOf({ text, files, choice, answer, actions, undoMs, to, cc, original, start }: Item): Draft {
-  return { text, files, choice, answer, actions, undoMs, to, cc, original, start };
+function draftOf({ text, files, choice, article, answer, actions, undoMs, to, cc, original, start }: Item): Draft {
+  return { text, files, choice, article, answer, actions, undoMs, to, cc, original, start };
 }
 
 /** The messages that an earlier page has left, in the order of writing, because UUIDv7 keys sort by time. */

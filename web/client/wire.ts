@@ -43,6 +43,13 @@ export type AgentView = Server['AgentRow'];
 
 /** Articles that may answer a question. */
 export type SuggestOK = Server['SuggestOK'];
+/** An article with its document, as customers read it. */
+export type PublicArticle = Server['Suggested'];
+export type BrowseOK = Server['BrowseOK'];
+export type ArticleSummary = Server['ArticleSummary'];
+export type ArticleCategory = Server['Category'];
+/** An article that was sent in a message. */
+export type ArticleCard = Server['ArticleCard'];
 /** A canned response. */
 export type Canned = Server['Canned'];
 export type Ban = Server['Ban'];

@@ -1,5 +1,5 @@
 import { type Catalogue, directionOf, fill, type Plural, type Values } from '../kit/i18n';
-import { type Locale, pick } from '../kit/locale';
+import { type Locale, pick, regionalVariant } from '../kit/locale';
 import type { words as main } from './locales/en';
 
 /** The languages of the console, each with its own name. */
@@ -129,9 +129,7 @@ export function number(n: number, options?: Intl.NumberFormatOptions): string {
 
 /** Arabic uses Western digits, because conversation numbers, durations and addresses have them too. */
 function tagOf(language: Locale): string {
-  const own =
-    browserLanguages().find((one) => one.toLowerCase().split('-')[0] === language) ??
-    (language === 'en' ? 'en-GB' : language);
+  const own = regionalVariant(language) ?? (language === 'en' ? 'en-GB' : language);
   return language === 'ar' ? `${own}-u-nu-latn` : own;
 }
 

@@ -65,6 +65,7 @@ test('ci: an agent finds the article among the canned responses and with Ctrl K,
     .getByRole('dialog')
     .getByRole('button', { name: /^Returning an item/ })
     .click();
+  await one.page.getByRole('button', { name: 'Insert in the reply' }).click();
   await one.page.waitForFunction(() => document.querySelector('.comp textarea').value.startsWith('Send it back'));
 
   await one.page.locator('.comp textarea').fill('Hello.');

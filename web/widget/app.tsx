@@ -1,9 +1,11 @@
 import { NEW } from '@parley/client';
 import { useEffect, useState } from 'preact/hooks';
 import { bright } from '../kit/contrast';
+import { search } from '../kit/icons';
 import { Head } from './head';
 import type { Host } from './host';
 import { useChanges } from './hooks';
+import { Icon } from './icon';
 import { later } from './later';
 import { t } from './i18n';
 import type { Session } from './session';
@@ -11,6 +13,7 @@ import { Strip } from './strip';
 
 const Form = later(() => import('./form').then((m) => m.Form));
 const List = later(() => import('./list').then((m) => m.List));
+const HelpCentre = later(() => import('./helpCentre').then((m) => m.HelpCentre));
 const Refused = later(() => import('./refused').then((m) => m.Refused));
 const ConversationView = later(() => import('./conversation').then((m) => m.ConversationView));
 const Spoken = later(() => import('./conversation').then((m) => m.Spoken));
@@ -71,6 +74,7 @@ export function App({ session, host }: Props) {
       aria-label={title}
       {...(host.hosted ? { role: 'main' } : { role: 'dialog', 'aria-modal': host.mode.phone })}
     >
+      {session.help && session.state.kind !== 'stopped' && <HelpCentre session={session} />}
       <Screen session={session} host={host} />
       <Spoken session={session} />
     </div>
@@ -114,11 +118,24 @@ function Screen({ session, host }: Props) {
     );
   }
   if (!inbox) return opening;
+  const help = session.hasArticles && (
+    <button
+      type="button"
+      class="btn help-search"
+      onFocus={HelpCentre.early}
+      onPointerEnter={HelpCentre.early}
+      onClick={() => session.showHelp({})}
+    >
+      <Icon of={search} />
+      {t('searchArticles')}
+    </button>
+  );
   if (current === null && convs.length > 0) {
     return (
       <>
         <Head title={t('yourConversations')} sub={title} picture={inbox?.logo} close={close} />
         <Strip session={session} />
+        {help}
         <List session={session} />
       </>
     );
@@ -134,6 +151,7 @@ function Screen({ session, host }: Props) {
         unread={session.unread}
       />
       <Strip session={session} />
+      {help}
       <Form session={session} before={<Skeleton late />} />
     </>
   );

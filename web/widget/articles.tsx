@@ -1,9 +1,11 @@
 import type { SuggestOK } from '@parley/client';
-import { h } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { markup } from '../kit/markup';
+import { languageAttributes } from '../kit/document';
 import { useEffectEvent } from '../kit/useEffectEvent';
+import { articleText } from './articleTexts';
+import { DocumentView } from './documentView';
 import { t } from './i18n';
+import { suggestionLanguages } from './readerLanguages';
 import type { Session } from './session';
 import './articles.css';
 
@@ -39,7 +41,7 @@ export function Articles({ session, text, go, done, back }: Props) {
       else setFound(ok);
     };
     const timer = setTimeout(() => answered(NONE), WITHIN_MS);
-    const language = session.host.mode.locale || navigator.language;
+    const language = suggestionLanguages(session);
     session.connection.call('suggest', { text, language }).then(answered, () => answered(NONE));
     return () => {
       waiting = false;
@@ -66,9 +68,9 @@ export function Articles({ session, text, go, done, back }: Props) {
   if (solved) {
     return (
       <div class="pad" ref={box} tabIndex={-1}>
-        <p role="status">{t('gladToHelp')}</p>
+        <p role="status">{articleText('gladToHelp')}</p>
         <button class="btn" type="button" onClick={done}>
-          {t('askElse')}
+          {articleText('askElse')}
         </button>
         <button class="btn" type="button" onClick={() => go(arrival)}>
           {t('toAPerson')}
@@ -85,23 +87,21 @@ export function Articles({ session, text, go, done, back }: Props) {
       <p class="meta asked" dir="auto">
         {text}
       </p>
-      <h2>{t('mayHelp')}</h2>
-      {found.map(({ article, title, text: body }) => (
-        <details key={article} name="article" onToggle={(e) => e.currentTarget.open && setOpen(article)}>
-          <summary dir="auto">{title}</summary>
-          <div class="b" dir="auto">
-            {markup(body, h)}
-          </div>
+      <h2>{articleText('mayHelp')}</h2>
+      {found.map((one) => (
+        <details key={one.article} name="article" onToggle={(e) => e.currentTarget.open && setOpen(one.article)}>
+          <summary {...languageAttributes(one)}>{one.title}</summary>
+          <DocumentView article={one} />
         </details>
       ))}
       {person}
       {open && (
         <button class="btn" type="button" onClick={finish}>
-          {t('thatHelped')}
+          {articleText('thatHelped')}
         </button>
       )}
       <button class="btn" type="button" onClick={back}>
-        {t('changeQuestion')}
+        {articleText('changeQuestion')}
       </button>
     </div>
   );

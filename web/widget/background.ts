@@ -1,4 +1,5 @@
 import type { Store } from '@parley/client';
+import { translateGreeting } from './greeting';
 import type { Host } from './host';
 import { handOver } from './popout';
 import { adoptOrphans } from './orphans';
@@ -10,6 +11,7 @@ import { soundForMessages } from './sound';
 /** Starts what the chat does unseen. It is loaded after the first page. isNew: no page remembers the visitor yet. */
 export function work(session: Session, host: Host, key: string, store: Store, isNew: boolean): void {
   if (isNew) remember(session, key, store);
+  translateGreeting(session);
   handOver(window, key, store);
   adoptOrphans(session, store, `parley:${key}:out:`, window);
   renew(session, host, window);

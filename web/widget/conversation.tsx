@@ -138,6 +138,11 @@ export function ConversationView({ session, back }: { session: Session; back?: (
                 {t('saveChat')}
               </button>
             )}
+            {session.hasArticles && (
+              <button type="button" role="menuitem" onClick={() => session.showHelp({})}>
+                {t('searchArticles')}
+              </button>
+            )}
             {mail && (
               <button type="button" role="menuitem" onClick={mail}>
                 {t('mailChat')}

@@ -12,7 +12,7 @@ import { later } from './later';
 import type { Session } from './session';
 import { answerWords, availabilityWords } from './wait';
 
-const Articles = later(() => import('./articles').then((m) => m.Articles));
+const Articles = later(() => import('./helpCentre').then((m) => m.Articles));
 const Direct = later(() => import('./conversation').then((m) => m.Direct));
 
 /** Keys of the parts of the form that are no fields of the inbox. No attribute has such a key. */
@@ -207,8 +207,8 @@ export function Form({ session }: { session: Session }) {
   // The server's objection to a field that it no longer has is nothing that the visitor can correct.
   for (const { key, type } of left) if (type) delete faults[key];
   const control = (key: string) => ({ id: idOf(key), ...invalid(faults[key], idOf(key)) });
-  const said =
-    session.proactive ?? (direct && inbox.greeting && { from: inbox.centre || inbox.name, text: inbox.greeting });
+  const greeting = inbox?.greeting_translated ? session.translatedGreeting : inbox?.greeting;
+  const said = session.proactive ?? (direct && greeting && { from: inbox.centre || inbox.name, text: greeting });
   const above = (
     <>
       {session.removed && (

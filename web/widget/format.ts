@@ -1,3 +1,4 @@
+import { regionalVariant } from '../kit/locale';
 import { number, i18n, t } from './i18n';
 
 const DAY = 86_400_000;
@@ -9,16 +10,8 @@ const formats = new Map<string, Intl.DateTimeFormat>();
 export function format(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const name = i18n.locale + JSON.stringify(options);
   let made = formats.get(name);
-  if (!made) formats.set(name, (made = new Intl.DateTimeFormat(regional(i18n.locale), options)));
+  if (!made) formats.set(name, (made = new Intl.DateTimeFormat(regionalVariant(i18n.locale) ?? i18n.locale, options)));
   return made;
-}
-
-/**
- * Returns the browser's regional variant of a language, such as "en-GB" for "en", so that times keep the 24-hour
- * format.
- */
-function regional(locale: string): string {
-  return navigator.languages.find((l) => l.toLowerCase().split('-')[0] === locale) ?? locale;
 }
 
 /** Returns the time if it is today, or else the day and the time. at and now are in Unix milliseconds. */

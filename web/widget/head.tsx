@@ -12,20 +12,31 @@ interface Props {
   /** Undefined where there is nothing to close. */
   close?: () => void;
   back?: () => void;
+  backLabel?: string;
   /** The number of unread messages in the other conversations, which is shown on the button to go back. */
   unread?: number;
   menu?: ComponentChildren;
 }
 
 /** The bar at the top: the agent or the title, and buttons to go back and to close the chat. */
-export function Head({ title, sub, person, picture, close, back, unread, menu }: Props) {
+export function Head({
+  title,
+  sub,
+  person,
+  picture,
+  close,
+  back,
+  backLabel = t('allConversations'),
+  unread,
+  menu,
+}: Props) {
   return (
     <div class="wh">
       {back && (
         <button
           type="button"
           class="ib back"
-          aria-label={t('allConversations') + (unread ? `, ${count('newMessages', unread)}` : '')}
+          aria-label={backLabel + (unread ? `, ${count('newMessages', unread)}` : '')}
           onClick={back}
         >
           <Icon of={arrow} />

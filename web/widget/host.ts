@@ -35,11 +35,11 @@ export class Host extends Emitter<{
   /** The last message of each kind, so that the same one is not sent twice. */
   #told = new Map<string, string>();
 
-  constructor(self: Window, hosted = self.parent === self) {
+  constructor(self: Window, hosted = self.parent === self, locale = '') {
     super();
     this.#window = self;
     this.hosted = hosted;
-    this.mode = { open: hosted, phone: false, theme: 'auto', page: '', locale: '' };
+    this.mode = { open: hosted, phone: false, theme: 'auto', page: '', locale };
     if (hosted) this.#fit(self.matchMedia(PHONE));
     self.addEventListener('message', (event: MessageEvent) => {
       const data = event.data as ToFrame | null;
@@ -48,6 +48,11 @@ export class Host extends Emitter<{
       this.#origin = event.origin === 'null' ? '*' : event.origin;
       this.#hear(data);
     });
+  }
+
+  /** The language set by the page or the address, or else the browser's. The chat may have no texts for it. */
+  get language(): string {
+    return this.mode.locale || navigator.language;
   }
 
   /**
@@ -130,3 +135,6 @@ export class Host extends Emitter<{
 function plain(value: unknown): string {
   return typeof value === 'string' || typeof value === 'number' ? String(value) : '';
 }
+
+/** Returns the URL of the server from which this page came, without a trailing slash. */
+export const baseURL = (): string => location.origin + location.pathname.replace(/\/widget\/.*$/, '');

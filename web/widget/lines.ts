@@ -1,4 +1,4 @@
-import type { Choice, Conv, Event, FileRef, Item, Named, Sent, Who } from '@parley/client';
+import type { ArticleCard, Choice, Conv, Event, FileRef, Item, Named, Sent, Who } from '@parley/client';
 import type { Streamed } from '../client/streamed';
 import { daysBetween, format } from './format';
 import { t, errorText } from './i18n';
@@ -18,6 +18,7 @@ export interface Line {
   from: Who | null;
   text: string;
   files: FileRef[];
+  article?: ArticleCard;
   /** The buttons of the message, and its seq, by which a press names it. */
   offer?: { seq: number; choices: Choice[] };
   /** It is still being written. */
@@ -106,7 +107,7 @@ export function lines({
   for (const event of events) {
     if (event.ev === 'message') {
       date(event.at);
-      const { from, text, files, key, choices, deleted } = event.body;
+      const { from, text, files, key, choices, article, deleted } = event.body;
       const mine = from.kind === 'customer';
       out.push(
         line({
@@ -115,6 +116,7 @@ export function lines({
           from,
           text: deleted ? t('messageDeleted') : text,
           files: files ?? [],
+          article: deleted ? undefined : article,
           offer: choices && !deleted ? { seq: event.seq, choices } : undefined,
           at: event.at,
           progress: mine ? reached(event.seq, conv) : undefined,

@@ -1,11 +1,13 @@
 import type { Who } from '@parley/client';
 import { Component, h } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { splitCard } from '../client/articleCard';
 import { takesChoice } from '../client/choices';
 import { BLOCK } from '../client/masked';
 import { onlyEmoji } from '../kit/emoji';
 import { bot, check, checks, clock, down, oct } from '../kit/icons';
 import { markup } from '../kit/markup';
+import { ArticleLink } from './articleLink';
 import { Ask } from './ask';
 import { Attachment } from './attachment';
 import { Choices } from './choices';
@@ -51,7 +53,7 @@ export function Log({ session }: { session: Session }) {
     conv,
     online: session.connection.online,
     centre: session.inbox?.centre,
-    greeting: session.inbox?.greeting,
+    greeting: (session.inbox?.greeting_translated && session.translatedGreeting) || session.inbox?.greeting,
     stream,
     now: session.connection.now(),
   });
@@ -198,7 +200,8 @@ function Centre({ note }: { note: Note }) {
 }
 
 function Bubble({ line, session, offers }: { line: Line; session: Session; offers: boolean }) {
-  const { mine, from, text, files, at } = line;
+  const { mine, from, files, at } = line;
+  const { text, card } = splitCard(line.text, line.article);
   const big = text !== '' && onlyEmoji(text);
   const content = (
     <>
@@ -207,6 +210,7 @@ function Bubble({ line, session, offers }: { line: Line; session: Session; offer
           {markup(text, h)}
         </div>
       )}
+      {card && <ArticleLink session={session} card={card} />}
       {text.includes(BLOCK) && <div class="ft">{t('masked')}</div>}
       {files.map((file) => (
         <Attachment key={file.hash} session={session} file={file} />

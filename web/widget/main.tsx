@@ -6,14 +6,17 @@ import { pick } from '../kit/locale';
 import { retryStyles } from '../kit/styles';
 import { allowTranslation } from '../kit/translation';
 import { App } from './app';
-import { Host } from './host';
+import { baseURL, Host } from './host';
 import { keptView, local } from './local';
 import { Session } from './session';
 import { direction, loadLocale, i18n, CATALOGUES } from './i18n';
 
+/** The server refuses a conversation whose language is longer. */
+const MAX_TAG = 35;
+
 const query = new URLSearchParams(location.search);
 const key = query.get('key') ?? '';
-const host = new Host(window, parent === window || query.has('full'));
+const host = new Host(window, parent === window || query.has('full'), query.get('lang')?.slice(0, MAX_TAG));
 
 /** How long to wait before trying again to load a language. */
 const AGAIN_MS = 5_000;
@@ -36,7 +39,7 @@ async function start(): Promise<void> {
     remembered && !query.has('popout') ? await (await import('./remember')).resume(window, key, kept.store) : undefined;
   const session = new Session({
     key,
-    origin: location.origin + location.pathname.replace(/\/widget\/.*$/, ''),
+    origin: baseURL(),
     host,
     ...kept,
     tab: (stage ?? local(() => sessionStorage)).store,
@@ -62,9 +65,7 @@ async function start(): Promise<void> {
  * else the visitor's.
  */
 async function language(session: Session): Promise<void> {
-  const there = await loadLocale(
-    pick(CATALOGUES, [host.mode.locale || query.get('lang') || undefined, ...navigator.languages]),
-  );
+  const there = await loadLocale(pick(CATALOGUES, [host.mode.locale, ...navigator.languages]));
   if (!there) setTimeout(() => void language(session), AGAIN_MS);
   document.documentElement.lang = i18n.locale;
   document.documentElement.dir = direction();

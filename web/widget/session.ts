@@ -1,4 +1,5 @@
 import {
+  type ArticleCard,
   type Availability,
   Connection,
   type Conv,
@@ -98,6 +99,12 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
   readonly host: Host;
 
   inbox: Inbox | null = null;
+  /** The greeting in the visitor's language, if the inbox has several (greeting.ts). */
+  translatedGreeting?: string;
+  /** Whether the inbox has published articles. */
+  hasArticles?: boolean;
+  /** Set while articles cover the chat: the one of a card, or else all. */
+  help: { card?: ArticleCard } | null = null;
   limits = LIMITS;
   /** Whether somebody answers a new conversation; null until the server has said so. */
   availability: Availability | null = null;
@@ -322,6 +329,12 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     this.current = conv;
     if (conv && conv !== NEW) this.#load(conv);
     this.removed = false;
+    this.showHelp(null);
+  }
+
+  /** Opens the articles, or returns from them (null). */
+  showHelp(help: Session['help']): void {
+    this.help = help;
     this.markSeen();
     this.#change();
   }
@@ -361,8 +374,7 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
         ...(who.name && { name: who.name }),
         ...(who.email && { email: who.email }),
         ...(this.host.mode.page && { page: this.host.mode.page }),
-        // The locale set by the page, or else the browser's language, which may be one that the chat has no texts for.
-        language: this.host.mode.locale || navigator.language,
+        language: this.host.language,
         ...(this.proactive && { proactive: this.proactive.text }),
         ...answers,
       },
@@ -564,6 +576,7 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     const first = !this.#started;
     this.#started = true;
     this.inbox = ok.inbox ?? this.inbox;
+    this.hasArticles = ok.has_articles;
     this.limits = ok.limits?.text ? ok.limits : LIMITS;
     this.availability = ok.availability ?? null;
     this.#availability();
@@ -868,7 +881,7 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     const { conv: there, seq } = this.#read;
     if (this.convs.some((c) => c.conv === there && c.seq <= seq && c.unread)) this.#none(there);
     const conv = this.conv;
-    if (!conv || !this.host.mode.open || document.visibilityState === 'hidden') return;
+    if (!conv || this.help || !this.host.mode.open || document.visibilityState === 'hidden') return;
     this.lane.mark(conv.conv, conv.seq, conv.seq);
     this.#uncounted.delete(conv.conv);
     if (!conv.unread) return;

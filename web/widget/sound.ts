@@ -16,7 +16,7 @@ export function soundForMessages(session: Session, store: Store, name: string): 
     const { context } = tick;
     const unread = () => session.convs.some((c) => c.conv === conv && c.unread > 0);
     if (ev !== 'message' || body.from.kind === 'customer' || !tick.on || context?.state !== 'running') return;
-    const hidden = !session.host.mode.open || document.visibilityState === 'hidden';
+    const hidden = session.help || !session.host.mode.open || document.visibilityState === 'hidden';
     const now = connection.env.now();
     if (!hidden || Math.abs(now - parseInt(store.get(name) ?? '')) < QUIET_MS) return;
     const claim = `${now} ${Math.random()}`;

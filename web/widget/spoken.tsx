@@ -1,5 +1,6 @@
 import { ended, type Event } from '@parley/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { splitCard } from '../client/articleCard';
 import { unmarked } from '../kit/markup';
 import { inLine } from './format';
 import { authorName, t } from './i18n';
@@ -71,10 +72,12 @@ export function Spoken({ session }: { session: Session }) {
 function wordsOf(event: Event, session: Session): string | undefined {
   switch (event.ev) {
     case 'message': {
-      const { from, text, files = [], choices = [], deleted } = event.body;
+      const { from, files = [], choices = [], deleted } = event.body;
       if (from.kind === 'customer' || deleted) return;
+      const { text, card } = splitCard(event.body.text, event.body.article);
       const parts = [
         unmarked(text),
+        card?.title,
         ...files.map((f) => t('fileNamed', { name: f.name })),
         ...choices.map((c) => c.label),
       ];

@@ -1,7 +1,7 @@
 import type { BodyOf, Canned, Refusal } from '@parley/client';
-import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
-import { AgentsOnly, type Article, ArticleSheet, FOR_AGENTS } from '../conversation/ArticleSheet';
-import { useOpenInbox } from '../conversation/useOpenInbox';
+import { type FormEvent, useId, useRef, useState } from 'react';
+import { AgentsOnly, ArticleSheet } from '../conversation/ArticleSheet';
+import { type Article, useArticleSearch } from '../conversation/useArticleSearch';
 import { saveCsv } from '../files/csv';
 import { ImportPreview, rowFaultText } from '../files/ImportPreview';
 import { t as files } from '../files/locales';
@@ -32,18 +32,19 @@ interface Props {
   list: CannedList;
   /** Current content of the text field, which can be saved as a new response. */
   text: string;
+  field: 'reply' | 'note';
   values: Readonly<Record<string, string | undefined>>;
   insert: (answer: Canned) => void;
   close: () => void;
 }
 
 /** All canned responses available to this person, to insert them and to write new ones. */
-export function CannedSheet({ list, text, values, insert, close }: Props) {
+export function CannedSheet({ list, text, field, values, insert, close }: Props) {
   const [edited, setEdited] = useState<Edited | null>(null);
   const [file, setFile] = useState<OpenFile | null>(null);
   const [reading, setReading] = useState<Article | null>(null);
   const done = () => (list.forget(), setEdited(null), setFile(null));
-  if (reading) return <ArticleSheet article={reading} inserts={false} close={close} />;
+  if (reading) return <ArticleSheet article={reading} field={field} close={close} />;
   return (
     <Sheet label={t('cannedResponses')} close={close} wide className="responses">
       <div className="row">
@@ -154,28 +155,14 @@ function Responses({
           </li>
         ))}
       </ul>
-      {(query !== '' || none) && <Articles query={query} insert={insert} show={show} />}
+      {(query !== '' || none) && <Articles query={query} show={show} />}
     </>
   );
 }
 
-/** Articles of the knowledge base, whose text can be inserted like a response. An internal one is shown instead. */
-function Articles({
-  query,
-  insert,
-  show,
-}: Pick<Props, 'insert'> & { query: string; show: (article: Article) => void }) {
-  const live = useLive();
-  const inbox = useOpenInbox();
-  const [found, setFound] = useState<readonly Article[]>([]);
-  useEffect(() => {
-    let current = true;
-    live.connection.call('articles', { query, inbox, states: FOR_AGENTS, limit: 10 }).then(
-      (ok) => current && setFound(ok.articles),
-      () => current && setFound([]),
-    );
-    return () => void (current = false);
-  }, [live, query, inbox]);
+/** The articles that match the search. */
+function Articles({ query, show }: { query: string; show: (article: Article) => void }) {
+  const found = useArticleSearch(query, 10);
   if (found.length === 0) return null;
   return (
     <>
@@ -183,23 +170,7 @@ function Articles({
       <ul>
         {found.map((a) => (
           <li key={a.article} className="row">
-            <button
-              type="button"
-              className="grow"
-              onClick={() =>
-                a.state === 'internal'
-                  ? show(a)
-                  : insert({
-                      answer: '',
-                      short: a.title,
-                      text: a.text,
-                      scope: 'everyone',
-                      uses: 0,
-                      editing: false,
-                      cursor: '',
-                    })
-              }
-            >
+            <button type="button" className="grow" onClick={() => show(a)}>
               <b dir="auto">{a.title}</b> {a.state === 'internal' && <AgentsOnly />}
               <span className="cut" dir="auto">
                 {a.text}

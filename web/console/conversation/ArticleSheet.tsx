@@ -1,62 +1,36 @@
-import { createElement, useEffect, useState } from 'react';
+import type { Refusal } from '@parley/client';
+import { type KeyboardEvent, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { markup } from '../../kit/markup';
 import { available, perform } from '../keyboard/KeyListener';
 import type { Entry } from '../keyboard/paletteSearch';
 import { t } from '../lists/locales';
 import { useLive } from '../session/context';
+import { refusal } from '../session/errorText';
 import { allows } from '../session/role';
+import { DocumentView } from '../ui/DocumentView';
 import { Icon } from '../ui/Icon';
+import { Keys, MAC } from '../ui/Keys';
 import { Sheet, SheetTitle } from '../ui/Sheet';
-import { useOpenInbox } from './useOpenInbox';
+import { type Article, useArticleSearch } from './useArticleSearch';
 
-export interface Article {
-  article: string;
-  title: string;
-  text: string;
-  state?: string;
-}
+const PATIENCE_MS = 5000;
 
-/** The states of the articles that are found for agents. Drafts are only in the settings. */
-export const FOR_AGENTS = ['published', 'internal'];
-
-/** The pause in typing after which the server is asked. */
-const PAUSE_MS = 200;
-
-const NONE: Entry[] = [];
-
-/**
- * Returns entries of the palette for the articles that contain the typed words. The server does not rank them, so it is
- * asked for more than are shown. While a conversation is open, only the articles of its inbox are found.
- */
+/** Returns entries of the palette for the articles that match the typed words. */
 export function useArticles(query: string, read: (article: Article) => void): Entry[] {
-  const { connection } = useLive();
-  const inbox = useOpenInbox();
-  const [found, setFound] = useState({ query: '', entries: NONE });
-  useEffect(() => {
-    if (query === '') return;
-    let current = true;
-    const entry = (a: Article): Entry => ({
-      id: `article:${a.article}`,
-      group: t('foundArticles'),
-      name: a.title,
-      also: a.text,
-      icon: a.state === 'internal' ? 'lock' : 'note',
-      hint: a.state === 'internal' ? t('agentsOnly') : undefined,
-      run: () => read(a),
-    });
-    const ask = () =>
-      connection.request('articles', { query, inbox, states: FOR_AGENTS, limit: 30 }).then(
-        (ok) => current && setFound({ query, entries: ok.articles.map(entry) }),
-        () => {},
-      );
-    const timer = setTimeout(() => void ask(), PAUSE_MS);
-    return () => {
-      current = false;
-      clearTimeout(timer);
-    };
-  }, [connection, query, inbox, read]);
-  return found.query === query ? found.entries : NONE;
+  const found = useArticleSearch(query || null, 30);
+  return useMemo(
+    () =>
+      found.map((a) => ({
+        id: `article:${a.article}`,
+        group: t('foundArticles'),
+        name: a.title,
+        also: a.text,
+        icon: a.state === 'internal' ? 'lock' : 'note',
+        hint: a.state === 'internal' ? t('agentsOnly') : undefined,
+        run: () => read(a),
+      })),
+    [found, read],
+  );
 }
 
 /** Marks an article that customers cannot read. */
@@ -69,48 +43,98 @@ export function AgentsOnly() {
   );
 }
 
-/**
- * Shows an article. inserts: the agent can reply in the open conversation. An internal article is inserted in a note,
- * and never in the reply.
- */
-export function ArticleSheet({
-  article: { title, text, state },
-  inserts,
-  close,
-}: {
+/** Loads the document of an article, and its state, which may have changed since the search. */
+function useArticle(id: string): { loaded?: Article; error?: Refusal } {
+  const { connection } = useLive();
+  const [result, setResult] = useState<ReturnType<typeof useArticle>>({});
+  useEffect(() => {
+    connection.call('articles', { article: id }, PATIENCE_MS).then(
+      (ok) => setResult({ loaded: ok.articles[0] }),
+      (error: Refusal) => setResult({ error }),
+    );
+  }, [connection, id]);
+  return result;
+}
+
+type Action = 'reply' | 'note' | 'send';
+
+interface Props {
   article: Article;
-  inserts: boolean;
+  /** The field that the agent writes in, if any. */
+  field?: 'reply' | 'note';
+  /** Called before the article is inserted or sent. */
+  onUse?: () => void;
   close: () => void;
-}) {
+}
+
+/**
+ * Shows an article, to insert its text or to send it as a card. One that is not published can
+ * only be inserted in a note.
+ */
+export function ArticleSheet({ article, field, onUse, close }: Props) {
   const live = useLive();
   const [conv] = useState(live.store.state.current);
-  const internal = state === 'internal';
-  const mode = internal ? 'note' : 'reply';
-  const usable = conv !== null && (internal ? allows('conversation.note') && available('note') : inserts);
-  const insert = (into: string) => {
-    close();
+  const { loaded, error } = useArticle(article.article);
+  const { title, state = 'published' } = loaded ?? article;
+  const internal = state !== 'published';
+  const mode = internal ? 'note' : field;
+  const allowed = mode === 'note' ? allows('conversation.note') && available('note') : mode === 'reply';
+  const usable = conv !== null && allowed && !error;
+  const sends = usable && mode === 'reply';
+
+  const insert = (into: string, target: 'reply' | 'note', text: string) =>
     // Waits until the sheet has restored the focus.
     afterPaint(() => {
       // The field must be that of the mode before it gets the text.
-      const switched = live.store.state.current === into && flushSync(() => perform(mode));
-      if (switched || !internal) live.drafts.append(into, live.drafts.get(into, mode) === '' ? text : `\n${text}`);
+      const switched = live.store.state.current === into && flushSync(() => perform(target));
+      if (!switched && target === 'note') return;
+      live.drafts.append(into, live.drafts.get(into, target) === '' ? text : `\n${text}`);
     });
+
+  // A key can be faster than the server. Its action then waits for the article.
+  const [action, setAction] = useState<Action>();
+  const run = useEffectEvent(() => {
+    if (!action || !loaded || !usable || (internal && action !== 'note')) return;
+    onUse?.();
+    close();
+    if (action === 'send') live.outbox.post(conv, { text: title, article: loaded.article });
+    else insert(conv, action, loaded.message ?? loaded.text);
+  });
+  useEffect(() => run(), [action, loaded]);
+
+  const onKeyDown = (e: KeyboardEvent) => {
+    if (e.key !== 'Enter' || !(MAC ? e.metaKey : e.ctrlKey) || e.target instanceof HTMLAnchorElement) return;
+    e.preventDefault();
+    if (sends) setAction('send');
   };
   return (
     <Sheet label={title} close={close} className="reading">
-      <SheetTitle text={title} close={close} />
-      {internal && <AgentsOnly />}
-      {/* Without the button the text has the focus, so that a second Enter opens none of its links. */}
-      <div className="txt" dir="auto" tabIndex={-1} data-first={usable ? undefined : true}>
-        {markup(text, createElement)}
-      </div>
-      {usable && (
-        <div className="use">
-          <button type="button" className="btn pri" data-first onClick={() => insert(conv)}>
-            {t(internal ? 'insertInNote' : 'insertInReply')}
-          </button>
+      <div onKeyDown={onKeyDown}>
+        <SheetTitle text={title} close={close} />
+        {internal && <AgentsOnly />}
+        {/* Without a button the text has the focus, so that a second Enter opens none of its links. */}
+        <div className="content" tabIndex={-1} aria-busy={!loaded && !error} data-first={usable ? undefined : true}>
+          {loaded && <DocumentView article={loaded} />}
+          {error && (
+            <p className="t-bad" role="alert">
+              {refusal(error).said}
+            </p>
+          )}
         </div>
-      )}
+        {usable && (
+          <div className="use">
+            {/* This button has the focus, so that a second Enter sends nothing to the customer. */}
+            <button type="button" className={sends ? 'btn' : 'btn pri'} data-first onClick={() => setAction(mode)}>
+              {t(mode === 'note' ? 'insertInNote' : 'insertInReply')}
+            </button>
+            {sends && (
+              <button type="button" className="btn pri" onClick={() => setAction('send')}>
+                {t('sendArticle')} <Keys keys={[MAC ? '⌘' : 'Ctrl', '↵']} />
+              </button>
+            )}
+          </div>
+        )}
+      </div>
     </Sheet>
   );
 }

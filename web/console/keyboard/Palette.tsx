@@ -1,7 +1,8 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { type NavigateFunction, useNavigate } from 'react-router';
 import { composes } from '../../kit/composition';
-import { type Article, ArticleSheet, useArticles } from '../conversation/ArticleSheet';
+import { ArticleSheet, useArticles } from '../conversation/ArticleSheet';
+import type { Article } from '../conversation/useArticleSearch';
 import { assignTo } from '../conversation/Assignees';
 import { assignable } from '../conversation/obstacle';
 import { obstacle } from '../conversation/obstacle';
@@ -133,7 +134,7 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
     else if (e.key === 'Enter' && !composes(e.nativeEvent)) void (e.preventDefault(), run(found[at]));
     else if (e.key === 'Backspace' && typed === '') setObjects(undefined);
   };
-  if (reading) return <ArticleSheet article={reading} inserts={inserts} close={close} />;
+  if (reading) return <ArticleSheet article={reading} field={inserts ? 'reply' : undefined} close={close} />;
   return (
     <Sheet label={t('commands')} close={close} bare className="pal">
       <div className="q">

@@ -493,6 +493,7 @@ export const words = {
   storedOnServer: 'محفوظة على الخادم',
   sent: 'أُرسلت',
   copy: 'نسخ',
+  readArticle: 'قراءة المقالة',
   buttonsOffered: 'أزرار للعميل',
   typingNotSent: 'يكتب، لم تُرسل بعد',
   startedAt: 'بدأت #{number} {time}',

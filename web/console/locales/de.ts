@@ -503,6 +503,7 @@ export const words = {
   storedOnServer: 'Auf dem Server gespeichert',
   sent: 'Gesendet',
   copy: 'Kopieren',
+  readArticle: 'Artikel lesen',
   buttonsOffered: 'Schaltflächen für den Kunden',
   typingNotSent: 'Tippt, noch nicht gesendet',
   startedAt: '#{number} begonnen {time}',

@@ -385,6 +385,7 @@ export const words = {
   storedOnServer: 'Stored on the server',
   sent: 'Sent',
   copy: 'Copy',
+  readArticle: 'Read the article',
   buttonsOffered: 'Buttons for the customer',
   typingNotSent: 'Typing, not sent yet',
   startedAt: '#{number} started {time}',

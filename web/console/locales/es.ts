@@ -494,6 +494,7 @@ export const words = {
   storedOnServer: 'Guardado en el servidor',
   sent: 'Enviado',
   copy: 'Copiar',
+  readArticle: 'Leer el artículo',
   buttonsOffered: 'Botones para el cliente',
   typingNotSent: 'Escribiendo, aún sin enviar',
   startedAt: '#{number} iniciada {time}',

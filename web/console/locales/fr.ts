@@ -500,6 +500,7 @@ export const words = {
   storedOnServer: 'Enregistré sur le serveur',
   sent: 'Envoyé',
   copy: 'Copier',
+  readArticle: 'Lire l’article',
   buttonsOffered: 'Boutons proposés au client',
   typingNotSent: 'En cours de saisie, pas encore envoyé',
   startedAt: '#{number} commencée {time}',

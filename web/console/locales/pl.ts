@@ -500,6 +500,7 @@ export const words = {
   storedOnServer: 'Zapisano na serwerze',
   sent: 'Wysłano',
   copy: 'Kopiuj',
+  readArticle: 'Przeczytaj artykuł',
   buttonsOffered: 'Przyciski dla klienta',
   typingNotSent: 'Pisze, jeszcze nie wysłano',
   startedAt: '#{number} rozpoczęta {time}',

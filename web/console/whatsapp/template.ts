@@ -1,4 +1,5 @@
 import type { components } from '../../client/gen/api';
+import { baseLanguage } from '../../kit/locale';
 
 export type Template = components['schemas']['Template'];
 
@@ -8,7 +9,6 @@ export const preview = (text: string, values: Record<string, string>): string =>
 
 /** Puts the templates in the customer's language first. Meta writes pt_BR for pt-BR. */
 export function byLanguage(templates: Template[], language = ''): Template[] {
-  const base = (tag: string) => tag.split(/[-_]/)[0];
-  const other = (one: Template) => Number(base(one.language) !== base(language));
+  const other = (one: Template) => Number(baseLanguage(one.language) !== baseLanguage(language));
   return templates.toSorted((a, b) => other(a) - other(b));
 }

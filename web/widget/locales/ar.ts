@@ -38,13 +38,10 @@ export const ar = {
   topicMissing: 'اختر موضوعًا ليرد عليك الفريق المناسب',
   consentMissing: 'نحتاج إلى موافقتك لبدء المحادثة',
 
+  searchArticles: 'البحث في المساعدة',
+  readArticle: 'قراءة المقالة',
   lookingUp: 'نبحث عن إجابة',
-  mayHelp: 'قد يفيدك هذا',
   toAPerson: 'التحدث إلى شخص',
-  thatHelped: 'هذا حل المشكلة',
-  gladToHelp: 'يسعدنا أننا ساعدناك.',
-  askElse: 'طرح سؤال آخر',
-  changeQuestion: 'تعديل السؤال',
 
   looking: 'نبحث عن شخص من أجلك',
   yourPlace: 'مكانك في الطابور',

@@ -38,13 +38,10 @@ export const de = {
   topicMissing: 'Wählen Sie ein Thema, damit das richtige Team antwortet',
   consentMissing: 'Ohne Ihre Einwilligung können wir den Chat nicht beginnen',
 
+  searchArticles: 'Hilfe durchsuchen',
+  readArticle: 'Artikel lesen',
   lookingUp: 'Wir suchen eine Antwort',
-  mayHelp: 'Das könnte helfen',
   toAPerson: 'Mit einem Menschen sprechen',
-  thatHelped: 'Das hat geholfen',
-  gladToHelp: 'Schön, dass wir helfen konnten.',
-  askElse: 'Etwas anderes fragen',
-  changeQuestion: 'Frage ändern',
 
   looking: 'Wir suchen jemanden für Sie',
   yourPlace: 'Ihr Platz in der Reihe',

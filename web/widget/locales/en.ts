@@ -42,13 +42,10 @@ export const en = {
   topicMissing: 'Choose a topic, so that the right team answers',
   consentMissing: 'We need your consent to start the chat',
 
+  searchArticles: 'Search for help',
+  readArticle: 'Read the article',
   lookingUp: 'Looking for an answer',
-  mayHelp: 'This may help',
   toAPerson: 'Talk to a person',
-  thatHelped: 'This solved it',
-  gladToHelp: 'Glad we could help.',
-  askElse: 'Ask something else',
-  changeQuestion: 'Change the question',
 
   looking: 'Looking for somebody for you',
   yourPlace: 'Your place in the queue',

@@ -38,13 +38,10 @@ export const es = {
   topicMissing: 'Elige un tema para que responda el equipo adecuado',
   consentMissing: 'Necesitamos tu consentimiento para empezar el chat',
 
+  searchArticles: 'Buscar en la ayuda',
+  readArticle: 'Leer el artículo',
   lookingUp: 'Buscamos una respuesta',
-  mayHelp: 'Esto puede ayudar',
   toAPerson: 'Hablar con una persona',
-  thatHelped: 'Esto lo ha resuelto',
-  gladToHelp: 'Nos alegra haber ayudado.',
-  askElse: 'Preguntar otra cosa',
-  changeQuestion: 'Cambiar la pregunta',
 
   looking: 'Buscamos a alguien para usted',
   yourPlace: 'Su puesto en la cola',

@@ -38,13 +38,10 @@ export const fr = {
   topicMissing: 'Choisissez un sujet, pour que la bonne équipe réponde',
   consentMissing: 'Il nous faut votre accord pour commencer le chat',
 
+  searchArticles: 'Chercher dans l’aide',
+  readArticle: 'Lire l’article',
   lookingUp: 'Nous cherchons une réponse',
-  mayHelp: 'Ceci peut vous aider',
   toAPerson: 'Parler à une personne',
-  thatHelped: 'Cela a résolu le problème',
-  gladToHelp: 'Ravis d’avoir pu vous aider.',
-  askElse: 'Poser une autre question',
-  changeQuestion: 'Modifier la question',
 
   looking: 'Nous cherchons quelqu’un pour vous',
   yourPlace: 'Votre place dans la file',

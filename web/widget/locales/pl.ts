@@ -38,13 +38,10 @@ export const pl = {
   topicMissing: 'Wybierz temat, aby odpowiedział właściwy zespół',
   consentMissing: 'Aby zacząć czat, potrzebujemy Twojej zgody',
 
+  searchArticles: 'Szukaj w pomocy',
+  readArticle: 'Przeczytaj artykuł',
   lookingUp: 'Szukamy odpowiedzi',
-  mayHelp: 'To może pomóc',
   toAPerson: 'Porozmawiaj z człowiekiem',
-  thatHelped: 'To pomogło',
-  gladToHelp: 'Cieszymy się, że mogliśmy pomóc.',
-  askElse: 'Zapytaj o coś innego',
-  changeQuestion: 'Zmień pytanie',
 
   looking: 'Szukamy kogoś dla Ciebie',
   yourPlace: 'Twoje miejsce w kolejce',

@@ -8,6 +8,8 @@ export const words = {
   quote: 'اقتباس',
   forYou: 'ردودك',
   forEveryone: 'الجميع',
+  articleOption: 'مقالة',
+  internalArticleOption: 'مقالة داخلية',
   noneMatch: 'لا يوجد رد جاهز مطابق',
   noneMatchMeans: 'لإرسال النص كما هو، اضغط Esc ثم Enter.',
   noneYet: 'لا توجد ردود جاهزة بعد',

@@ -8,6 +8,8 @@ export const words = {
   quote: 'Zitat',
   forYou: 'Eigene',
   forEveryone: 'Alle',
+  articleOption: 'Artikel',
+  internalArticleOption: 'Interner Artikel',
   noneMatch: 'Kein Textbaustein passt',
   noneMatchMeans: 'Um den Text so zu senden, drücken Sie Esc und dann Enter.',
   noneYet: 'Es gibt noch keine Textbausteine',

@@ -9,6 +9,8 @@ export const words = {
   quote: 'Quotation',
   forYou: 'Yours',
   forEveryone: 'Everyone',
+  articleOption: 'Article',
+  internalArticleOption: 'Internal article',
   noneMatch: 'No canned response matches',
   noneMatchMeans: 'To send the text as it is, press Esc and then Enter.',
   noneYet: 'There are no canned responses yet',

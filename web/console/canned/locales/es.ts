@@ -8,6 +8,8 @@ export const words = {
   quote: 'Cita',
   forYou: 'Tuyas',
   forEveryone: 'Todos',
+  articleOption: 'Artículo',
+  internalArticleOption: 'Artículo interno',
   noneMatch: 'Ninguna respuesta predefinida coincide',
   noneMatchMeans: 'Para enviar el texto tal cual, pulsa Esc y luego Intro.',
   noneYet: 'Todavía no hay respuestas predefinidas',

@@ -8,6 +8,8 @@ export const words = {
   quote: 'Citation',
   forYou: 'À vous',
   forEveryone: 'Tout le monde',
+  articleOption: 'Article',
+  internalArticleOption: 'Article interne',
   noneMatch: 'Aucune réponse type ne correspond',
   noneMatchMeans: 'Pour envoyer le texte tel quel, appuyez sur Échap, puis sur Entrée.',
   noneYet: 'Il n’y a pas encore de réponses types',

@@ -8,6 +8,8 @@ export const words = {
   quote: 'Cytat',
   forYou: 'Własne',
   forEveryone: 'Wszyscy',
+  articleOption: 'Artykuł',
+  internalArticleOption: 'Artykuł wewnętrzny',
   noneMatch: 'Żadna gotowa odpowiedź nie pasuje',
   noneMatchMeans: 'Aby wysłać tekst bez zmian, naciśnij Esc, a potem Enter.',
   noneYet: 'Nie ma jeszcze gotowych odpowiedzi',

@@ -21,11 +21,13 @@ import { usePrefs } from '../../keyboard/KeyListener';
 import { useLive, useLiveState, useOwnName } from '../../session/context';
 import type { Live } from '../../session/live';
 import { masksContacts } from '../../session/role';
+import { Icon } from '../../ui/Icon';
 import { lazySheet } from '../../ui/lazyComponent';
 import { touch } from '../../ui/mediaQuery';
 import { useDrawn } from '../../ui/useDrawn';
 import { MentionedReaders } from '../NewReaders';
 import { firstName, fullName, givenName } from '../firstName';
+import { type Article, useArticleSearch } from '../useArticleSearch';
 import type { Draft } from './useDraft';
 import { useEmoji } from './useEmoji';
 import { Colleagues, useMention } from './useMention';
@@ -36,6 +38,12 @@ const Sheet = lazySheet(
   'canned',
   () => import('../../canned/CannedSheet'),
   (m) => m.CannedSheet,
+);
+
+const ArticleSheet = lazySheet(
+  'lists',
+  () => import('../ArticleSheet'),
+  (m) => m.ArticleSheet,
 );
 
 /** The interface between the text field and the lists that open while somebody types. */
@@ -73,6 +81,7 @@ export function InsertLists({ row, note, box, draft, ref, early, sheet, setSheet
     close: () => void (emoji.close(), mention.close(), canned.close()),
   }));
   const open = emoji.list.length > 0 ? emoji : mention.list.length > 0 ? mention : canned.open ? canned : undefined;
+  const field = note ? 'note' : 'reply';
   useListbox(box, canned.id, canned.at, open === canned);
   return (
     <>
@@ -87,10 +96,12 @@ export function InsertLists({ row, note, box, draft, ref, early, sheet, setSheet
       )}
       {note && draft.text.includes('@') && <MentionedReaders row={row} note={draft.text} />}
       <ActionChips actions={draft.actions} set={(rest) => (draft.setActions(rest), box.current?.focus())} />
+      {canned.reading && <ArticleSheet {...canned.reading} field={field} />}
       {sheet && (
         <Sheet
           list={canned.source}
           text={draft.text}
+          field={field}
           values={canned.values}
           close={() => setSheet(false)}
           insert={(answer) => (setSheet(false), requestAnimationFrame(() => canned.insert(answer)))}
@@ -131,7 +142,8 @@ function EmojiList({
   );
 }
 
-function CannedOptions({ canned: { id, list, at, pick, values, scope } }: { canned: ReturnType<typeof useCanned> }) {
+function CannedOptions({ canned }: { canned: ReturnType<typeof useCanned> }) {
+  const { id, list, articles, at, pick, read, values, scope } = canned;
   const box = useRef<HTMLUListElement>(null);
   const drawn = Math.max(useDrawn(list.length, 10), at + 1);
   useEffect(
@@ -157,6 +169,20 @@ function CannedOptions({ canned: { id, list, at, pick, values, scope } }: { cann
           <bdi className="meta cut scope">{scope(a)}</bdi>
         </li>
       ))}
+      {articles.map((a, i) => (
+        <li
+          key={a.article}
+          role="option"
+          id={`${id}-${list.length + i}`}
+          aria-selected={list.length + i === at}
+          onMouseDown={(e) => e.preventDefault()}
+          onClick={() => read(a)}
+        >
+          <Icon name={a.state === 'internal' ? 'lock' : 'file'} />
+          <bdi className="grow cut">{a.title}</bdi>
+          <bdi className="meta cut scope">{t(a.state === 'internal' ? 'internalArticleOption' : 'articleOption')}</bdi>
+        </li>
+      ))}
     </ul>
   );
 }
@@ -176,7 +202,11 @@ function listOf(live: Live): CannedList {
 /** Maximum number of responses shown; a longer word finds the others. */
 const SHOWN = 50;
 
-/** The canned responses that match a slash and a word. */
+const ARTICLES_SHOWN = 5;
+/** The number of characters from which articles are searched. */
+const ARTICLES_FROM = 2;
+
+/** The canned responses that match a slash and a word, followed by the articles. */
 function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: Draft, early: RefObject<boolean>) {
   const live = useLive();
   const id = useId();
@@ -273,8 +303,22 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
   useEffect(() => handleEarlyEnter(), []);
 
   const active = typed !== null && typed.from !== gone;
-  const open = active && list.length > 0;
-  const unmatched = active && matches?.length === 0;
+  const searches = active && matches !== null && typed.word.length >= ARTICLES_FROM;
+  const articles = useArticleSearch(searches ? typed.word : null, ARTICLES_SHOWN);
+  const [reading, setReading] = useState<{ article: Article; onUse: () => void; close: () => void }>();
+  /** Opens an article. The slash and its word stay in the draft unless the article is used. */
+  const read = (article: Article) => {
+    const onUse = () => {
+      const field = box.current;
+      if (!typed || !field?.value.startsWith(`/${typed.word}`, typed.from)) return;
+      field.setRangeText('', typed.from, typed.from + 1 + typed.word.length, 'end');
+      draft.change(field.value);
+    };
+    setReading({ article, onUse, close: () => setReading(undefined) });
+  };
+  const options = list.length + articles.length;
+  const open = active && options > 0;
+  const unmatched = active && matches !== null && options === 0;
   const sends = usePrefs().enterSends && !touch();
   const keys = (e: KeyboardEvent): boolean => {
     const chooses = (e.key === 'Enter' && !e.shiftKey && !e.ctrlKey && !e.metaKey) || (e.key === 'Tab' && !e.shiftKey);
@@ -283,7 +327,9 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
     const known = now && source.known(now.word);
     const left =
       e.key === 'Tab' && !e.shiftKey && box.current ? unfilled(box.current.value, box.current.selectionEnd) : undefined;
-    if (now && now.from !== gone && !known) {
+    const article = now && now.word === typed?.word && articles[at - list.length];
+    if (article) read(article);
+    else if (now && now.from !== gone && !known) {
       // Enter inserts a line break here and does not choose a response.
       if (e.key === 'Enter' && !sends) return false;
       hurry(now);
@@ -291,7 +337,7 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
     // A mistyped short name must not reach the customer.
     else if (now && now.from !== gone && e.key === 'Enter' && sends) look();
     else if (open && (e.key === 'ArrowDown' || e.key === 'ArrowUp'))
-      setAt((at + (e.key === 'ArrowDown' ? 1 : -1) + list.length) % list.length);
+      setAt((at + (e.key === 'ArrowDown' ? 1 : -1) + options) % options);
     else if ((open || unmatched) && e.key === 'Escape') setGone(typed.from);
     else if (left) box.current!.setSelectionRange(left.from, left.to);
     else return false;
@@ -308,5 +354,23 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
     else if (field) put(a, field.selectionStart, field.selectionEnd);
   };
   const close = () => setTyped(null);
-  return { id, list, at, open, unmatched, sends, look, keys, pick, insert, values, scope, source, close };
+  return {
+    id,
+    list,
+    articles,
+    reading,
+    read,
+    at,
+    open,
+    unmatched,
+    sends,
+    look,
+    keys,
+    pick,
+    insert,
+    values,
+    scope,
+    source,
+    close,
+  };
 }

@@ -10,6 +10,7 @@ import {
   useState,
 } from 'react';
 import { useSearchParams } from 'react-router';
+import { splitCard } from '../../../client/articleCard';
 import { BLOCK } from '../../../client/masked';
 import type { Streamed } from '../../../client/streamed';
 import { copyText } from '../../../kit/copy';
@@ -30,6 +31,7 @@ import { fullDateTooltip, When } from '../../ui/When';
 import { Changed } from '../properties/lazyProperties';
 import { rated } from '../rows';
 import { type ActivityItem, CUSTOMER, type Part } from './activity';
+import { ArticleLink } from './ArticleLink';
 import { Files } from './Files';
 import { MailPeople } from './MailPeople';
 import { ShowOriginal } from './ShowOriginal';
@@ -311,6 +313,7 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
   const colleague = out && !line.own;
   const inCopy = line.people?.in_copy ? line.people : undefined;
   const name = out ? line.who.name : inCopy?.from_name || inCopy?.from || customer;
+  const { text, card } = splitCard(line.text, line.article);
   const large = line.text !== '' && line.files.length === 0 && !line.additions && onlyEmoji(line.text);
   const face = line.tail && (!out || colleague);
   const translating = useLiveState((s) => s.centre?.assistant && line.seq >= (s.translating[conv] ?? Infinity));
@@ -331,7 +334,7 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
           {line.own ? t('you') : name || t('customer')}:{' '}
         </span>
         {line.people && <MailPeople people={line.people} />}
-        {(line.text !== '' || line.files.length > 0 || line.deleted) && (
+        {(text !== '' || line.files.length > 0 || line.deleted) && (
           <div className={`b ${large ? 'emoji' : ''}`} dir="auto">
             {line.deleted && <Deleted />}
             {line.additions ? (
@@ -339,7 +342,7 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
                 <MessageParts text={line.text} additions={line.additions} Text={Text} />
               </Suspense>
             ) : (
-              line.text !== '' && <Text text={line.text} />
+              text !== '' && <Text text={text} />
             )}
             {line.originalText && (
               <div className="other-language">
@@ -358,6 +361,7 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
             {line.quoted && <Quoted text={line.quoted} />}
           </div>
         )}
+        {card && <ArticleLink card={card} />}
         {line.text.includes(BLOCK) && <Masked />}
         {line.choices && (
           <ul className="choices" aria-label={t('buttonsOffered')}>

@@ -1,4 +1,5 @@
 import {
+  type ArticleCard,
   type Choice,
   type Event,
   type FileRef,
@@ -33,6 +34,7 @@ export interface Line {
   /** What the channel has added to the text. */
   additions?: Addition[];
   files: FileRef[];
+  article?: ArticleCard;
   /** The buttons that the customer gets. */
   choices?: Choice[];
   deleted?: boolean;
@@ -210,6 +212,7 @@ function itemOf(
         own,
         text,
         files: files ?? [],
+        article: deleted ? undefined : body.article,
         choices: hidden ? undefined : choices,
         deleted,
         to,

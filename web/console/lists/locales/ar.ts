@@ -435,6 +435,7 @@ export const words = {
   foundArticles: 'المقالات',
   agentsOnly: 'للموظفين فقط',
   insertInNote: 'إدراج في ملاحظة',
+  sendArticle: 'إرسال المقالة',
   insertInReply: 'إدراج في الرد',
   queueNamed: 'القائمة: {queue}',
   people: 'الأشخاص',

@@ -442,6 +442,7 @@ export const words = {
   foundArticles: 'Artikel',
   agentsOnly: 'Nur für Agenten',
   insertInNote: 'In eine Notiz einfügen',
+  sendArticle: 'Artikel senden',
   insertInReply: 'In die Antwort einfügen',
   queueNamed: 'Warteschlange: {queue}',
   people: 'Personen',

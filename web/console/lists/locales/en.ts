@@ -440,6 +440,7 @@ export const words = {
   foundArticles: 'Articles',
   agentsOnly: 'Agents only',
   insertInNote: 'Insert in a note',
+  sendArticle: 'Send article',
   insertInReply: 'Insert in the reply',
   queueNamed: 'Queue: {queue}',
   people: 'People',

@@ -442,6 +442,7 @@ export const words = {
   foundArticles: 'Artículos',
   agentsOnly: 'Solo agentes',
   insertInNote: 'Insertar en una nota',
+  sendArticle: 'Enviar artículo',
   insertInReply: 'Insertar en la respuesta',
   queueNamed: 'Cola: {queue}',
   people: 'Personas',

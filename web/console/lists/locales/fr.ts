@@ -445,6 +445,7 @@ export const words = {
   foundArticles: 'Articles',
   agentsOnly: 'Conseillers uniquement',
   insertInNote: 'Insérer dans une note',
+  sendArticle: 'Envoyer l’article',
   insertInReply: 'Insérer dans la réponse',
   queueNamed: 'File : {queue}',
   people: 'Personnes',

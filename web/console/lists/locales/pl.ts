@@ -456,6 +456,7 @@ export const words = {
   foundArticles: 'Artykuły',
   agentsOnly: 'Tylko dla konsultantów',
   insertInNote: 'Wstaw do notatki',
+  sendArticle: 'Wyślij artykuł',
   insertInReply: 'Wstaw do odpowiedzi',
   queueNamed: 'Kolejka: {queue}',
   people: 'Osoby',
