@@ -94,7 +94,7 @@ type Suggested struct {
 	Title    string `json:"title" class:"text" public:"true"`
 	Text     string `json:"text" class:"text" public:"true"`
 	Language string `json:"language,omitempty" class:"plain" public:"true"`
-	Document
+	Document `public:"true"`
 }
 
 // BrowseArticles requests the published articles of a customer's inbox in one language.
