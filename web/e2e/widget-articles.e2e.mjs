@@ -157,6 +157,15 @@ test('ci: an agent finds an article with a slash, and sends it as a card', async
   assert.deepEqual(await anna.lines(), ['Hello', 'Does it help?']);
   assert.equal(await anna.box.inputValue(), 'Thank');
 
+  await page.setViewportSize(PHONE);
+  await page.locator('.comp .line textarea').fill('/kayak');
+  await page.getByRole('option', { name: /^Send a kayak back/ }).click();
+  await page.getByRole('dialog').getByRole('cell', { name: 'Swiss Post' }).waitFor();
+  await check(marta, 'card-phone');
+  await button(page, 'Insert in the reply').click();
+  await page.waitForFunction(() => document.querySelector('.comp textarea').value.startsWith('You can return'));
+  assert.doesNotMatch(await field.inputValue(), /##|\|---/, 'a message has no headings or tables');
+
   await admin.call('delete_article', { article });
   await card.click();
   await anna.frame.getByText('This article is no longer available.').waitFor();
