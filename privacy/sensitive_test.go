@@ -185,7 +185,8 @@ var notExported = map[string]string{
 		conv.Started.email conv.Started.name conv.View.email conv.View.name
 		ctc.Follow.email ctc.Follow.name ctc.Merge.email ctc.Merge.name ctc.TakeOver.email ctc.TakeOver.name`,
 	"copies of other exported text": `conv.Addition.excerpt conv.Banned.reason conv.BotState.summary conv.Invitation.note conv.Posted.template
-		conv.KindSet.subject conv.Started.subject conv.Started.page conv.View.comment`,
+		conv.KindSet.subject conv.Started.subject conv.Started.page conv.View.comment
+		conv.ArticleCard.title conv.ArticleCard.url`,
 	"headers of e-mails, which name other people": `conv.MailPeople.cc conv.MailPeople.copies conv.MailPeople.from conv.MailPeople.from_name
 		conv.MailPeople.reply_to conv.MailPeople.to conv.Posted.mail_id conv.View.copied conv.View.copies`,
 	"routing and delivery": "asd.Mail.detail conv.Delivery.detail conv.InvitationEnded.reason conv.Mail.detail conv.Mail.to",

@@ -32,6 +32,7 @@ var notArchived = map[string]string{
 	"how a reply was sent":                        "Posted.sent_by Posted.answer Posted.mailed Posted.template Posted.keys Event.mail_planned Event.mail Event.delivery",
 	"the times and notices of messaging channels": "Posted.sent_at Posted.notice",
 	"buttons":           "Posted.choices Posted.value",
+	"article cards":     "Posted.article",
 	"mentions in notes": "Posted.team_members",
 	"offers":            "Event.offered Event.offer_ended Event.seeking Event.seek_ended Event.not_held Event.return_waits Event.owner_lost",
 	"invitations":       "Event.invited Event.invitation_ended Event.joined Event.left",

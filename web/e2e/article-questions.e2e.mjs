@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { desk } from './lib/consoleFixture.mjs';
+import { until } from './lib/listen.mjs';
 
 let place;
 before(async () => {
@@ -14,13 +15,16 @@ const UNANSWERED = ['Gift cards?', 'Do you sell gift cards?', 'Is a <b>refund</b
 
 async function customersAsk({ centre }) {
   const { Lindiwe, Marta } = centre.agents;
-  const shop = (await centre.config).inboxes.find((inbox) => inbox.name === 'Nordlicht Outdoor').id;
-  const ask = async (text) => (await (await centre.customer(shop)).call('start', { text })).conv;
+  const advice = (await centre.config).inboxes.find((inbox) => inbox.name === 'Nordlicht advice').id;
+  const ask = async (text) => (await (await centre.customer(advice)).call('start', { text })).conv;
   const { article } = await Lindiwe.call('put_article', { title: 'Returns', text: 'Send it back within 30 days.' });
   const conv = await ask('Hello! Can I swap the boots for Kim?');
   await Lindiwe.call('assign', { conv, agent: Marta.id, forced: true });
   await Marta.call('send', { conv, article });
   for (const text of UNANSWERED) await ask(text);
+  const read = async (kind) => (await Lindiwe.call('customer_questions', { kind })).read;
+  const indexed = async () => (await read('proposed')) === 1 && (await read('unanswered')) === UNANSWERED.length;
+  await until(indexed, 'the search index');
 }
 
 test('ci: an editor approves, assigns and dismisses questions, and begins an article', async () => {
