@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"parley/cmd/parley/internal/articlefolder"
 )
@@ -48,6 +49,17 @@ func TestFilesAsPeopleSaveThem(t *testing.T) {
 		if got := convert(t, t.TempDir(), c.file, c.content); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: got %q, want %q", c.file, got, c.want)
 		}
+	}
+}
+
+func TestDraftsOfJekyllAreLeftOut(t *testing.T) {
+	dir := t.TempDir()
+	must(t, os.CopyFS(dir, fstest.MapFS{"_drafts/prices.md": {}, "_posts/returns.md": {}}))
+	f, err := articlefolder.Open(dir)
+	must(t, err)
+	defer f.Close()
+	if fmt.Sprint(f.Articles) != "[_posts/returns.md]" || len(f.Problems) != 1 {
+		t.Errorf("articles %q, problems %q", f.Articles, f.Problems)
 	}
 }
 

@@ -61,6 +61,9 @@ func (f *Folder) Close() error { return f.root.Close() }
 // beside a page. Pictures may be among them.
 var notArticles = regexp.MustCompile(`(^|/)(\.|~\$)|(_files|\.fld)/`)
 
+// notPages matches the folders of Jekyll with drafts, templates and generated copies.
+var notPages = regexp.MustCompile(`(^|/)_(drafts|includes|layouts|site)/`)
+
 func (f *Folder) visit(file string, entry fs.DirEntry, err error) error {
 	switch {
 	case err != nil:
@@ -75,6 +78,8 @@ func (f *Folder) visit(file string, entry fs.DirEntry, err error) error {
 	f.folded[fold(file)] = file
 	switch {
 	case notArticles.MatchString(file):
+	case isArticle(file) && notPages.MatchString(file):
+		f.Problems = append(f.Problems, file+": it is left out, because its folder has no published pages")
 	case isArticle(file):
 		f.Articles = append(f.Articles, file)
 	case hasType(file, otherTexts):
