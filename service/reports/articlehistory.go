@@ -15,18 +15,21 @@ import (
 	"parley/service/wire"
 )
 
+// maxVersions keeps a page of the longest articles within a message between nodes.
+const maxVersions = 20
+
 // articleHistory returns the versions of an article to those who may edit it.
 func articleHistory(ctx context.Context, x *service.Exec, b *protocol.ArticleHistory) (*protocol.AuditOK, *protocol.Error) {
 	var r service.Reader
 	q := &audit.Query{
 		History: r.IDBytes(id.Articles, "article", b.Article),
 		After:   r.Cursor(b.After, audit.PositionSize),
-		Limit:   uint32(r.PageLimit(b.Limit)),
+		Limit:   uint32(min(r.PageLimit(b.Limit), maxVersions)),
 	}
 	if r.Err != nil {
 		return nil, r.Explained()
 	}
-	if _, err := lastVersion(ctx, x, q.History); err != nil {
+	if _, _, err := lastVersion(ctx, x, q.History); err != nil {
 		return nil, err
 	}
 	page, partial := index.Audit.Ask(ctx, x.Backend, q)
@@ -67,32 +70,35 @@ func restoreArticle(ctx context.Context, x *service.Exec, b *protocol.OfArticle)
 	if r.Err != nil {
 		return service.Plan{}, r.Err
 	}
-	last, err := lastVersion(ctx, x, article)
+	last, partial, err := lastVersion(ctx, x, article)
 	if err != nil {
 		return service.Plan{}, err
 	}
+	if partial && !last.DeletesArticle() { // the index may lack the last changes
+		return service.Plan{}, protocol.NewError(protocol.Busy)
+	}
 	return service.Plan{
 		Target: articles.Base,
-		Body:   &art.Command{Body: &art.Command_Put{Put: &art.Put{Article: last, Restore: true}}},
+		Body:   &art.Command{Body: &art.Command_Put{Put: &art.Put{Article: last.Article, Restore: true}}},
 		OK:     func(event.Message) any { return protocol.Empty{} },
 	}, nil
 }
 
-// lastVersion returns an article as it is, or as it was deleted, if the caller may edit it.
-func lastVersion(ctx context.Context, x *service.Exec, article []byte) (*art.Article, *protocol.Error) {
+// lastVersion returns the last change or the deletion of an article, if the caller may edit it.
+func lastVersion(ctx context.Context, x *service.Exec, article []byte) (last *audit.Entry, partial bool, _ *protocol.Error) {
 	if x.Backend.ClusterVersion() < articles.HelpCentreSince { // older indexes have no versions
-		return nil, service.Fault(entity.ErrClusterVersion)
+		return nil, false, service.Fault(entity.ErrClusterVersion)
 	}
 	page, partial := index.Audit.Ask(ctx, x.Backend, &audit.Query{History: article, Limit: 1})
 	switch {
 	case len(page.Entries) == 0 && partial:
-		return nil, protocol.NewError(protocol.Busy)
+		return nil, false, protocol.NewError(protocol.Busy)
 	case len(page.Entries) == 0 || page.Entries[0].Article == nil:
-		return nil, protocol.NewError(protocol.NotFound)
+		return nil, false, protocol.NewError(protocol.NotFound)
 	case !mayEdit(x, page.Entries[0].Article):
-		return nil, service.Fault(entity.ErrForbidden)
+		return nil, false, service.Fault(entity.ErrForbidden)
 	}
-	return page.Entries[0].Article, nil
+	return page.Entries[0], partial, nil
 }
 
 func mayEdit(x *service.Exec, a *art.Article) bool {
