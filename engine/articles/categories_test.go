@@ -59,6 +59,8 @@ func TestCategories(t *testing.T) {
 	if titles(left) != "Tracking" || left.Found[0].Category != nil {
 		t.Errorf("after the deletion of its category: %v", left)
 	}
+	approval := &art.ReviewQuestion{Keys: [][]byte{stage.ID(1).Bytes()}, Article: tracking, Text: "Where is it?"}
+	do(t, s, editor, &art.Command{Body: &art.Command_ReviewQuestion{ReviewQuestion: approval}})
 
 	for _, c := range []struct {
 		name    string

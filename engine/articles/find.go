@@ -64,15 +64,15 @@ func (s *State) find(c *art.Find, config *centre.Config) *art.Reply {
 	if c.WithCategories {
 		reply.Categories = s.countByCategory(found)
 	}
+	if c.Limit == 0 {
+		return reply
+	}
 	found = s.inCategory(found, c)
 	if strings.TrimSpace(spelling.Search(c.Query)) == "" {
 		found = slices.DeleteFunc(found, func(a *article) bool { return a.key <= string(c.After) })
 		slices.SortFunc(found, byTitle)
 	} else {
-		found = s.rank(found, c.Query, c.Similar, forSearch, true)
-		if len(found) == 0 && len(reply.Languages) > 1 { // the reader may search in another language
-			found = s.rank(s.inCategory(readable, c), c.Query, c.Similar, forSearch, true)
-		}
+		found = s.search(found, s.inCategory(readable, c), c)
 		// Each change moves the scores, so the cursor names an article. If that is no longer found, the list begins again and skips nothing.
 		found = found[1+slices.IndexFunc(found, func(a *article) bool { return bytes.HasSuffix(c.After, a.Id) }):]
 	}
@@ -92,6 +92,20 @@ func (s *State) find(c *art.Find, config *centre.Config) *art.Reply {
 	return reply
 }
 
+// search ranks the articles in the reader's language. The query may be in another
+// one, so it ranks all if only they have a good match, or any match.
+func (s *State) search(own, all []*article, c *art.Find) []*article {
+	rank := func(among []*article, least cutoff, literal bool) []*article {
+		return s.rank(slices.Clone(among), c.Query, c.Similar, least, literal)
+	}
+	hasGood := func(among []*article) bool { return len(rank(among, forCustomer, false)) > 0 }
+	found := rank(own, forSearch, true)
+	if len(own) < len(all) && (len(found) == 0 || !hasGood(own) && hasGood(all)) {
+		return rank(all, forSearch, true)
+	}
+	return found
+}
+
 // inCategory removes the articles that are not in the category of a search.
 func (s *State) inCategory(articles []*article, c *art.Find) []*article {
 	if len(c.Category) == 0 && !c.Uncategorized {
@@ -103,15 +117,21 @@ func (s *State) inCategory(articles []*article, c *art.Find) []*article {
 // suggest returns the articles that probably answer a question, the best one first.
 func (s *State) suggest(c *art.Suggest, config *centre.Config) *art.Reply {
 	readable := s.readable(func(a *article) bool { return a.Visibility <= c.UpTo && a.isFor(c.Inbox) })
+	language := ""
 	if c.Language != "" {
-		language, _ := chooseLanguage(readable, c.Language, config.Inbox(id.FromBytes(c.Inbox)))
-		readable = inLanguage(readable, language)
+		language, _ = chooseLanguage(readable, c.Language, config.Inbox(id.FromBytes(c.Inbox)))
 	}
 	least, most := forCustomer, maxSuggested
 	if c.Broad {
 		least, most = forModel, maxForModel
 	}
-	found, reply := s.rank(readable, c.Text, c.Similar, least, false), &art.Reply{}
+	own := inLanguage(readable, language)
+	found := s.rank(own, c.Text, c.Similar, least, false)
+	if len(found) == 0 && len(c.Similar) > 0 && len(own) < len(readable) {
+		// The answer may not be translated yet.
+		found = s.rank(readable, c.Text, c.Similar, least, false)
+	}
+	reply := &art.Reply{}
 	for _, a := range found[:min(len(found), most)] {
 		reply.Found = append(reply.Found, s.result(a))
 	}

@@ -135,11 +135,17 @@ func TestWeakMatches(t *testing.T) {
 
 func TestExampleQuestionsAreSearched(t *testing.T) {
 	s := base(t)
-	a := &art.Article{Title: "Refunds", Text: "They take five days.", Questions: []string{"When do I get my money?"}}
+	a := &art.Article{Title: "Refunds", Text: "They take five days.", Questions: []string{"When do I get my money?", "Order 48213977?"}}
 	refunds := do(t, s, event.Agent(sofia), put(a)).Id
 	replace := put(&art.Article{Id: refunds, Title: "Refunds", Text: "They take six days."})
 	do(t, s, event.Agent(sofia), replace)
 	wantFirst(t, s, "Where is my money?", "Refunds")
+
+	for _, part := range []string{"4821", "48213977", "hen"} {
+		if found := searches(t, s, part)[2]; strings.Contains(found, "Refunds") {
+			t.Errorf("%q reveals a part of a question", part)
+		}
+	}
 
 	replace.GetPut().SetQuestions = true
 	do(t, s, event.Agent(sofia), replace)

@@ -2,6 +2,7 @@ package articles
 
 import (
 	"math"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -32,6 +33,9 @@ type entry struct {
 	size      int32     // the number of its trigrams
 	stopIn    languageSet
 	frequency float32 // counts within addTerms, and is zero otherwise
+
+	// unseen has the documents that have the term only in their example questions.
+	unseen map[slot]bool
 }
 
 // posting says how much a document is about a term, from 0 for a stop word to nearly fullStrength.
@@ -65,8 +69,15 @@ type document struct {
 }
 
 func documentOf(title, text string, questions []string) document {
-	return document{split(title), split(text), split(strings.Join(questions, "\n")), text}
+	asked := slices.DeleteFunc(split(strings.Join(questions, "\n")), func(t term) bool {
+		return longNumber.MatchString(t.text)
+	})
+	return document{split(title), split(text), asked, text}
 }
+
+// longNumber matches what may identify a customer or an order. If it were indexed
+// from an example question, searches could find it out digit by digit.
+var longNumber = regexp.MustCompile(`(\d\D*){5}`)
 
 // add indexes a document. Without a language tag, the language is detected.
 func (x *index) add(title, text, language string, questions ...string) slot {
@@ -112,7 +123,14 @@ func (x *index) addTerms(at slot, d document) {
 	diluted := func(keywords int) float64 { return 1 / dilution(keywords) }
 	count(d.title, func(int) float64 { return titleWeight })
 	count(d.text, diluted)
+	seen := len(distinct)
 	count(d.questions, diluted)
+	for _, e := range distinct[seen:] {
+		if e.unseen == nil {
+			e.unseen = map[slot]bool{}
+		}
+		e.unseen[at] = true
+	}
 	for _, e := range distinct {
 		p := posting{slot: at}
 		if !languages.ignores(e.stopIn) {
@@ -156,6 +174,7 @@ func (x *index) remove(at slot, title, text string, questions []string) {
 		}
 		done[t.text] = true
 		e := x.entries[t.text]
+		delete(e.unseen, at)
 		e.in = withoutSlot(e.in, at)
 		if len(e.in) > 0 {
 			continue

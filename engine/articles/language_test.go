@@ -41,6 +41,21 @@ func TestListsAndSuggestionsChooseOneLanguage(t *testing.T) {
 	}
 }
 
+func TestOtherLanguagesAreTried(t *testing.T) {
+	s := base(t)
+	// The German article has "30", which is a weak match.
+	found := browse(t, s, &art.Find{OneLanguage: true, Language: "de", Query: "paying invoice after 30 days"})
+	invoice := found.Found[0].Article
+	if invoice.Title != "Paying by invoice" {
+		t.Errorf("searched: %q", titles(found))
+	}
+	question := suggest("Kauf auf Rechnung", "de", shop)
+	question.GetSuggest().Similar = []*art.Similar{{Id: invoice.Id, Similarity: 0.7}}
+	if got := titles(do(t, s, event.System, question)); got != invoice.Title {
+		t.Errorf("suggested by meaning: %q", got)
+	}
+}
+
 func TestArabicAffixes(t *testing.T) {
 	s := baseWith(t,
 		&art.Article{Title: "تغيير العنوان", Text: "افتح الحساب ثم اختر التعديل.", Language: "ar"},

@@ -207,7 +207,7 @@ func (s *scope) alike(t term, inexact bool) iter.Seq2[*entry, uint32] {
 	}
 }
 
-// literal returns by slot whether a document has each of the first terms of a query, also as a stop word or as a part of a word.
+// literal returns by slot whether title and text have each of the first terms of a query, also as a stop word or as a part of a word.
 func (s *scope) literal(query []term) []bool {
 	query = distinct(query, maxKeywords)
 	slices.SortFunc(query, func(a, b term) int { return len(b.text) - len(a.text) }) // long terms exclude most, and cost least
@@ -216,7 +216,7 @@ func (s *scope) literal(query []term) []bool {
 		kept, n := make([]bool, len(left)), 0
 		for e := range s.containing(t) {
 			for _, p := range e.in {
-				if left[p.slot] && !kept[p.slot] {
+				if left[p.slot] && !kept[p.slot] && !e.unseen[p.slot] {
 					kept[p.slot] = true
 					n++
 				}

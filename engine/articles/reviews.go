@@ -85,6 +85,7 @@ func (s *State) decideReview(c *art.ReviewQuestion, by id.ID, env *entity.Env) (
 		return entity.Outcome{}, entity.ErrUnknownEntity
 	}
 	changed := proto.CloneOf(old.Article)
+	changed.Category = s.categoryOf(old)
 	if !old.hasQuestion(TextHash(c.Text)) {
 		changed.Questions = append(changed.Questions, c.Text)
 	}

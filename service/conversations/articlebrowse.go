@@ -9,6 +9,7 @@ import (
 	"parley/engine/locale"
 	"parley/engine/msg/art"
 	"parley/gateway/protocol"
+	"parley/internal/cpushare"
 	"parley/service"
 	"parley/service/document"
 )
@@ -52,6 +53,9 @@ func BrowseArticles(ctx context.Context, env *service.Env, inbox id.ID, b *proto
 		More:       reply.More,
 	}
 	for _, f := range reply.Found {
+		if err := cpushare.Yield(ctx); err != nil {
+			return nil, service.Fault(err)
+		}
 		ok.Articles = append(ok.Articles, protocol.ArticleSummary{
 			ID:        id.Format(id.Articles, id.FromBytes(f.Article.Id)),
 			Title:     f.Article.Title,

@@ -4,20 +4,12 @@ import (
 	"context"
 
 	"parley/engine/articles"
-	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/art"
 	"parley/gateway/protocol"
 	"parley/service"
 )
-
-// needsHelpCentre refuses a change that the knowledge base would not know on an older node.
-func needsHelpCentre(x *service.Exec, r *service.Reader) {
-	if r.Err == nil && x.Backend.ClusterVersion() < articles.HelpCentreSince {
-		r.Err = service.Fault(entity.ErrClusterVersion)
-	}
-}
 
 func articleCategories(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.CategoriesOK, *protocol.Error) {
 	find := &art.Find{UpTo: readableBy(x.Caller), WithCategories: true}
@@ -49,7 +41,6 @@ func (svc *Service) putCategory(_ context.Context, x *service.Exec, b *protocol.
 	if b.Position < 0 || b.Position > articles.MaxCategories {
 		r.Fail("position")
 	}
-	needsHelpCentre(x, &r)
 	put := &art.PutCategory{Category: category, Position: uint32(b.Position)}
 	return service.Plan{
 		Target: articles.Base,
@@ -65,7 +56,6 @@ func (svc *Service) putCategory(_ context.Context, x *service.Exec, b *protocol.
 func (svc *Service) deleteCategory(_ context.Context, x *service.Exec, b *protocol.OfCategory) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	remove := &art.Remove{Id: r.IDBytes(id.Category, "category", b.Category)}
-	needsHelpCentre(x, &r)
 	return service.Plan{
 		Target: articles.Base,
 		Body:   &art.Command{Body: &art.Command_RemoveCategory{RemoveCategory: remove}},
