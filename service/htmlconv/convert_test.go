@@ -2,9 +2,11 @@ package htmlconv_test
 
 import (
 	"errors"
+	"html"
 	"strings"
 	"testing"
 
+	"parley/service/document"
 	"parley/service/htmlconv"
 )
 
@@ -33,9 +35,13 @@ func TestConvert(t *testing.T) {
 		{"blocks in cells", "<table><tr><td colspan=2><h3>a</h3><tr><td><p>b|</p><p>c<td><ul><li><code>d|e</code>",
 			"| a |  |\n|---|---|\n| b\\| c | • `d\\|e` |"},
 		{"addresses", "https://a.example/_a_b?c=1&d first_last@a.example", "https://a.example/_a_b?c=1&d first_last@a.example"},
+		{"inside a word", "a<b><i>b</i></b>c", "a**b**c"},
+		{"bold around code", "<b>a <code>b</code>, c <code>d</code>.</b>", "**a** `b`, **c** `d`."},
 		{"neighbours", "<b>a</b><i> b</i>", "**a** *b*"},
 		{"a long list", "<ol start=9><li>a<li>b</ol><pre>c\n01. d</pre>", "9.  a\n10. b\n\n```\nc\n01. d\n```"},
 		{"a row of totals", "<table><tr><td>a<td>1<tr><th>b<td>2", "| a | 1 |\n|---|---|\n| **b** | 2 |"},
+		{"LibreOffice", "<ol>\n\t<li><p style='margin-bottom: 0cm'><font><b>a\n\t<span style='font-weight: normal'>b" +
+			"</span></b></font></p>\n\t<ul>\n\t\t<li><p>c</p></ul>\n</ol><p><br/>\n\n</p><p>d", "1. **a** b\n   - c\n\nd"},
 		{"layout", "<table><tr><td><h2>a</h2><p>b", "## a\n\nb"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -53,6 +59,19 @@ func TestConvertMarkdown(t *testing.T) {
 	want := "## Steps\n\n1. Type <order number>\n   ©\n2. **See** [it](https://shop.example)\n\nGröße € 5\n\n返品方法"
 	if err != nil || got.Text != want {
 		t.Errorf("got %q, %v\nwant %q", got.Text, err, want)
+	}
+}
+
+func TestTextStaysTextInTheArticle(t *testing.T) {
+	for _, text := range []string{
+		"1. a", "1) a", "# a", "> a", "- a", "+ a", "---", "===", "```", "`a`", "*a* **b** _c_ ~~d~~", "a_b 5*3 ~5",
+		"![a](b) [c]", `C:\dir\ \\host`, "a | b", "<b> &lt; &", "Ends with 2. Next", "01. a",
+	} {
+		got, _ := htmlconv.Convert(html.EscapeString(text), htmlconv.Options{})
+		shown := strings.TrimSpace(document.HTML(got.Text, document.Options{}))
+		if !strings.HasSuffix(shown, ">"+html.EscapeString(text)+"</p>") {
+			t.Errorf("%q became %q, which is shown as %q", text, got.Text, shown)
+		}
 	}
 }
 

@@ -62,7 +62,7 @@ func (e emphasis) tags() (names []string) {
 func rebuildEmphasis(root *html.Node) {
 	restyle(root, root, emphasis{})
 	for _, n := range elements(root, "del", "strong", "em") {
-		if is(n, "em") && (followsLetter(n) || precedesLetter(n)) {
+		if is(n, "em") && (insideWord(n) || is(n.Parent, "strong") && insideWord(n.Parent)) {
 			dom.UnwrapNode(n) // articles have no italics inside a word
 			continue
 		}
@@ -122,18 +122,29 @@ func isText(n *html.Node) bool { return n != nil && n.Type == html.TextNode }
 
 // freePunctuation moves punctuation out of an emphasis where a letter touches it from outside.
 // Markdown would show the marks of "**Note:**text", which is usual in scripts without spaces.
+// The same applies beside a link or code.
 func freePunctuation(n *html.Node) {
-	if precedesLetter(n) && isText(n.NextSibling) && isText(n.LastChild) {
+	if isText(n.LastChild) && (precedesLetter(n) || isLinkOrCode(n.NextSibling)) {
 		text := n.LastChild.Data
 		n.LastChild.Data = strings.TrimRightFunc(text, isPunctuation)
-		n.NextSibling.Data = text[len(n.LastChild.Data):] + n.NextSibling.Data
+		insertText(text[len(n.LastChild.Data):], n.NextSibling)
 	}
-	if followsLetter(n) && isText(n.PrevSibling) && isText(n.FirstChild) {
+	if isText(n.FirstChild) && (followsLetter(n) || isLinkOrCode(n.PrevSibling)) {
 		text := n.FirstChild.Data
 		n.FirstChild.Data = strings.TrimLeftFunc(text, isPunctuation)
-		n.PrevSibling.Data += strings.TrimSuffix(text, n.FirstChild.Data)
+		insertText(strings.TrimSuffix(text, n.FirstChild.Data), n)
 	}
 }
+
+func insertText(text string, before *html.Node) {
+	if text != "" {
+		before.Parent.InsertBefore(newText(text), before)
+	}
+}
+
+func isLinkOrCode(n *html.Node) bool { return is(n, "a") || is(n, inlineCode...) }
+
+func insideWord(n *html.Node) bool { return followsLetter(n) || precedesLetter(n) }
 
 // followsLetter reports whether the text of an element follows a letter without a space.
 func followsLetter(n *html.Node) bool {
