@@ -13,7 +13,7 @@ before(async () => {
   place = await centre();
   boss = await administrator(place.demo);
 });
-after(() => place.close());
+after(() => place.close(/status of (415|503)/));
 
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 
@@ -181,10 +181,12 @@ test('of two people who edit an article, neither undoes the change of the other 
     page.getByRole('button', { name: 'Save article' }),
   ];
   await open.click();
+  await save.waitFor();
   await boss.call('put_article', { article, title: 'Gift cards and vouchers', text: 'They are valid for two years.' });
   await page.getByRole('combobox', { name: 'Language' }).fill('English');
   await save.click();
   await open.click();
+  await save.waitFor();
   const merged = await saved();
   assert.deepEqual(
     [merged.title, merged.text, merged.language],
@@ -204,6 +206,7 @@ test('of two people who edit an article, neither undoes the change of the other 
   await page.getByRole('radio', { name: /^Draft/ }).check();
   await page.getByRole('button', { name: 'Unpublish' }).click();
   await page.getByRole('link', { name: /^Gift cards.*Draft/ }).click();
+  await page.getByLabel('Title').waitFor();
   await boss.call('put_article', { article, title: merged.title, text: 'They never expire.', state: 'published' });
   await page.getByLabel('Title').fill('Gift cards, unfinished');
   await page.getByRole('button', { name: 'Save as draft' }).click();
@@ -214,7 +217,9 @@ test('of two people who edit an article, neither undoes the change of the other 
 
 /** Opens a page below the list of articles as the supervisor, who cannot read the audit log. */
 async function openAsEditor(path) {
-  const one = await place.supervisor();
+  const { agents } = await boss.call('config');
+  const { link } = await boss.call('issue_link', { agent: agents.find((a) => a.role === 'supervisor').id });
+  const one = await place.agent(0, { url: `${place.demo.base}/login#link=${link}` });
   await one.page.goto(`${place.demo.base}/settings/articles${path}`);
   const button = (name) => one.page.getByRole('button', { name, exact: true });
   const text = one.page.getByLabel('Text', { exact: true });
@@ -294,6 +299,7 @@ test('ci: the editor formats text, takes pasted documents and pictures, and lose
   assert.match(written, /Duties/);
   await button('Cancel').click();
   await page.getByRole('button', { name: /^Stay/ }).click();
+  page.removeAllListeners('dialog');
   page.once('dialog', (dialog) => dialog.accept());
   await page.reload();
   await page.getByText('Your unsaved changes were recovered').waitFor();

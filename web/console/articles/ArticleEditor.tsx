@@ -18,9 +18,10 @@ import { ArticleSettings } from './ArticleSettings';
 import { crumbs } from './crumbs';
 import { LengthHint } from './LengthHint';
 import { t } from './locales';
-import { Preview } from './Preview';
+import { Preview, scrollAlong } from './Preview';
 import { TextEditor } from './TextEditor';
 import { useArticleForm } from './useArticleForm';
+import { useRendering } from './useRendering';
 
 interface Props {
   opened: Form;
@@ -46,6 +47,8 @@ export function ArticleEditor({ opened, prefilled = {}, list }: Props) {
   const editor = useArticleForm(opened, prefilled);
   const { saved, form, changes, busy, change } = editor;
   const box = useRef<HTMLTextAreaElement>(null);
+  const preview = useRef<HTMLDivElement>(null);
+  const rendering = useRendering(form);
   const finished = useRef(false);
   const [notice, setNotice] = useState(editor.recovered ? t('articleRecovered') : '');
   const [converting, setConverting] = useState(false);
@@ -85,7 +88,7 @@ export function ArticleEditor({ opened, prefilled = {}, list }: Props) {
           {notice}
         </p>
         <div className="article-panes">
-          <div className="article-source">
+          <div onScrollCapture={() => scrollAlong(box.current!, preview.current!)}>
             <label>
               <span className="lbl">{t('articleTitle')}</span>
               <input
@@ -103,12 +106,13 @@ export function ArticleEditor({ opened, prefilled = {}, list }: Props) {
               box={box}
               text={form.text}
               language={form.language}
+              direction={rendering.rendered?.direction}
               readOnly={busy}
               onChange={(text) => change({ text })}
               onConverting={setConverting}
             />
           </div>
-          <Preview title={form.title} text={form.text} language={form.language} />
+          <Preview ref={preview} form={form} {...rendering} />
         </div>
         <ArticleSettings form={form} disabled={busy} change={change} />
       </div>

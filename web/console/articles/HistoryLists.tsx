@@ -10,6 +10,7 @@ import { changeText, type Entry } from '../settings/model/audit';
 import { ARTICLES_PATH, type Form, formOf } from './article';
 import { t } from './locales';
 import { Preview } from './Preview';
+import { useRendering } from './useRendering';
 
 export interface VersionsProps {
   article: string;
@@ -56,9 +57,14 @@ function VersionText({ version }: { version: Form }) {
   return (
     <details className="article-version" onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>{t('readVersion')}</summary>
-      {open && <Preview {...version} />}
+      {open && <VersionPreview version={version} />}
     </details>
   );
+}
+
+function VersionPreview({ version }: { version: Form }) {
+  const rendering = useRendering(version);
+  return <Preview form={version} {...rendering} />;
 }
 
 /** The deleted articles, the latest deletion first. */

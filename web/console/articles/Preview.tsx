@@ -1,43 +1,23 @@
-import { useEffect, useState } from 'react';
+import type { Ref } from 'react';
 import { blank } from '../../kit/blank';
-import { type ArticleDocument, languageAttributes } from '../../kit/document';
-import { useLive } from '../session/context';
-import { refusal } from '../session/errorText';
+import { languageAttributes } from '../../kit/document';
 import { DocumentView } from '../ui/DocumentView';
-import { codePoints, type Form, MAX_TEXT } from './article';
+import type { Form } from './article';
 import { t } from './locales';
+import type { Rendering } from './useRendering';
 
-/** The time after the last key until the server renders the text. */
-const PAUSE_MS = 250;
+interface Props extends Rendering {
+  form: Form;
+  /** The element that scrolls. */
+  ref?: Ref<HTMLDivElement>;
+}
 
-/** Shows an article as its readers see it. The server renders it, as it does for them. */
-export function Preview({ title, text, language }: Pick<Form, 'title' | 'text' | 'language'>) {
-  const { connection } = useLive();
-  const [rendered, setRendered] = useState<ArticleDocument>();
-  const [error, setError] = useState('');
-  useEffect(() => {
-    if (blank(text) || codePoints(text) > MAX_TEXT) return undefined;
-    let current = true;
-    async function render() {
-      try {
-        const answer = await connection.call('preview_article', { text, language });
-        if (!current) return;
-        setRendered({ ...answer, text, language });
-        setError('');
-      } catch (failure) {
-        if (current) setError(refusal(failure).said);
-      }
-    }
-    const timer = setTimeout(() => void render(), PAUSE_MS);
-    return () => {
-      current = false;
-      clearTimeout(timer);
-    };
-  }, [connection, text, language]);
+/** Shows an article as its readers see it. */
+export function Preview({ form: { title, text }, rendered, error, ref }: Props) {
   return (
     <div className="article-preview">
       <span className="lbl">{t('articlePreview')}</span>
-      <div className="article-paper" role="group" aria-label={t('articlePreview')} tabIndex={0}>
+      <div ref={ref} className="article-paper" role="group" aria-label={t('articlePreview')} tabIndex={0}>
         {error && <p className="t-bad">{t('previewOutdated', { why: error })}</p>}
         {!blank(title) && (
           <h2 dir={languageAttributes(rendered ?? {}).dir} translate="no">
@@ -49,4 +29,10 @@ export function Preview({ title, text, language }: Pick<Form, 'title' | 'text' |
       </div>
     </div>
   );
+}
+
+/** Scrolls the preview by the same share as the text, so that both show about the same place. */
+export function scrollAlong(source: HTMLElement, preview: HTMLElement): void {
+  const range = (element: HTMLElement) => element.scrollHeight - element.clientHeight;
+  preview.scrollTop = (source.scrollTop / Math.max(1, range(source))) * range(preview);
 }

@@ -13,6 +13,7 @@ interface Props {
   box: RefObject<HTMLTextAreaElement | null>;
   text: string;
   language: string;
+  direction: string | undefined;
   readOnly: boolean;
   onChange: (text: string) => void;
   /** Is called when pasted text is sent to the server, and when it has come back. */
@@ -22,7 +23,7 @@ interface Props {
 const hasFiles = (event: DragEvent) => event.dataTransfer.types.includes('Files');
 
 /** The Markdown of an article, with its toolbar. It takes pasted text and pictures. */
-export function TextEditor({ box, text, language, readOnly, onChange, onConverting }: Props) {
+export function TextEditor({ box, text, language, direction, readOnly, onChange, onConverting }: Props) {
   const id = useId();
   const chooser = useRef<HTMLInputElement>(null);
   const [pictures, setPictures] = useState<File[]>([]);
@@ -54,7 +55,7 @@ export function TextEditor({ box, text, language, readOnly, onChange, onConverti
         id={id}
         ref={box}
         className="in"
-        dir="auto"
+        dir={direction ?? 'auto'}
         lang={language || undefined}
         aria-describedby={`${id}-hint`}
         readOnly={readOnly}
