@@ -153,6 +153,9 @@ export const words = {
       'In diesem Zeitraum ist zu viel geschehen, um ihn zu simulieren. Wählen Sie einen kürzeren, oder spielen Sie nur eine Warteschlange auf deren Seite nach',
     simulation_running: 'Auf diesem Server läuft gerade eine andere Simulation',
     short_taken: 'Eine andere Antwort hat dieses Kürzel',
+    picture_unknown:
+      'Ein Bild in diesem Text ist hier nicht gespeichert. Entfernen Sie es oder fügen Sie es erneut ein.',
+    too_many_pictures: 'Zu viele hochgeladene Bilder stehen in keinem Artikel. Sie werden nach 7 Tagen entfernt.',
     too_many_articles: 'Es ist kein Platz für weitere Artikel. Löschen Sie welche, die niemandem helfen',
     too_many_answers: 'Für weitere Textbausteine ist kein Platz. Löschen Sie einige, die niemand nutzt',
     too_many_views: 'Für weitere Ansichten ist kein Platz. Löschen Sie einige, die niemand nutzt',

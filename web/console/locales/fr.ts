@@ -152,6 +152,8 @@ export const words = {
       'Cette période est trop chargée pour être simulée. Choisissez-en une plus courte, ou ne rejouez qu’une file depuis sa page',
     simulation_running: 'Ce serveur exécute une autre simulation',
     short_taken: 'Une autre réponse a déjà ce raccourci',
+    picture_unknown: 'Une image de ce texte n’est pas enregistrée ici. Retirez-la ou ajoutez-la de nouveau.',
+    too_many_pictures: 'Trop d’images envoyées ne figurent dans aucun article. Elles sont supprimées après 7 jours.',
     too_many_articles: 'Il n’y a plus de place pour d’autres articles. Supprimez ceux qui n’aident personne',
     too_many_answers: 'Il n’y a plus de place pour d’autres réponses types. Supprimez celles que personne n’utilise',
     too_many_views: 'Il n’y a plus de place pour d’autres vues. Supprimez celles que personne n’utilise',
