@@ -204,5 +204,10 @@ func TestGolden(t *testing.T) {
 	do(t, s, event.Agent(sofia), put(&art.Article{Title: "Tracking", Text: "By e-mail.", Category: orders, Questions: []string{"Where is it?"}}))
 	do(t, s, event.Agent(sofia), removeCategory(account))
 	do(t, s, event.System, counted(&art.Counts{Id: i, Helpful: 2, Unhelpful: 1}))
+	do(t, s, event.Agent(sofia), addPicture([32]byte{1}))
+	do(t, s, event.Agent(sofia), addPicture([32]byte{2}))
+	do(t, s, event.Agent(sofia), putWithPicture([32]byte{1}))
+	s.Advance(articles.UnusedPictureLife)
+	s.Wake()
 	s.Golden(t, "articles")
 }

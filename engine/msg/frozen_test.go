@@ -56,6 +56,7 @@ var stored = []protoreflect.FileDescriptor{
 	agt.File_engine_msg_agt_agt_proto, cfg.File_engine_msg_cfg_cfg_proto, conv.File_engine_msg_conv_conv_proto,
 	ctc.File_engine_msg_ctc_ctc_proto, idn.File_engine_msg_idn_idn_proto, act.File_engine_msg_act_act_proto, ans.File_engine_msg_ans_ans_proto, art.File_engine_msg_art_art_proto, ban.File_engine_msg_ban_ban_proto, mbx.File_engine_msg_mbx_mbx_proto, que.File_engine_msg_que_que_proto,
 	stm.File_engine_msg_stm_stm_proto, rsd.File_engine_msg_rsd_rsd_proto, usg.File_engine_msg_usg_usg_proto,
+	listing.File_engine_listing_questions_proto,
 	routing.File_engine_routing_routing_proto, // an agent's reservations and events keep records as bytes
 	wire.File_actors_calls_wire_wire_proto, listing.File_engine_listing_listing_proto, listing.File_engine_listing_search_proto, listing.File_engine_listing_scan_proto, listing.File_engine_listing_changes_proto, report.File_engine_report_report_proto,
 	audit.File_engine_audit_audit_proto, era.File_engine_msg_era_era_proto, asd.File_engine_msg_asd_asd_proto, rules.File_engine_rules_rules_proto,
