@@ -27,6 +27,7 @@ export type Namespace =
   | 'wall'
   | 'reports'
   | 'settings'
+  | 'meaning'
   | 'signin'
   | 'supervise'
   | 'privacy'

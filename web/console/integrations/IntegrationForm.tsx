@@ -113,7 +113,7 @@ export function IntegrationForm<F>({ isNew, draft, put, question, children }: Pr
 }
 
 /** The server's sentence names what is wrong with a field, such as the setting that an address needs. */
-const refusalText = (refusal: unknown): string =>
+export const refusalText = (refusal: unknown): string =>
   refusal instanceof Refusal && refusal.code === 'invalid' ? refusal.message : errorText(refusal);
 
 type TextProps = { label: string; hint?: string; value: string; change: (value: string) => void };

@@ -65,6 +65,11 @@ const PanelsPage = lazyPage(
   () => loadNamespace('integrations', import('../panels/PanelsPage')),
   (m) => m.PanelsPage,
 );
+const MeaningPage = lazyPage(
+  'meaning',
+  () => loadNamespace('integrations', loadNamespace('assistant', import('../meaning/MeaningPage'))),
+  (m) => m.MeaningPage,
+);
 const SignInPage = lazyPage(
   'signin',
   () => loadNamespace('integrations', import('../signin/SignInPage')),
@@ -142,6 +147,7 @@ function Pages() {
       <Route path="panels/:id" element={<PanelsPage />} />
       <Route path="webhooks" element={<WebhooksPage />} />
       <Route path="webhooks/:id" element={<WebhooksPage />} />
+      <Route path="articles/meaning" element={<MeaningPage />} />
       <Route path="sign-in" element={<SignInPage />} />
       <Route path="audit" element={<AuditPage />} />
       <Route path="labels" element={<LabelsPage />} />

@@ -96,6 +96,7 @@ const PERMISSIONS: Record<string, string> = {
 export function mayOpen(path: string): boolean {
   const own = SETTINGS_PAGES.find((page) => page === path && page !== '/settings');
   if (own) return opens(own);
+  if (path === '/settings/articles/meaning') return allowsAdministrator('integration.manage');
   const page = path.split('/')[2] ?? '';
   const permission = PERMISSIONS[page] ?? 'config.edit';
   return OF_SUPERVISORS.includes(`/settings/${page}`) ? allowsSupervisor(permission) : allowsAdministrator(permission);

@@ -625,6 +625,7 @@ export const words = {
   agentStatus: 'الحالة',
   agentStatusMeans: 'عيّن استراحة أو سجّل خروج الوكيل. يسري ذلك فورًا.',
   signInAndInvitation: 'تسجيل الدخول والدعوة',
+  searchByMeaning: 'البحث بالمعنى',
   lastSignIn: 'آخر تسجيل دخول',
   neverSignedIn: 'أبدًا',
   accountUnread: 'غير متاح',

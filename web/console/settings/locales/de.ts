@@ -662,6 +662,7 @@ export const words = {
   agentStatus: 'Status',
   agentStatusMeans: 'Pause setzen oder abmelden. Das gilt sofort.',
   signInAndInvitation: 'Anmeldung und Einladung',
+  searchByMeaning: 'Suche nach Bedeutung',
   lastSignIn: 'Letzte Anmeldung',
   neverSignedIn: 'Nie',
   accountUnread: 'Nicht verfügbar',

@@ -42,6 +42,7 @@ export const words = {
   agentStatus: 'Status',
   agentStatusMeans: 'Set a break or sign the agent out. This applies immediately.',
   signInAndInvitation: 'Sign-in and invitation',
+  searchByMeaning: 'Search by meaning',
   lastSignIn: 'Last sign-in',
   neverSignedIn: 'Never',
   accountUnread: 'Not available',

@@ -662,6 +662,7 @@ export const words = {
   agentStatus: 'Estado',
   agentStatusMeans: 'Pon al agente en pausa o cierra su sesión. Se aplica de inmediato.',
   signInAndInvitation: 'Acceso e invitación',
+  searchByMeaning: 'Búsqueda por significado',
   lastSignIn: 'Último acceso',
   neverSignedIn: 'Nunca',
   accountUnread: 'No disponible',

@@ -676,6 +676,7 @@ export const words = {
   agentStatus: 'Statut',
   agentStatusMeans: 'Mettez l’agent en pause ou déconnectez-le. L’effet est immédiat.',
   signInAndInvitation: 'Connexion et invitation',
+  searchByMeaning: 'Recherche par le sens',
   lastSignIn: 'Dernière connexion',
   neverSignedIn: 'Jamais',
   accountUnread: 'Indisponible',

@@ -646,6 +646,7 @@ export const words = {
   agentStatus: 'Status',
   agentStatusMeans: 'Ustaw przerwę lub wyloguj agenta. Działa natychmiast.',
   signInAndInvitation: 'Logowanie i zaproszenie',
+  searchByMeaning: 'Wyszukiwanie według znaczenia',
   lastSignIn: 'Ostatnie logowanie',
   neverSignedIn: 'Nigdy',
   accountUnread: 'Niedostępne',
