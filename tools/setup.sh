@@ -54,6 +54,19 @@ keycloak() {
   ln -sf "../keycloak-$1/bin/kc.sh" bin/programs/
 }
 
+# embedding_model NAME downloads a model of sentence-transformers from Hugging Face, and converts it for llama.cpp.
+embedding_model() {
+  local file=bin/models/$1.gguf
+  [ ! -e "$file" ] || return 0
+  echo "setup: installing $1"
+  python3 -c 'import ensurepip' 2>/dev/null || debian python3-venv
+  python3 -m venv bin/python
+  bin/python/bin/pip install -q gguf==0.19.0 huggingface_hub==2.9.0 safetensors==0.8.0
+  mkdir -p bin/models
+  bin/python/bin/python tools/embedding-model.py "sentence-transformers/$1" "$file.part"
+  mv "$file.part" "$file"
+}
+
 level=${1:-test}
 [[ $level =~ ^(test|ci|proofs)$ ]] || die "the levels are test, ci and proofs"
 command -v node >/dev/null || die "no Node; README.md says where Node 20 comes from"
@@ -77,4 +90,7 @@ conda_forge etcd etcd=3.4.16
 conda_forge kube-apiserver kubernetes-server=1.34.3
 conda_forge kube-controller-manager kubernetes-server=1.34.3
 conda_forge kubectl kubernetes-client=1.34.3
+conda_forge llama-server 'llama.cpp=9222=cpu*'
+embedding_model all-MiniLM-L6-v2
+embedding_model paraphrase-multilingual-MiniLM-L12-v2
 keycloak 26.4.0 9fe5f9213ecf83f24b53b27409f3e0f20e10edce36aaa0828778a57c80f07a87

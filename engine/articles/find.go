@@ -163,7 +163,10 @@ func (s *State) rank(readable []*article, question string, similar []*art.Simila
 	}
 	terms := split(question)
 	scores, hasAll := scope.scores(terms), make([]bool, len(scope.has))
-	s.addMeaning(scores, similar)
+	if len(similar) > 0 {
+		s.addMeaning(scores, scope, similar)
+		least.share = min(least.share, nearlyBestByMeaning)
+	}
 	if literal {
 		if hasAll = scope.literal(terms); slices.Contains(hasAll, true) {
 			least.share = nearlyBest

@@ -1,6 +1,8 @@
 package articles
 
 import (
+	"slices"
+
 	"parley/engine/id"
 	"parley/engine/msg/art"
 )
@@ -8,20 +10,46 @@ import (
 // The score of an article whose similarity is known. It has the scale of the scores of words, so
 // that the cutoffs hold for both.
 const (
-	wordsWeight   = 0.3
-	meaningWeight = 0.8
-	unrelated     = 0.15 // the similarity that adds nothing
+	wordsWeight   = 0.39
+	meaningWeight = 0.78
 )
+
+// An article has to stand out, because in a bank any question about money is somewhat like many
+// articles. So a part of the mean similarity of those after the best one is subtracted.
+const (
+	runnersUp       = 5
+	runnersUpWeight = 0.5
+	unrelated       = -0.1 // the similarity of a runner-up that a small knowledge base lacks
+)
+
+// nearlyBestByMeaning replaces nearlyBest, because that subtraction widens the gaps.
+const nearlyBestByMeaning = 0.3
 
 // addMeaning combines the scores of words, by slot, with the similarities that a gateway has
 // computed. An article without one, such as a draft, keeps its score.
-func (s *State) addMeaning(scores []float64, similar []*art.Similar) {
+func (s *State) addMeaning(scores []float64, readable *scope, similar []*art.Similar) {
+	var slots []slot
+	var similarities []float64
 	for _, near := range similar {
 		a := s.all[id.FromBytes(near.Id)]
-		if a == nil {
-			continue
+		if a != nil && readable.has[a.slot] {
+			slots = append(slots, a.slot)
+			similarities = append(similarities, float64(near.Similarity))
 		}
-		meaning := max(0, float64(near.Similarity)-unrelated)
-		scores[a.slot] = wordsWeight*scores[a.slot] + meaningWeight*meaning
 	}
+	baseline := runnersUpWeight * meanOfRunnersUp(similarities)
+	for i, at := range slots {
+		scores[at] = wordsWeight*scores[at] + meaningWeight*max(0, similarities[i]-baseline)
+	}
+}
+
+func meanOfRunnersUp(similarities []float64) float64 {
+	padded := append(slices.Repeat([]float64{unrelated}, 1+runnersUp), similarities...)
+	slices.Sort(padded)
+	slices.Reverse(padded)
+	sum := 0.0
+	for _, similarity := range padded[1 : 1+runnersUp] {
+		sum += similarity
+	}
+	return sum / runnersUp
 }

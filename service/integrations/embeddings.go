@@ -2,6 +2,7 @@ package integrations
 
 import (
 	"context"
+	"errors"
 	"strings"
 
 	"parley/engine/centre"
@@ -22,8 +23,8 @@ func (svc *Service) readEmbeddings(
 	old := x.Backend.Config().Embeddings
 	e := &centre.Embeddings{Url: strings.TrimSpace(b.URL), Model: strings.TrimSpace(b.Model)}
 	e.Key = modelKey(b.Key, e.Url, old.GetKey(), old.GetUrl())
-	if err := org.ValidEmbeddings(e); err != nil {
-		return nil, service.Fault(err)
+	if refusal, is := errors.AsType[*entity.Refusal](org.ValidEmbeddings(e)); is {
+		return nil, service.Invalid(refusal.Detail)
 	}
 	if !e.Enabled() {
 		return e, nil

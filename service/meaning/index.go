@@ -14,6 +14,10 @@ import (
 // maxSimilar is how many articles a search passes to the knowledge base.
 const maxSimilar = 200
 
+// bestPartWeight is the share of an article's best text in its similarity. The rest is that of
+// the whole article.
+const bestPartWeight = 0.7
+
 // entry has the vectors of an article. It is not changed once a search can see it.
 type entry struct {
 	id         id.ID
@@ -47,7 +51,7 @@ func (e *entry) setVectors(parts []vector) {
 
 // nearest returns the articles that are most similar to a question. It chooses them by their
 // whole vectors, so that the time hardly depends on the length of the articles.
-func nearest(entries []*entry, question packed) []*art.Similar {
+func (s *space) nearest(entries []*entry, question packed) []*art.Similar {
 	type candidate struct {
 		*entry
 		cosine float32
@@ -65,7 +69,8 @@ func nearest(entries []*entry, question packed) []*art.Similar {
 		for _, part := range c.parts {
 			best = max(best, part.cosine(question))
 		}
-		similar = append(similar, &art.Similar{Id: c.id.Bytes(), Similarity: (best + c.cosine) / 2})
+		cosine := bestPartWeight*best + (1-bestPartWeight)*c.cosine
+		similar = append(similar, &art.Similar{Id: c.id.Bytes(), Similarity: cosine - s.chance})
 	}
 	return similar
 }

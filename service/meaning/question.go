@@ -57,7 +57,7 @@ func (m *model) search(
 	if result != ResultOK {
 		return nil, result
 	}
-	return nearest(m.entriesIn(q.space, readable), q.vector), ResultOK
+	return q.space.nearest(m.entriesIn(q.space, readable), q.vector), ResultOK
 }
 
 // entriesIn returns nothing if the space has been replaced.

@@ -2,6 +2,7 @@ package meaning
 
 import (
 	"errors"
+	"math"
 	"slices"
 )
 
@@ -33,10 +34,11 @@ var errOtherModel = errors.New("the server's vectors have changed, so all articl
 
 // space makes the cosines of different models comparable. Unrelated texts have a cosine of about
 // 0.05 in some models and of 0.75 in others, because all of their vectors share one part. A space
-// removes that part.
+// removes that part, and knows how much the rest varies by chance.
 type space struct {
 	common vector // the mean of the unrelated texts, which is shorter than 1
 	sample packed
+	chance float32 // the cosine that unrelated texts seldom exceed: two standard deviations
 }
 
 // newSpace takes the server's vectors of the unrelated texts.
@@ -45,9 +47,29 @@ func newSpace(vectors [][]float32) *space {
 	for _, v := range vectors {
 		s.common.add(normalize(v), 1/float32(len(vectors)))
 	}
-	placed, _ := s.place(vectors[0]) // it has the right length
-	s.sample = pack(placed)
+	var placed []packed
+	for _, raw := range vectors {
+		v, _ := s.place(raw) // the vectors of one answer have the same length
+		placed = append(placed, pack(v))
+	}
+	s.sample = placed[0]
+	s.chance = 2 * deviation(placed)
 	return s
+}
+
+// deviation returns the standard deviation of the cosines of all pairs of vectors.
+func deviation(vectors []packed) float32 {
+	var pairs, sum, squares float64
+	for i, v := range vectors {
+		for _, w := range vectors[:i] {
+			cosine := float64(v.cosine(w))
+			pairs++
+			sum += cosine
+			squares += cosine * cosine
+		}
+	}
+	mean := sum / pairs
+	return float32(math.Sqrt(max(0, squares/pairs-mean*mean)))
 }
 
 // place converts a vector of the server. Errors: errOtherModel.

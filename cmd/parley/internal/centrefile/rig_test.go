@@ -27,7 +27,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/gateway/rest/openapitest"
-	"parley/internal/outgoing"
+	"parley/internal/outgoing/outgoingtest"
 	"parley/internal/randtest"
 )
 
@@ -74,7 +74,7 @@ func newRig(t *testing.T, seed func(context.Context, *actornode.Node) error) *ri
 		"SHOP_SMTP_PASSWORD": "hunter2", "SHOP_PUSH_SECRET": "hunter2 for the push", "SHOP_SECRET": strings.Repeat("hunter2", 5), "ROBIN_MODEL_KEY": "hunter2",
 	}}
 	r.gateway = gateway.New(gateway.Options{Backend: r.node, Now: time.Now, Rand: randtest.New(3), Registerer: prometheus.NewRegistry(),
-		UI: http.NotFoundHandler(), Outgoing: outgoing.New(outgoing.Options{Transport: &http.Transport{}})})
+		UI: http.NotFoundHandler(), Outgoing: outgoingtest.Client(t, http.NotFoundHandler())})
 	t.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
