@@ -5,6 +5,7 @@ import { json } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
 import { centre } from './lib/centre.mjs';
 import { look } from './lib/look.mjs';
+import { administrator } from './lib/rest.mjs';
 
 let place;
 const server = createServer(async (request, response) => {
@@ -24,6 +25,8 @@ before(async () => {
 after(() => (server.close(), place.close()));
 
 test('ci: an embeddings server is tested, saved and removed', async () => {
+  const boss = await administrator(place.demo);
+  await boss.call('put_article', { title: 'Refunds', text: 'Refunds take five days.' });
   const state = await (await fetch(`${place.demo.base}/demo/state`)).json();
   const admin = await place.agent(0, { url: state.people.find((p) => p.role === 'administrator').url });
   const { page } = admin;
