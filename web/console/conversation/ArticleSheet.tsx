@@ -88,7 +88,7 @@ export function ArticleSheet({ article, field, onUse, close }: Props) {
       // The field must be that of the mode before it gets the text.
       const switched = live.store.state.current === into && flushSync(() => perform(target));
       if (!switched && target === 'note') return;
-      live.drafts.append(into, live.drafts.get(into, target) === '' ? text : `\n${text}`);
+      live.drafts.append(into, text, '\n');
     });
 
   // A key can be faster than the server. Its action then waits for the article.

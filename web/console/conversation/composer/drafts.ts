@@ -14,7 +14,7 @@ export class Drafts {
   #store: Store;
   #prefix: string;
   #erased = new Set<string>();
-  #fields = new Map<string, (text: string) => void>();
+  #fields = new Map<string, (text: string, separator: string) => void>();
 
   constructor(store: Store, agent: string) {
     this.#store = store;
@@ -69,15 +69,15 @@ export class Drafts {
    * Adds text to the end of the draft that the agent goes on with: in its field if the conversation is open, otherwise
    * in the store.
    */
-  append(conv: string, text: string): void {
+  append(conv: string, text: string, separator = ''): void {
     const field = this.#fields.get(conv);
     const mode = this.mode(conv);
-    if (field) field(text);
-    else this.set(conv, mode, this.get(conv, mode) + text);
+    if (field) field(text, separator);
+    else this.set(conv, mode, appended(this.get(conv, mode), text, separator));
   }
 
   /** Passes appended text to the field of an open conversation, until the returned function is called. */
-  onAppend(conv: string, field: (text: string) => void): () => void {
+  onAppend(conv: string, field: (text: string, separator: string) => void): () => void {
     this.#fields.set(conv, field);
     return () => void this.#fields.delete(conv);
   }
@@ -120,3 +120,7 @@ export class Drafts {
     }
   }
 }
+
+/** Returns a draft with more text. An empty draft needs no separator. */
+export const appended = (draft: string, text: string, separator: string): string =>
+  draft === '' ? text : draft + separator + text;

@@ -4,7 +4,7 @@ import { flushSync } from 'react-dom';
 import { t } from '../../i18n';
 import { useLive } from '../../session/context';
 import type { Live } from '../../session/live';
-import type { Mode } from './drafts';
+import { appended, type Mode } from './drafts';
 
 const SAVE_MS = 400;
 const MODES = ['reply', 'note'] as const;
@@ -103,10 +103,10 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
   }, [conv, live]);
   useEffect(
     () =>
-      live.drafts.onAppend(conv, (more) => {
+      live.drafts.onAppend(conv, (more, separator) => {
         edited.current[wanted] = true;
         // The field must have the text before the next key, whose change would replace it.
-        flushSync(() => setTexts((old) => ({ ...old, [wanted]: old[wanted] + more })));
+        flushSync(() => setTexts((old) => ({ ...old, [wanted]: appended(old[wanted], more, separator) })));
       }),
     [conv, live, wanted],
   );
