@@ -106,6 +106,10 @@ func (x gramIndex) remove(at slot, field []gram) {
 	}
 }
 
+// leastSample is the number of documents that a smaller scope counts as. Among
+// very few, every gram that a document has would seem common.
+const leastSample = 10
+
 // cosines returns by slot the cosine of a question with a field. Only the
 // question is weighted by rarity, and twice, so that the vector of a document
 // does not depend on the other documents.
@@ -120,7 +124,7 @@ func (s *scope) cosines(field gramIndex, question []term) []float64 {
 				having++
 			}
 		}
-		rarity := 1 + math.Log(float64(s.size+1)/float64(having+1))
+		rarity := 1 + math.Log(float64(max(s.size, leastSample)+1)/float64(having+1))
 		weight := rarity * rarity
 		squares += weight * weight
 		for _, p := range postings {

@@ -160,6 +160,12 @@ func TestOneArticle(t *testing.T) {
 	wantFirst(t, s, "Do you sell hats?", "")
 }
 
+func TestAWordOfTheOnlyTitleIsEnough(t *testing.T) {
+	s := newStage()
+	do(t, s, event.Agent(sofia), put(&art.Article{Title: "Returning an item", Text: "Send it back within 30 days."}))
+	wantFirst(t, s, "I want to return my tent today", "Returning an item")
+}
+
 func TestModelGetsTenArticles(t *testing.T) {
 	s := base(t)
 	for n := range 12 {
