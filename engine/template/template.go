@@ -94,7 +94,10 @@ func bestVersion(tags []string, language string) int {
 			candidates = append(candidates, tag)
 		}
 	}
-	best, _ := locale.Match(candidates, language)
+	best, ok := locale.Match(candidates, language)
+	if !ok { // a version that names no script, such as [zh], is for all of them
+		best = locale.Base(language)
+	}
 	return slices.Index(tags, best)
 }
 

@@ -15,7 +15,7 @@ func TestVersionForALanguage(t *testing.T) {
 		"de-DE":   "Hallo",
 		"zh-TW":   "歡迎",
 		"zh-CN":   "欢迎",
-		"sr-Latn": "Hallo",
+		"sr-Latn": "Здраво",
 		"es-MX":   "Hola",
 		"pt":      "Olá",
 		"nb-NO":   "Hei",
