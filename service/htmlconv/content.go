@@ -37,12 +37,22 @@ func removeHidden(root *html.Node) {
 	for _, n := range elements(root) {
 		switch {
 		case is(n, "head", "title", "script", "style", "template", "noscript", "svg", "select", "xml"),
-			style(n, "display") == "none",
+			style(n, "display") == "none" && !isCollapsed(n),
 			style(n, "mso-element") == "comment-list", dom.HasClass(n, "MsoCommentReference"),
 			isPermalink(n):
 			dom.RemoveNode(n)
 		}
 	}
+}
+
+// isCollapsed reports whether a hidden element follows what opens it, as an answer in a list
+// of questions does.
+func isCollapsed(n *html.Node) bool {
+	opener := dom.PrevSiblingElement(n)
+	if opener == nil {
+		return false
+	}
+	return is(opener, headings...) || is(opener, "button", "dt") || attribute(opener, "aria-expanded") != ""
 }
 
 // isPermalink reports whether a node is the sign that sites put beside a heading.
