@@ -10,6 +10,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"parley/engine/locale"
 	"parley/engine/spelling"
 )
 
@@ -115,7 +116,5 @@ func fold(name string) string {
 
 // readable reports whether an article is in the language of a customer. Either may have none.
 func readable(article, customer string) bool {
-	article, _, _ = strings.Cut(article, "-")
-	customer, _, _ = strings.Cut(customer, "-")
-	return article == "" || customer == "" || strings.EqualFold(article, customer)
+	return article == "" || customer == "" || locale.Written(article) == locale.Written(customer)
 }
