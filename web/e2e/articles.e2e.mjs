@@ -29,6 +29,7 @@ test('ci: an administrator writes an article, and everybody can read it', async 
     .getByLabel('Text', { exact: true })
     .fill('Send it back within **30 days**.\nIt is free:\n- pack it\n- put the label on it');
   await page.getByRole('group', { name: 'Preview' }).getByText('30 days').waitFor();
+  await page.getByLabel('Example questions').fill('How do I return a tent?');
   await accessible(one, 'an article');
   await shot(page, 'article-edited');
   await page.getByRole('button', { name: 'Save as draft' }).click();
@@ -293,10 +294,11 @@ test('ci: the editor formats text, takes pasted documents and pictures, and lose
   await shot(page, 'article-editor');
 
   await page.route('**/convert_article', (route) => route.fulfill({ status: 503 }));
-  await transfer(text, 'paste', { 'text/plain': 'Duties', 'text/html': '<b>Duties</b>' });
+  const lines = 'Duties  <b> &amp;\n'.repeat(60);
+  await transfer(text, 'paste', { 'text/plain': lines, 'text/html': '<b>Duties</b>' });
   await page.getByText('pasted without formatting').waitFor();
   const written = await text.inputValue();
-  assert.match(written, /Duties/);
+  assert.ok(written.endsWith(lines));
   await button('Cancel').click();
   await page.getByRole('button', { name: /^Stay/ }).click();
   page.removeAllListeners('dialog');

@@ -133,7 +133,7 @@ export function ArticleEditor({ opened, prefilled = {}, list }: Props) {
           </button>
         )}
         {foreign && <p className="hint">{t('articleOfOtherQueues')}</p>}
-        <p className="grow t-bad" role="alert">
+        <p className="grow article-long t-bad" role="alert">
           {editor.error}
         </p>
         <button type="button" className="btn ghost" onClick={() => void navigate(list)}>

@@ -90,7 +90,7 @@ function Deletion({ entry }: { entry: Entry }) {
   return (
     <>
       <div className="row">
-        <bdi className="grow">{name}</bdi>
+        <bdi className="grow article-long">{name}</bdi>
         <Author entry={entry} />
         <button
           type="button"

@@ -1,6 +1,5 @@
 export const words = {
-  articlesMean:
-    'Veröffentlichte Artikel erscheinen in Ihrem öffentlichen Hilfecenter und in Chats von Posteingängen mit „Zuerst Artikel vorschlagen“.',
+  articlesMean: 'Kunden lesen veröffentlichte Artikel unter dieser Adresse und im Chat.',
   newArticle: 'Neuer Artikel',
   findArticle: 'Artikel suchen',
   noArticles: 'Es gibt noch keine Artikel. Beginnen Sie mit der häufigsten Frage.',

@@ -1,7 +1,6 @@
 /** The list of articles, their editor and their categories. */
 export const words = {
-  articlesMean:
-    'Published articles appear in your public help centre, and in chats of inboxes with “Suggest articles first”.',
+  articlesMean: 'Customers read published articles at this address and in the chat.',
   newArticle: 'New article',
   findArticle: 'Find an article',
   noArticles: 'No articles yet. Start with your most common question.',

@@ -1,6 +1,5 @@
 export const words = {
-  articlesMean:
-    'Los artículos publicados aparecen en tu centro de ayuda público y en los chats de las bandejas con «Sugerir primero artículos».',
+  articlesMean: 'Los clientes leen los artículos publicados en esta dirección y en el chat.',
   newArticle: 'Nuevo artículo',
   findArticle: 'Buscar un artículo',
   noArticles: 'Todavía no hay artículos. Empieza por la pregunta más frecuente.',

@@ -1,6 +1,5 @@
 export const words = {
-  articlesMean:
-    'Les articles publiés apparaissent dans votre centre d’aide public et dans les chats des boîtes de réception qui ont l’option « Proposer d’abord des articles ».',
+  articlesMean: 'Les clients lisent les articles publiés à cette adresse et dans le chat.',
   newArticle: 'Nouvel article',
   findArticle: 'Chercher un article',
   noArticles: 'Il n’y a pas encore d’articles. Commencez par la question la plus fréquente.',

@@ -1,6 +1,5 @@
 export const words = {
-  articlesMean:
-    'Opublikowane artykuły pojawiają się w publicznym centrum pomocy oraz w czatach skrzynek z opcją „Najpierw proponuj artykuły”.',
+  articlesMean: 'Klienci czytają opublikowane artykuły pod tym adresem i na czacie.',
   newArticle: 'Nowy artykuł',
   findArticle: 'Znajdź artykuł',
   noArticles: 'Nie ma jeszcze artykułów. Zacznij od najczęstszego pytania.',
