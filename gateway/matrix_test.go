@@ -348,7 +348,7 @@ func bodyOf(cmd, conv, contact string) any {
 // Every command is sent over REST with every role, and customers' commands also to a conversation of another customer.
 func TestWhoMayDoWhatOverREST(t *testing.T) {
 	bubble(t, func(t *testing.T) {
-		r := newRig(t)
+		r := newRigWithLists(t)
 		own := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "mine"})).Conv
 		foreign := must[protocol.StartOK](t, r.call(visitor(2), "start", protocol.Start{Text: "theirs"})).Conv
 		caller := r.backend.Derive("visitor", append(gatewaytest.Inbox[:], append(make([]byte, 31), 1)...))
