@@ -25,8 +25,11 @@ const (
 // nearlyBestByMeaning replaces nearlyBest, because that subtraction widens the gaps.
 const nearlyBestByMeaning = 0.3
 
+// MaxSimilar is the number of nearest articles that a gateway names.
+const MaxSimilar = 200
+
 // addMeaning combines the scores of words, by slot, with the similarities that a gateway has
-// computed. An article without one, such as a draft, keeps its score.
+// computed. An article that has no vector, such as a draft, keeps its score.
 func (s *State) addMeaning(scores []float64, readable *scope, similar []*art.Similar) {
 	var slots []slot
 	var similarities []float64
@@ -38,8 +41,16 @@ func (s *State) addMeaning(scores []float64, readable *scope, similar []*art.Sim
 		}
 	}
 	baseline := runnersUpWeight * meanOfRunnersUp(similarities)
+	words := slices.Clone(scores)
+	if len(similar) == MaxSimilar { // the other articles are further away, which must not favour them
+		for _, a := range s.all {
+			if a.Visibility != art.Visibility_DRAFT {
+				scores[a.slot] *= wordsWeight
+			}
+		}
+	}
 	for i, at := range slots {
-		scores[at] = wordsWeight*scores[at] + meaningWeight*max(0, similarities[i]-baseline)
+		scores[at] = wordsWeight*words[at] + meaningWeight*max(0, similarities[i]-baseline)
 	}
 }
 

@@ -7,12 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"parley/engine/articles"
 	"parley/engine/id"
 	"parley/engine/msg/art"
 )
-
-// maxSimilar is how many articles a search passes to the knowledge base.
-const maxSimilar = 200
 
 // bestPartWeight is the share of an article's best text in its similarity. The rest is that of
 // the whole article.
@@ -64,7 +62,7 @@ func (s *space) nearest(entries []*entry, question packed) []*art.Similar {
 		return cmp.Or(cmp.Compare(b.cosine, a.cosine), bytes.Compare(a.id[:], b.id[:]))
 	})
 	var similar []*art.Similar
-	for _, c := range candidates[:min(len(candidates), maxSimilar)] {
+	for _, c := range candidates[:min(len(candidates), articles.MaxSimilar)] {
 		best := float32(-1)
 		for _, part := range c.parts {
 			best = max(best, part.cosine(question))

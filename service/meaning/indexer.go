@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math/bits"
 	"net/http"
 	"slices"
 	"time"
@@ -21,7 +22,7 @@ import (
 
 const (
 	batchArticles = 8
-	batchTexts    = 32 // of one request
+	batchTexts    = 16 // of one request; some servers take no more
 	batchWithin   = time.Minute
 	firstRetry    = time.Second
 	lastRetry     = 30 * time.Second
@@ -117,10 +118,24 @@ func (m *model) checkServer() (*space, error) {
 	m.mu.space = in
 	m.mu.down = false
 	m.mu.checked = m.Now()
+	m.retryRefusedLocked()
+	return in, nil
+}
+
+// retryRefusedLocked sends refused articles again at the 1st, 2nd, 4th … check, and at least
+// hourly while the server is in use.
+func (m *model) retryRefusedLocked() {
+	if len(m.mu.refused) == 0 {
+		m.mu.refusedChecks = 0
+		return
+	}
+	m.mu.refusedChecks++
+	if bits.OnesCount(m.mu.refusedChecks) > 1 && m.mu.refusedChecks%uint(time.Hour/checkEvery) != 0 {
+		return
+	}
 	for article := range m.mu.refused {
 		m.markLocked(article)
 	}
-	return in, nil
 }
 
 func (m *model) sendSample(in *space) error {

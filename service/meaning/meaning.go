@@ -15,6 +15,7 @@ import (
 	"parley/engine/msg/art"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
+	"parley/internal/contactmask"
 	"parley/internal/openai"
 	"parley/internal/outgoing"
 	"parley/service/backend"
@@ -141,7 +142,7 @@ func outgoingText(c *centre.Config, inbox id.ID, question string) string {
 			question = c.Masker(each).Mask(question)
 		}
 	}
-	return beginning(question, maxText)
+	return beginning(contactmask.Text(question), maxText)
 }
 
 // Status says whether this node finds articles by meaning.

@@ -272,10 +272,11 @@ func TestQuestionsAreMasked(t *testing.T) {
 	run(t, func(t *testing.T, r *rig) {
 		inbox := proto.CloneOf(r.Node.Config().Inbox(gatewaytest.Inbox))
 		inbox.Redact = []string{redact.Card}
+		inbox.RedactPatterns = []string{`PIN-\w+`}
 		r.Configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: inbox}})
 		r.Pass(time.Second)
 		const card = "card 4012 8888 8888 1881"
-		r.suggests(card, "")
+		r.suggests(card+", PIN-a8888bcdef, kim8888@web.example", "")
 		r.suggests(strings.Repeat("x ", 240)+card, "") // the text is cut within the number
 		r.admin.Call("articles", protocol.FindArticles{Query: "her " + card})
 		if texts, _ := r.server.take(); strings.Count(texts, "card") != 3 || strings.Contains(texts, "8888") {

@@ -22,13 +22,14 @@ type model struct {
 
 	mu struct {
 		sync.Mutex
-		space   *space // nil until the server has answered
-		entries map[id.ID]*entry
-		stale   map[id.ID]uint64 // the articles to read again, with the number of their last change
-		refused map[id.ID]bool   // the articles that a working server has not embedded
-		changes uint64
-		listed  bool // the knowledge base has said which articles it has
-		built   bool // each article has had its turn since the space was made
+		space         *space // nil until the server has answered
+		entries       map[id.ID]*entry
+		stale         map[id.ID]uint64 // the articles to read again, with the number of their last change
+		refused       map[id.ID]bool   // the articles that a working server has not embedded
+		refusedChecks uint             // checks of the server since refused was last empty
+		changes       uint64
+		listed        bool // the knowledge base has said which articles it has
+		built         bool // each article has had its turn since the space was made
 
 		questions questionCache
 		asking    int       // the requests for questions that are under way
