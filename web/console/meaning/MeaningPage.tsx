@@ -5,6 +5,7 @@ import { withSeconds } from '../format/clock';
 import { number } from '../i18n';
 import { useLoaded } from '../integrations/useLoaded';
 import { useLive } from '../session/context';
+import { useEditorState } from '../settings/editorContext';
 import { t as settingsText } from '../settings/locales';
 import { Page } from '../settings/Page';
 import { type Key, t } from './locales';
@@ -25,7 +26,8 @@ const STATES: Record<Status['state'], Key> = {
 /** The embeddings server, with which articles are found by meaning. */
 export function MeaningPage() {
   const { connection } = useLive();
-  const { value: stored, error, reload } = useLoaded(() => connection.call('embeddings', {}), null);
+  const { config } = useEditorState();
+  const { value: stored, error, reload } = useLoaded(() => connection.call('embeddings', {}), config?.version);
   const unsettled = stored?.status.state === 'indexing' || stored?.status.state === 'failing';
   useEffect(() => {
     if (!unsettled) return;
