@@ -156,6 +156,7 @@ export const words = {
     picture_unknown:
       'Ein Bild in diesem Text ist hier nicht gespeichert. Entfernen Sie es oder fügen Sie es erneut ein.',
     too_many_pictures: 'Zu viele hochgeladene Bilder stehen in keinem Artikel. Sie werden nach 7 Tagen entfernt.',
+    too_many_categories: 'Es ist kein Platz für weitere Kategorien. Löschen Sie zuerst eine',
     too_many_articles: 'Es ist kein Platz für weitere Artikel. Löschen Sie welche, die niemandem helfen',
     too_many_answers: 'Für weitere Textbausteine ist kein Platz. Löschen Sie einige, die niemand nutzt',
     too_many_views: 'Für weitere Ansichten ist kein Platz. Löschen Sie einige, die niemand nutzt',

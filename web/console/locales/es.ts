@@ -152,6 +152,7 @@ export const words = {
     short_taken: 'Otra respuesta ya tiene este atajo',
     picture_unknown: 'Una imagen de este texto no está guardada aquí. Quítela o añádala de nuevo.',
     too_many_pictures: 'Hay demasiadas imágenes subidas que no están en ningún artículo. Se eliminan a los 7 días.',
+    too_many_categories: 'No hay sitio para más categorías. Elimine una primero',
     too_many_articles: 'No hay sitio para más artículos. Elimine algunos que no ayuden a nadie',
     too_many_answers: 'No caben más respuestas predefinidas. Elimina algunas que nadie use',
     too_many_views: 'No caben más vistas. Elimina algunas que nadie use',

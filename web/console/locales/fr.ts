@@ -154,6 +154,7 @@ export const words = {
     short_taken: 'Une autre réponse a déjà ce raccourci',
     picture_unknown: 'Une image de ce texte n’est pas enregistrée ici. Retirez-la ou ajoutez-la de nouveau.',
     too_many_pictures: 'Trop d’images envoyées ne figurent dans aucun article. Elles sont supprimées après 7 jours.',
+    too_many_categories: 'Il n’y a plus de place pour d’autres catégories. Supprimez-en une d’abord',
     too_many_articles: 'Il n’y a plus de place pour d’autres articles. Supprimez ceux qui n’aident personne',
     too_many_answers: 'Il n’y a plus de place pour d’autres réponses types. Supprimez celles que personne n’utilise',
     too_many_views: 'Il n’y a plus de place pour d’autres vues. Supprimez celles que personne n’utilise',

@@ -151,6 +151,7 @@ export const words = {
     short_taken: 'Ten skrót ma już inna odpowiedź',
     picture_unknown: 'Obraz z tego tekstu nie jest tu zapisany. Usuń go lub dodaj ponownie.',
     too_many_pictures: 'Zbyt wiele przesłanych obrazów nie jest w żadnym artykule. Są usuwane po 7 dniach.',
+    too_many_categories: 'Nie ma miejsca na więcej kategorii. Najpierw usuń jedną',
     too_many_articles: 'Nie ma miejsca na więcej artykułów. Usuń te, które nikomu nie pomagają',
     too_many_answers: 'Nie ma miejsca na więcej gotowych odpowiedzi. Usuń te, których nikt nie używa',
     too_many_views: 'Nie ma miejsca na więcej widoków. Usuń te, których nikt nie używa',

@@ -4,6 +4,7 @@ import { Icon } from '../ui/Icon';
 import { useEditorState } from './editorContext';
 import { AreaField, Controls, TextField } from './Fields';
 import { Group } from './Group';
+import { LanguageInput } from './LanguageInput';
 import { t } from './locales';
 import { activeIn, type Attribute, type Key, type Topic } from './model/config';
 import { optionsOf } from './model/fields';
@@ -14,6 +15,15 @@ import { Section } from './Section';
 import { TopicSkills, useSkillHolders } from './SkillFields';
 import { useField, withParts } from './useField';
 
+function FallbackLanguage({ of: key }: { of: Key }) {
+  const b = useField(key, 'language');
+  return (
+    <Row b={b}>
+      <LanguageInput {...b.aria} value={b.text} set={b.set} placeholder={b.f.none ?? ''} />
+    </Row>
+  );
+}
+
 /** What customers see before the chat: the fields, the topics and the consent. */
 export function FormPart({ of: key }: { of: Key }) {
   return (
@@ -22,7 +32,9 @@ export function FormPart({ of: key }: { of: Key }) {
         <FormFields of={key} />
       </Section>
       <Section id="end" title={t('inTheChat')}>
-        <Controls of={key} names={['articles', 'language', 'ask_email', 'rating']} />
+        <Controls of={key} names={['articles']} />
+        <FallbackLanguage of={key} />
+        <Controls of={key} names={['ask_email', 'rating']} />
       </Section>
       <Group id="topics" title={t('topics')} of={key} names={['topics']}>
         <Topics of={key} />

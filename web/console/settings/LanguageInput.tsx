@@ -4,7 +4,8 @@ import { languageName } from '../offers/Offers';
 
 /** The languages that are offered. Texts and articles can have any language, also one that the chat itself lacks. */
 const CODES =
-  'ar bg bn ca cs da de el en es et fa fi fr he hi hr hu id it ja ko lt lv ms nb nl pl pt ro ru sk sl sr sv th tr uk ur vi zh';
+  'ar bg bn ca cs da de el en es et fa fi fr he hi hr hu id it ja ko lt lv ms nb nl pl pt ro ru sk sl sr sv th tr uk ur vi ' +
+  'zh zh-Hant';
 
 /**
  * A language, chosen from a list that typing narrows. value is its code; '' stands for what the placeholder says. A

@@ -359,6 +359,8 @@ export const words = {
     'inbox.articles.hint': 'Hilfeartikel vorschlagen, bevor der Kunde einen Agenten erreicht.',
     'inbox.articles.doc':
       'Kunden sehen Artikel der Wissensdatenbank, die ihre erste Frage beantworten könnten. Sie können jederzeit zu einem Agenten weitergehen.',
+    'inbox.language': 'Ausweichsprache',
+    'inbox.language.doc': 'Kunden, in deren Sprache es keine Artikel gibt, erhalten die Artikel in dieser Sprache.',
     'inbox.ask_email': 'Im Chat nach der E-Mail-Adresse fragen',
     'inbox.ask_email.doc':
       'Kunden, die keine angegeben haben, werden nach ihrer ersten Nachricht einmal danach gefragt.',
@@ -526,6 +528,7 @@ export const words = {
     'attribute.archived.doc': 'Niemand kann das Attribut mehr setzen. Seine Werte bleiben.',
   },
   phrases: {
+    'that of most articles': 'die der meisten Artikel',
     px: 'px',
     'per hour': 'pro Stunde',
     'per minute': 'pro Minute',

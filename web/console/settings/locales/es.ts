@@ -356,6 +356,8 @@ export const words = {
     'inbox.articles.hint': 'Sugerir artículos de ayuda antes de llegar a un agente.',
     'inbox.articles.doc':
       'Los clientes ven artículos de la base de conocimientos que pueden responder a su primera pregunta. Pueden pasar a un agente en cualquier momento.',
+    'inbox.language': 'Idioma alternativo',
+    'inbox.language.doc': 'Los clientes sin artículos en su idioma reciben los de este idioma.',
     'inbox.ask_email': 'Pedir el correo en el chat',
     'inbox.ask_email.doc': 'A los clientes que no lo dieron se les pide una vez, después de su primer mensaje.',
     'inbox.mail_unread_off': 'No enviar respuestas sin leer',
@@ -523,6 +525,7 @@ export const words = {
     'attribute.archived.doc': 'Nadie puede poner ya el atributo. Sus valores permanecen.',
   },
   phrases: {
+    'that of most articles': 'el de la mayoría de los artículos',
     px: 'px',
     'per hour': 'por hora',
     'per minute': 'por minuto',

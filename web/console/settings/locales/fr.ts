@@ -365,6 +365,8 @@ export const words = {
     'inbox.articles.hint': 'Suggérer des articles d’aide avant de joindre un conseiller.',
     'inbox.articles.doc':
       'Les clients voient les articles de la base de connaissances qui peuvent répondre à leur première question. Ils peuvent passer à un agent à tout moment.',
+    'inbox.language': 'Langue de repli',
+    'inbox.language.doc': 'Les clients sans articles dans leur langue reçoivent ceux de cette langue.',
     'inbox.ask_email': 'Demander l’adresse e-mail dans le chat',
     'inbox.ask_email.doc':
       'Les clients qui n’en ont pas donné sont invités une fois à le faire, après leur premier message.',
@@ -536,6 +538,7 @@ export const words = {
     'attribute.archived.doc': 'Plus personne ne peut définir l’attribut. Ses valeurs restent.',
   },
   phrases: {
+    'that of most articles': 'celle de la plupart des articles',
     px: 'px',
     'per hour': 'par heure',
     'per minute': 'par minute',

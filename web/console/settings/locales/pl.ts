@@ -347,6 +347,8 @@ export const words = {
     'inbox.articles.hint': 'Proponuj artykuły pomocy, zanim klient trafi do konsultanta.',
     'inbox.articles.doc':
       'Klienci widzą artykuły z bazy wiedzy, które mogą odpowiedzieć na ich pierwsze pytanie. W każdej chwili mogą przejść do konsultanta.',
+    'inbox.language': 'Język zastępczy',
+    'inbox.language.doc': 'Klienci, w których języku nie ma artykułów, dostają artykuły w tym języku.',
     'inbox.ask_email': 'Pytaj o adres e-mail w czacie',
     'inbox.ask_email.doc': 'Klienci, którzy go nie podali, są o niego pytani raz, po pierwszej wiadomości.',
     'inbox.mail_unread_off': 'Nie wysyłaj nieprzeczytanych odpowiedzi',
@@ -509,6 +511,7 @@ export const words = {
     'attribute.archived.doc': 'Nikt nie może już ustawić tego atrybutu. Jego wartości pozostają.',
   },
   phrases: {
+    'that of most articles': 'język większości artykułów',
     px: 'px',
     'per hour': 'na godzinę',
     'per minute': 'na minutę',
