@@ -49,6 +49,7 @@ const (
 var unmarked = []string{"Started.greeting", "Started.proactive", "Started.language", "Started.consent", "Started.topic", "Attachment.type", "SeekEnded.code",
 	"Posted.via", "Posted.doubt", "Mail.why", "ActionRefused.code", "Action.status", "Action.priority", "Value.label", "Overflow.when",
 	"ExternalAddress.id", "ExternalAddress.alias", "Delivery.code", "Delivery.detail", "Posted.template", "Addition.excerpt", // no session of a customer reads a messaging channel
+	"ArticleCard.title", "ArticleCard.url", // of a published article
 }
 
 // Customers and agents act at random, and every text that they write has a marker. Customers never receive a private one, nor one of

@@ -5564,7 +5564,7 @@ export interface components {
             article: string;
             /**
              * Format: int64
-             * @description 1 to 200; left out: 50
+             * @description at most 20 versions are returned
              */
             limit?: number;
         };
