@@ -29,7 +29,7 @@ test('ci: an administrator writes an article, and everybody can read it', async 
     .getByLabel('Text', { exact: true })
     .fill('Send it back within **30 days**.\nIt is free:\n- pack it\n- put the label on it');
   await page.getByRole('group', { name: 'Preview' }).getByText('30 days').waitFor();
-  await page.getByLabel('Example questions').fill('How do I return a tent?');
+  await page.getByLabel('Example questions').fill('Can I swap it?');
   await accessible(one, 'an article');
   await shot(page, 'article-edited');
   await page.getByRole('button', { name: 'Save as draft' }).click();

@@ -100,6 +100,13 @@ export const GUIDE_PICTURES = {
     await page.locator('.article-paper .document').waitFor();
     return page;
   },
+  async 'help-centre'({ open, inbox }) {
+    const page = await open('/settings/articles', 'Help centre');
+    await page.goto(new URL(`/articles/${inbox.split('/').at(-1)}?q=returns`, page.url()).href);
+    await page.getByRole('link', { name: 'Returns and refunds' }).click();
+    await page.getByRole('table').waitFor();
+    return page;
+  },
   async masking({ open, inbox }) {
     const page = await open(`${inbox}/privacy`, 'Sensitive data');
     await page.getByLabel('Card numbers').check();
