@@ -125,11 +125,19 @@ test('ci: an agent finds an article with a slash, and sends it as a card', async
   const { anna, marta } = await place.conversation();
   const { page } = marta;
   const field = page.locator('.comp textarea');
+  // Keys that are faster than the search open the article. The customer's lines are checked below.
+  await field.fill('/goodwill');
+  assert.equal(await page.locator('.unmatched').count(), 0);
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Control+Enter');
+  await page.getByRole('dialog').getByText('Give up to 20 euros.').waitFor();
+  await button(page.getByRole('dialog'), 'Close').click();
+
   await field.fill('Unsent /kay');
   await page.getByRole('option', { name: /^Send a kayak back/ }).waitFor();
   await field.press('ArrowDown');
   await check(marta, 'card-slash');
-  await field.press('Enter');
+  await field.press('Control+Enter');
   await page.getByRole('dialog').getByRole('cell', { name: 'Swiss Post' }).waitFor();
   await check(marta, 'card-sheet');
   await page.keyboard.press('Control+Enter');
@@ -158,7 +166,7 @@ test('ci: an agent finds an article with a slash, and sends it as a card', async
   assert.equal(await anna.box.inputValue(), 'Thank');
 
   await page.setViewportSize(PHONE);
-  await page.locator('.comp .line textarea').fill('/kayak');
+  await page.locator('.comp .line textarea').fill('/kayak back');
   await page.getByRole('option', { name: /^Send a kayak back/ }).click();
   await page.getByRole('dialog').getByRole('cell', { name: 'Swiss Post' }).waitFor();
   await check(marta, 'card-phone');

@@ -162,7 +162,7 @@ function Responses({
 
 /** The articles that match the search. */
 function Articles({ query, show }: { query: string; show: (article: Article) => void }) {
-  const found = useArticleSearch(query, 10);
+  const { articles: found } = useArticleSearch(query, 10);
   if (found.length === 0) return null;
   return (
     <>

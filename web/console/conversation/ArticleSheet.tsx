@@ -11,13 +11,14 @@ import { DocumentView } from '../ui/DocumentView';
 import { Icon } from '../ui/Icon';
 import { Keys, MAC } from '../ui/Keys';
 import { Sheet, SheetTitle } from '../ui/Sheet';
+import { useReplyTarget } from './composer/replyTarget';
 import { type Article, useArticleSearch } from './useArticleSearch';
 
 const PATIENCE_MS = 5000;
 
 /** Returns entries of the palette for the articles that match the typed words. */
 export function useArticles(query: string, read: (article: Article) => void): Entry[] {
-  const found = useArticleSearch(query || null, 30);
+  const { articles: found } = useArticleSearch(query || null, 30);
   return useMemo(
     () =>
       found.map((a) => ({
@@ -80,7 +81,8 @@ export function ArticleSheet({ article, field, onUse, close }: Props) {
   const mode = internal ? 'note' : field;
   const allowed = mode === 'note' ? allows('conversation.note') && available('note') : mode === 'reply';
   const usable = conv !== null && allowed && !error;
-  const sends = usable && mode === 'reply';
+  const reply = useReplyTarget(conv);
+  const sends = usable && mode === 'reply' && reply !== undefined;
 
   const insert = (into: string, target: 'reply' | 'note', text: string) =>
     // Waits until the sheet has restored the focus.
@@ -94,10 +96,14 @@ export function ArticleSheet({ article, field, onUse, close }: Props) {
   // A key can be faster than the server. Its action then waits for the article.
   const [action, setAction] = useState<Action>();
   const run = useEffectEvent(() => {
-    if (!action || !loaded || !usable || (internal && action !== 'note')) return;
+    if (!action || !loaded) return;
+    setAction(undefined);
+    // The field or the article's state may have changed while the action waited.
+    const offered = action === 'send' ? sends : action === mode;
+    if (!usable || !offered) return;
     onUse?.();
     close();
-    if (action === 'send') live.outbox.post(conv, { text: title, article: loaded.article });
+    if (action === 'send') live.outbox.post(conv, { text: title, article: loaded.article, cc: reply?.cc });
     else insert(conv, action, loaded.message ?? loaded.text);
   });
   useEffect(() => run(), [action, loaded]);
@@ -121,6 +127,11 @@ export function ArticleSheet({ article, field, onUse, close }: Props) {
             </p>
           )}
         </div>
+        {sends && reply.cc && (
+          <p className="meta">
+            {t('replyToAll')} <bdi>{reply.cc.join(', ')}</bdi>
+          </p>
+        )}
         {usable && (
           <div className="use">
             {/* This button has the focus, so that a second Enter sends nothing to the customer. */}

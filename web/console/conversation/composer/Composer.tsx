@@ -40,6 +40,7 @@ import { whisper } from '../whisper';
 import type { Mode } from './drafts';
 import { EmojiButton } from './EmojiButton';
 import type { Inserts } from './InsertLists';
+import { usePublishReplyTarget } from './replyTarget';
 import { ReplyToAll } from './ReplyToAll';
 import { escaped } from './typeAhead';
 import { useDraft } from './useDraft';
@@ -180,7 +181,8 @@ export function Composer({ row, own, ref }: Props) {
 
   const count = length(draft.text);
   const channel = note ? undefined : row.messaging;
-  const blocked = useReplyBlocked(channel);
+  const replyBlocked = useReplyBlocked(row.messaging);
+  const blocked = replyBlocked && !note;
   const most = Math.min(limits.text, channel?.capabilities.max_length ?? Infinity);
   const noFiles = channel?.capabilities.max_file_bytes === 0;
   const over = count > most;
@@ -194,17 +196,18 @@ export function Composer({ row, own, ref }: Props) {
   const whispered = whisper(live.thread(row.conv).events, self.id);
   const [heard, setHeard] = useState(0);
   const lists = useRef<Inserts>(null);
-  const copies =
-    !note && !masksContacts() && row.kind === 'ticket' && row.mail && row.copies?.length ? row.copies : undefined;
+  const copies = !masksContacts() && row.kind === 'ticket' && row.mail && row.copies?.length ? row.copies : undefined;
   // The choice holds for these people only: if an e-mail changes them, the agent has to choose again.
   const [chosen, setChosen] = useState('');
   const toAll = chosen === `${row.conv} ${copies}`;
+  const cc = toAll ? copies : undefined;
+  usePublishReplyTarget(own && !replyBlocked, { conv: row.conv, cc });
   const { submit, problem } = useSubmit(row.conv, mode, draft, tray, {
     ready,
     over,
     concurrentSeq: other?.seq ?? 0,
     to: note ? only : undefined,
-    cc: toAll ? copies : undefined,
+    cc: note ? undefined : cc,
     box,
   });
   const early = useRef(false);
@@ -235,7 +238,7 @@ export function Composer({ row, own, ref }: Props) {
     const enter = e.key === 'Enter' && !e.altKey;
     // The canned responses are not loaded yet; once they are, they decide what Enter does.
     if (enter && finishes) void (e.preventDefault(), leaveField(box.current));
-    else if (enter && !mod && !lists.current && /(^|\s)\/\S*$/.test(draft.text))
+    else if (enter && !lists.current && /(^|\s)\/\S*$/.test(draft.text))
       void (e.preventDefault(), (early.current = true));
     else if (enter && !mod && !lists.current && note && /^@\S*$/.test(draft.text)) e.preventDefault();
     else if (enter && mod && !e.shiftKey) void (e.preventDefault(), submit());
@@ -373,7 +376,9 @@ export function Composer({ row, own, ref }: Props) {
             </span>
           )}
         </div>
-        {copies && <ReplyToAll copies={copies} on={toAll} set={(on) => setChosen(on ? `${row.conv} ${copies}` : '')} />}
+        {copies && !note && (
+          <ReplyToAll copies={copies} on={toAll} set={(on) => setChosen(on ? `${row.conv} ${copies}` : '')} />
+        )}
         {assisted && own && !note && (
           <Suspense>
             <ComposerTools conv={row.conv} draft={draft} box={box} />

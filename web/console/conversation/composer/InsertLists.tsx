@@ -17,6 +17,7 @@ import { CannedList, slashWord } from '../../canned/cannedList';
 import { t } from '../../canned/locales';
 import { useScope } from '../../canned/useScope';
 import { filled, unfilled } from '../../canned/variables';
+import { fold } from '../../format/text';
 import { usePrefs } from '../../keyboard/KeyListener';
 import { useLive, useLiveState, useOwnName } from '../../session/context';
 import type { Live } from '../../session/live';
@@ -190,6 +191,9 @@ function CannedOptions({ canned }: { canned: ReturnType<typeof useCanned> }) {
 /** A slash in the text field and the word after it. */
 type Typed = { from: number; word: string };
 
+/** A draft that is only a slash and a few words, such as "/return boots", is a search too. */
+const SLASH_PHRASE = /^\/\p{L}[\p{L}\p{M}\p{N} '’-]{0,49}$/u;
+
 /** One list of canned responses for each session, shared by all its conversations. */
 const lists = new WeakMap<Live, CannedList>();
 
@@ -219,6 +223,8 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
   const list = matches ?? [];
   /** Position of the slash at which Escape was pressed; it stays ordinary text. */
   const [gone, setGone] = useState(-1);
+  /** The word at which Enter was pressed before its articles had arrived. */
+  const [awaited, setAwaited] = useState<string>();
   // A response may be inserted after a request, when the draft has changed.
   const actions = useRef(draft.actions);
   actions.current = draft.actions;
@@ -242,15 +248,17 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
 
   const word = (): Typed | null => {
     const field = box.current;
-    return (
-      (field && field.selectionStart === field.selectionEnd && slashWord(field.value, field.selectionStart)) || null
-    );
+    if (!field || field.selectionStart !== field.selectionEnd) return null;
+    const { value, selectionStart: caret } = field;
+    if (caret === value.length && SLASH_PHRASE.test(value)) return { from: 0, word: value.slice(1) };
+    return slashWord(value, caret) ?? null;
   };
   const look = () => {
     const next = word();
     if (next?.from === typed?.from && next?.word === typed?.word) return;
     setTyped(next);
     setAt(0);
+    if (next?.word !== awaited) setAwaited(undefined);
     if (next?.from !== typed?.from) setMatches(null);
     if (!next) setGone(-1);
   };
@@ -291,7 +299,9 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
     source.find(of.word).then(
       (found) => {
         const field = box.current;
-        if (found[0] && field?.value.startsWith(`/${of.word}`, of.from)) pick(found[0], of);
+        if (!field?.value.startsWith(`/${of.word}`, of.from)) return;
+        if (found[0]) pick(found[0], of);
+        else setAwaited(of.word);
       },
       () => setGone(of.from),
     ); // the next Enter sends the text as typed
@@ -303,8 +313,9 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
   useEffect(() => handleEarlyEnter(), []);
 
   const active = typed !== null && typed.from !== gone;
-  const searches = active && matches !== null && typed.word.length >= ARTICLES_FROM;
-  const articles = useArticleSearch(searches ? typed.word : null, ARTICLES_SHOWN);
+  const exact = active && list.some(({ short }) => fold(short) === fold(typed.word));
+  const searches = active && matches !== null && !exact && typed.word.length >= ARTICLES_FROM;
+  const { articles, pending } = useArticleSearch(searches ? typed.word : null, ARTICLES_SHOWN);
   const [reading, setReading] = useState<{ article: Article; onUse: () => void; close: () => void }>();
   /** Opens an article. The slash and its word stay in the draft unless the article is used. */
   const read = (article: Article) => {
@@ -316,12 +327,21 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
     };
     setReading({ article, onUse, close: () => setReading(undefined) });
   };
+  const arrived = searches && !pending && typed.word === awaited;
+  const readFirst = useEffectEvent(() => {
+    setAwaited(undefined);
+    if (articles[0]) read(articles[0]);
+  });
+  useEffect(() => {
+    if (arrived) readFirst();
+  }, [arrived]);
   const options = list.length + articles.length;
   const open = active && options > 0;
-  const unmatched = active && matches !== null && options === 0;
+  const unmatched = active && matches !== null && !pending && options === 0;
   const sends = usePrefs().enterSends && !touch();
   const keys = (e: KeyboardEvent): boolean => {
-    const chooses = (e.key === 'Enter' && !e.shiftKey && !e.ctrlKey && !e.metaKey) || (e.key === 'Tab' && !e.shiftKey);
+    const modEnter = e.key === 'Enter' && (e.ctrlKey || e.metaKey);
+    const chooses = modEnter || ((e.key === 'Enter' || e.key === 'Tab') && !e.shiftKey);
     // When somebody types fast, the text field is ahead of the rendered state.
     const now = chooses ? word() : null;
     const known = now && source.known(now.word);
@@ -331,14 +351,16 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
     if (article) read(article);
     else if (now && now.from !== gone && !known) {
       // Enter inserts a line break here and does not choose a response.
-      if (e.key === 'Enter' && !sends) return false;
+      if (e.key === 'Enter' && !sends && !modEnter) return false;
       hurry(now);
     } else if (now && now.from !== gone && known?.[0]) pick((now.word === typed?.word && known[at]) || known[0], now);
     // A mistyped short name must not reach the customer.
-    else if (now && now.from !== gone && e.key === 'Enter' && sends) look();
-    else if (open && (e.key === 'ArrowDown' || e.key === 'ArrowUp'))
+    else if (now && now.from !== gone && e.key === 'Enter' && (sends || (modEnter && !unmatched))) {
+      look();
+      setAwaited(now.word);
+    } else if (open && (e.key === 'ArrowDown' || e.key === 'ArrowUp'))
       setAt((at + (e.key === 'ArrowDown' ? 1 : -1) + options) % options);
-    else if ((open || unmatched) && e.key === 'Escape') setGone(typed.from);
+    else if (active && e.key === 'Escape') setGone(typed.from);
     else if (left) box.current!.setSelectionRange(left.from, left.to);
     else return false;
     e.preventDefault();
