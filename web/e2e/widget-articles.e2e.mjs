@@ -110,6 +110,7 @@ test('ci: a customer browses, searches and reads while nobody is available, and 
 
   await page.getByRole('searchbox').fill('xylophone');
   await page.getByText('No articles found.').waitFor();
+  await button(page, /^Orders/).waitFor();
   await page.getByRole('searchbox').fill('original box');
   await button(page, /^Return a parcel.*original box/).click();
   await button(page, 'Write to us').click();
@@ -144,6 +145,10 @@ test('ci: an agent finds an article with a slash, and sends it as a card', async
   await page.getByRole('link', { name: /^Send a kayak back/ }).waitFor();
   await page.waitForFunction(() => document.activeElement.value === 'Unsent ');
   await check(marta, 'card-console');
+
+  await field.fill('/kayak');
+  await field.press('Control+Enter');
+  assert.equal(await field.inputValue(), 'We sell kayaks.');
 
   await field.fill('/goodwill');
   await page.getByRole('option', { name: 'Goodwill Internal article' }).waitFor();

@@ -37,6 +37,8 @@ function Home({ session, back }: Props) {
   const filter = useMemo(() => (query ? { query, language } : { category: 'none', language }), [query, language]);
   const list = useArticleList(session.connection, filter);
   const { found } = list;
+  // A search without matches shows the categories, where the customer can go on.
+  const hasMatches = found?.filter.query && found.articles.length > 0;
   function choose(tag: string): void {
     session.keepDraft(CHOSEN_LANGUAGE, tag);
     setChosen(tag);
@@ -70,7 +72,7 @@ function Home({ session, back }: Props) {
           onInput={(event) => setTyped(event.currentTarget.value)}
           onKeyDown={clearOnEscape}
         />
-        <Results list={list} read={setArticle} browse={found?.filter.query ? undefined : setCategory} />
+        <Results list={list} read={setArticle} browse={hasMatches ? undefined : setCategory} />
         {found && found.languages.length > 1 && <LanguageSelect found={found} chosen={chosen} choose={choose} />}
       </HelpLayer>
     </>
@@ -107,7 +109,7 @@ function Results({ list, read, browse }: ResultsProps) {
   const { found, failed, loadMore } = list;
   const articles = found?.articles ?? [];
   const categories = (browse && found?.categories) ?? [];
-  const empty = articles.length + categories.length === 0;
+  const empty = articles.length === 0 && (categories.length === 0 || Boolean(found?.filter.query));
   let status = '';
   if (empty && !failed) status = articleText(found ? 'noneFound' : 'loading');
   else if (found?.filter.query) status = `${articleText('results')} ${number(articles.length)}`;

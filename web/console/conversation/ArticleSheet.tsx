@@ -127,13 +127,13 @@ export function ArticleSheet({ article, field, onUse, close }: Props) {
             </p>
           )}
         </div>
-        {sends && reply.cc && (
-          <p className="meta">
-            {t('replyToAll')} <bdi>{reply.cc.join(', ')}</bdi>
-          </p>
-        )}
         {usable && (
           <div className="use">
+            {sends && reply.cc && (
+              <p className="meta">
+                {t('replyToAll')} <bdi>{reply.cc.join(', ')}</bdi>
+              </p>
+            )}
             {/* This button has the focus, so that a second Enter sends nothing to the customer. */}
             <button type="button" className={sends ? 'btn' : 'btn pri'} data-first onClick={() => setAction(mode)}>
               {t(mode === 'note' ? 'insertInNote' : 'insertInReply')}
