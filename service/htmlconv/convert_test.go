@@ -43,6 +43,9 @@ func TestConvert(t *testing.T) {
 		{"a row of totals", "<table><tr><td>a<td>1<tr><th>b<td>2", "| a | 1 |\n|---|---|\n| **b** | 2 |"},
 		{"LibreOffice", "<ol>\n\t<li><p style='margin-bottom: 0cm'><font><b>a\n\t<span style='font-weight: normal'>b" +
 			"</span></b></font></p>\n\t<ul>\n\t\t<li><p>c</p></ul>\n</ol><p><br/>\n\n</p><p>d", "1. **a** b\n   - c\n\nd"},
+		{"a table of Intercom", "<table role=presentation><tr><td><p>a<td><p>b<tr><td>1<td>2",
+			"| a | b |\n|---|---|\n| 1 | 2 |"},
+		{"columns of a newsletter", "<table role=presentation><tr><td>a<td>b", "a\n\nb"},
 		{"layout", "<table><tr><td><h2>a</h2><p>b", "## a\n\nb"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -19,8 +19,8 @@ func simplifyTables(root *html.Node) {
 	room := maxCells
 	for _, table := range elements(root, "table") {
 		cells := elements(table, "td", "th")
-		layout := len(cells) < 2 || attribute(table, "role") == "presentation" ||
-			len(elements(table, "table", "pre")) > 0 ||
+		layout := len(cells) < 2 || len(elements(table, "table", "pre")) > 0 ||
+			attribute(table, "role") == "presentation" && !isGrid(table) ||
 			plainText(table) == "" && len(elements(table, "img")) == 0
 		if !layout {
 			room -= limitSpans(table)
@@ -29,6 +29,7 @@ func simplifyTables(root *html.Node) {
 			dissolve(table)
 			continue
 		}
+		setAttribute(table, "role", "table")
 		for _, cell := range cells {
 			if is(cell, "th") && cell.Parent != cells[0].Parent { // its row would move to the top
 				rename(cell, "td")
@@ -37,6 +38,18 @@ func simplifyTables(root *html.Node) {
 			flatten(cell)
 		}
 	}
+}
+
+// isGrid reports whether a table has several rows, each with several cells. Such a table has data
+// whatever its role: Intercom marks all tables as presentation.
+func isGrid(table *html.Node) bool {
+	rows := elements(table, "tr")
+	for _, row := range rows {
+		if len(elements(row, "td", "th")) < 2 {
+			return false
+		}
+	}
+	return len(rows) > 1
 }
 
 // limitSpans keeps merged cells within their table, and returns how many cells it has at most.
