@@ -60,8 +60,18 @@ test('ci: an editor approves, assigns and dismisses questions, and begins an art
 
   await page.setViewportSize({ width: 360, height: 740 });
   await narrow(one, 'unanswered questions');
+
+  // An unsaved article of this tab does not take the place of the question.
+  const questions = page.url();
+  page.removeAllListeners('dialog');
+  page.on('dialog', (dialog) => dialog.accept());
+  await page.goto(new URL('new', questions).href);
+  await page.getByRole('textbox', { name: 'Title' }).fill('Unfinished');
+  await page.goto(questions);
   await field.fill('Gift cards');
   await page.getByRole('link', { name: 'Write an article' }).click();
   assert.equal(await page.getByRole('textbox', { name: 'Title' }).inputValue(), 'Gift cards');
+  const inbox = page.getByRole('combobox', { name: 'Inbox' }).locator('option:checked');
+  assert.equal(await inbox.textContent(), 'Nordlicht advice');
   await one.leave();
 });

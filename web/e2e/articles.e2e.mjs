@@ -339,6 +339,10 @@ test('ci: a supervisor restores an earlier version and a deleted article', async
   await boss.call('delete_article', { article });
   await button('Save as draft').click();
   await page.getByText('Someone has deleted this article').waitFor();
+  page.removeAllListeners('dialog');
+  page.once('dialog', (dialog) => dialog.accept());
+  await page.reload();
+  await page.getByText('Someone has deleted this article').waitFor();
   await button('Save as draft').click();
   await page.getByRole('link', { name: /^Warranty.*Draft/ }).click();
   assert.equal(await text.inputValue(), 'Three years.');
@@ -363,8 +367,11 @@ test('ci: categories are added, renamed and ordered, and a deleted one leaves it
   await page.getByRole('link', { name: 'Categories' }).click();
   await button('Edit “Money”').click();
   await name('Payment');
+  // A move keeps what somebody else has changed meanwhile.
+  const { category } = (await boss.call('article_categories')).categories.at(-1);
+  await boss.call('put_article_category', { category, name: 'Payment', description: 'Cards and cash' });
   await page.getByRole('button', { name: /Payment.* up/ }).click();
-  await page.locator('.article-categories li').first().getByText('Payment').waitFor();
+  await page.locator('.article-categories li').first().getByText('Cards and cash').waitFor();
   await accessible(one, 'the categories');
   await shot(page, 'article-categories');
   await page.getByRole('link', { name: 'Articles: 1' }).click();
@@ -378,6 +385,10 @@ test('ci: categories are added, renamed and ordered, and a deleted one leaves it
   await page.goBack();
   await page.getByLabel('Category').selectOption('No category');
   await page.getByRole('link', { name: /^Invoices/ }).waitFor();
+  const [first, second] = (await boss.call('config')).inboxes;
+  await boss.call('put_article', { article, title: 'Invoices', text: 'By e-mail.', inbox: first.id });
+  await page.locator('.article-tools').getByLabel('Inbox').selectOption(second.id);
+  await page.getByRole('link', { name: /^Invoices/ }).waitFor({ state: 'detached' });
   await narrow(one, 'the list of articles');
   await one.context.close();
 });

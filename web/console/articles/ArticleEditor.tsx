@@ -26,6 +26,8 @@ import { useRendering } from './useRendering';
 interface Props {
   opened: Form;
   prefilled?: Partial<Form>;
+  /** The article is gone, but this tab has unsaved changes of it. */
+  deleted?: boolean;
   /** The address of the list, to which the editor returns. */
   list: string;
 }
@@ -40,11 +42,11 @@ function saveLabel(from: State, to: State) {
 const fits = (text: string, limit: number) => !blank(text) && codePoints(text) <= limit;
 
 /** The form of one article, with its preview. */
-export function ArticleEditor({ opened, prefilled = {}, list }: Props) {
+export function ArticleEditor({ opened, prefilled = {}, deleted = false, list }: Props) {
   const { session } = useLive();
   const { config } = useEditorState();
   const navigate = useNavigate();
-  const editor = useArticleForm(opened, prefilled);
+  const editor = useArticleForm(opened, prefilled, deleted);
   const { saved, form, changes, busy, change } = editor;
   const box = useRef<HTMLTextAreaElement>(null);
   const preview = useRef<HTMLDivElement>(null);

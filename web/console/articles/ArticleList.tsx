@@ -14,6 +14,7 @@ import type { Category } from './useCategories';
 interface Props {
   query: string;
   state: State | undefined;
+  inbox: string;
   category: string;
   categories: readonly Category[];
 }
@@ -25,14 +26,14 @@ interface Found {
 }
 
 /** The articles that match the filters, read page by page. */
-export function ArticleList({ query, state, category, categories }: Props) {
+export function ArticleList({ query, state, inbox, category, categories }: Props) {
   const live = useLive();
-  const filters = [state, category, query].join(' ').trim();
+  const filters = [state, inbox, category, query].join(' ').trim();
   const [found, setFound] = useState<Found>();
   const [error, setError] = useState('');
   const states = state ? [state] : [...STATES];
   const read = (after?: string) =>
-    live.connection.call('articles', { query, states, after, ...(category && { category }) });
+    live.connection.call('articles', { query, states, after, ...(inbox && { inbox }), ...(category && { category }) });
 
   const loadFirstPage = useEffectEvent(() => {
     let current = true;

@@ -30,11 +30,6 @@ export function ArticleSettings({ form, disabled, change }: Props & { disabled: 
           ))}
         </div>
       </fieldset>
-      <CategoryField form={form} change={change} />
-      <label>
-        <span className="lbl">{t('articleLanguage')}</span>
-        <LanguageInput value={form.language} placeholder={t('anyLanguage')} set={(language) => change({ language })} />
-      </label>
       <label>
         <span className="lbl">{t('articleInbox')}</span>
         <select className="in" value={form.inbox} onChange={(e) => change({ inbox: e.target.value })}>
@@ -45,6 +40,11 @@ export function ArticleSettings({ form, disabled, change }: Props & { disabled: 
             </option>
           ))}
         </select>
+      </label>
+      <CategoryField form={form} change={change} />
+      <label>
+        <span className="lbl">{t('articleLanguage')}</span>
+        <LanguageInput value={form.language} placeholder={t('anyLanguage')} set={(language) => change({ language })} />
       </label>
       <QuestionsField form={form} change={change} />
     </div>

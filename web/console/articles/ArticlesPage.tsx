@@ -1,4 +1,5 @@
 import { Link, useNavigate, useSearchParams } from 'react-router';
+import { useEditorState } from '../settings/editorContext';
 import { t as s } from '../settings/locales';
 import { Page } from '../settings/Page';
 import { Icon } from '../ui/Icon';
@@ -19,6 +20,8 @@ export function ArticlesPage() {
   const [typed, setTyped] = useTyped('q');
   const { categories = [] } = useCategories();
   const state = STATES.find((one) => one === search.get('state'));
+  const inboxes = useEditorState().config?.inboxes ?? [];
+  const inbox = search.get('inbox') ?? '';
   const category = search.get('category') ?? '';
   const deleted = !['', 'none', ...categories.map((one) => one.category)].includes(category);
   return (
@@ -50,6 +53,21 @@ export function ArticlesPage() {
           value={typed}
           onChange={(e) => setTyped(e.target.value)}
         />
+        {(inboxes.length > 1 || inbox !== '') && (
+          <select
+            className="in"
+            aria-label={t('articleInbox')}
+            value={inbox}
+            onChange={(e) => change({ inbox: e.target.value })}
+          >
+            <option value="">{t('allInboxes')}</option>
+            {inboxes.map((one) => (
+              <option key={one.id} value={one.id} dir="auto">
+                {one.name}
+              </option>
+            ))}
+          </select>
+        )}
         {(categories.length > 0 || category !== '') && (
           <select
             className="in"
@@ -80,7 +98,7 @@ export function ArticlesPage() {
           ))}
         </div>
       </div>
-      <ArticleList query={search.get('q') ?? ''} {...{ state, category, categories }} />
+      <ArticleList query={search.get('q') ?? ''} {...{ state, inbox, category, categories }} />
     </Page>
   );
 }

@@ -25,11 +25,19 @@ export function CategoriesPage() {
     await reload();
   }
 
+  /** The command also writes name and description, so they are read again first. */
+  async function move(category: string, position: number) {
+    const current = await live.connection.call('article_categories', {});
+    const found = current.categories.find((one) => one.category === category);
+    if (!found) return;
+    const { name, description } = found;
+    await live.connection.call('put_article_category', { category, name, description, position });
+  }
+
   /** Returns the action that moves a category to an index, if there is such an index. */
-  function mover({ category, name, description }: Category, index: number) {
+  function mover({ category }: Category, index: number) {
     if (!categories?.[index]) return undefined;
-    const body = { category, name, description, position: index + 1 };
-    return () => void apply(live.connection.call('put_article_category', body));
+    return () => void apply(move(category, index + 1));
   }
 
   const remove = ({ category }: Category) => apply(live.connection.call('delete_article_category', { category }));

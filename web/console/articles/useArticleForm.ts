@@ -14,18 +14,28 @@ interface Edits {
 
 const storage = local('sessionStorage');
 
+const keyOf = (agent: string, name: string) => `parley.article.${agent}.${name}`;
+
+/** Reports whether this tab has unsaved changes of an article. */
+export const hasUnsaved = (agent: string, article: string) => Boolean(storage.get(keyOf(agent, article)));
+
 const codeOf = (error: unknown) => (error as Refusal).code;
 
 /**
  * Holds the form of an article, and saves it. Unsaved changes are stored in the tab, so that they
- * survive a reload and the end of the session. `prefilled` has the first changes.
+ * survive a reload and the end of the session. `prefilled` has the first changes. The changes of a
+ * `deleted` article become a new one.
  */
-export function useArticleForm(opened: Form, prefilled: Partial<Form>) {
+export function useArticleForm(opened: Form, prefilled: Partial<Form>, deleted: boolean) {
   const { connection, session } = useLive();
-  const key = `parley.article.${session.agent.id}.${opened.article ?? 'new'}`;
+  // A new article for a customer's question is stored apart from other new ones.
+  const key = keyOf(session.agent.id, opened.article ?? ['new', prefilled.inbox, prefilled.title].join('.'));
   const [stored] = useState(() => JSON.parse(storage.get(key) ?? 'null') as Edits | null);
-  const [edits, setEdits] = useState(stored ?? { saved: opened, form: { ...opened, ...prefilled } });
-  const [error, setError] = useState('');
+  const [edits, setEdits] = useState<Edits>({
+    saved: deleted ? formOf({}) : (stored?.saved ?? opened),
+    form: stored?.form ?? { ...opened, ...prefilled },
+  });
+  const [error, setError] = useState(deleted ? t('articleDeletedMeanwhile') : '');
   const [busy, setBusy] = useState(false);
   const { saved, form } = edits;
   const changes = changedFields(saved, form).length;

@@ -93,7 +93,7 @@ export function QuestionRow({ question: asked }: { question: Question }) {
             <button type="button" className="btn" disabled={blank(text)} onClick={() => setChoosing(true)}>
               {t(proposed ? 'addToOtherArticle' : 'addToArticle')}
             </button>
-            {!proposed && <WriteArticle text={text} />}
+            {!proposed && <WriteArticle text={text} inbox={inbox} />}
             <button type="button" className="btn" onClick={() => dismiss(false)}>
               {t('dismissQuestion')}
             </button>
@@ -120,10 +120,10 @@ export function QuestionRow({ question: asked }: { question: Question }) {
 }
 
 /** Opens a new article for a question. The question leaves the list when that article is published. */
-function WriteArticle({ text }: { text: string }) {
+function WriteArticle({ text, inbox }: { text: string; inbox: string }) {
   const title = text.replace(/\s+/g, ' ').trim();
   return (
-    <Link className="btn" to="/settings/articles/new" state={{ title, questions: title ? [title] : [] }}>
+    <Link className="btn" to="/settings/articles/new" state={{ title, inbox, questions: title ? [title] : [] }}>
       {t('writeArticle')}
     </Link>
   );
