@@ -158,6 +158,7 @@ func byTitle(a, b *article) int { return strings.Compare(a.key, b.key) }
 // be nearly as good as the best.
 func (s *State) rank(readable []*article, question string, similar []*art.Similar, least cutoff, literal bool) []*article {
 	scope := s.index.scope()
+	scope.needsKeyword = literal
 	for _, a := range readable {
 		scope.include(a.slot)
 	}

@@ -125,9 +125,12 @@ func TestLongArticlesAreSuggested(t *testing.T) {
 
 func TestWeakMatches(t *testing.T) {
 	s := base(t)
-	if found := searches(t, s, "data retention"); found[0] != "" || found[2] != "" {
-		t.Errorf("a few shared letters find %q", found)
+	for _, query := range []string{"data retention", "nothing like this", "clothing"} {
+		if found := searches(t, s, query); found[0] != "" || found[2] != "" {
+			t.Errorf("%q finds %q", query, found)
+		}
 	}
+	wantFirst(t, s, "how do i retrun", "Returning an item")
 	if found := searches(t, s, "Which record label has signed the band?"); found[0] != "" || found[2] == "" {
 		t.Errorf("one shared word finds %q", found)
 	}

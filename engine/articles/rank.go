@@ -15,6 +15,10 @@ type scope struct {
 	size   int
 	likely languageSet // the languages of the documents
 	shared []uint8     // by entry, how many trigrams it shares with the present keyword
+
+	// needsKeyword leaves out the cosines of documents that are only faintly alike.
+	// They help a model, but a person would find "shipping" for "clothing".
+	needsKeyword bool
 }
 
 // scope returns a scope without documents.
@@ -53,23 +57,25 @@ const (
 // scores returns by slot how well each document fits a question: 0 if it has no
 // keyword of it, and about 0.5 if the question is one rare word of its title.
 func (s *scope) scores(question []term) []float64 {
-	scores, coverage := s.matchKeywords(question)
+	scores, coverage, hasKeyword := s.matchKeywords(question)
 	titles := s.cosines(s.titles, question)
 	leads := s.cosines(s.leads, question)
 	for at := range scores {
-		if scores[at] > 0 {
-			scores[at] = keywordWeight*scores[at] + coverageWeight*coverage[at] +
-				titleCosineWeight*titles[at] + leadCosineWeight*leads[at]
+		scores[at] = keywordWeight*scores[at] + coverageWeight*coverage[at]
+		if hasKeyword[at] || !s.needsKeyword && scores[at] > 0 {
+			scores[at] += titleCosineWeight*titles[at] + leadCosineWeight*leads[at]
 		}
 	}
 	return scores
 }
 
-// matchKeywords returns two figures by slot. For scores, each keyword adds its best
+// matchKeywords returns its results by slot. For scores, each keyword adds its best
 // match in the document, times its rarity. The sum is divided by the length of the
 // question as a vector of rarities, so a keyword that no document has counts against
 // all. coverage is the share of the question that the document has anywhere.
-func (s *scope) matchKeywords(question []term) (scores, coverage []float64) {
+// hasKeyword is false if its words are only faintly alike.
+func (s *scope) matchKeywords(question []term) (scores, coverage []float64, hasKeyword []bool) {
+	hasKeyword = make([]bool, len(s.has))
 	scores = make([]float64, len(s.has))
 	coverage = make([]float64, len(s.has))
 	length := leastLength
@@ -98,6 +104,7 @@ func (s *scope) matchKeywords(question []term) (scores, coverage []float64) {
 		for _, at := range matched {
 			scores[at] += rarity * float64(best[at].strength)
 			coverage[at] += rarity * rarity * float64(best[at].likeness)
+			hasKeyword[at] = hasKeyword[at] || best[at].likeness >= plain
 			best[at] = match{}
 		}
 		length, matched = length+rarity*rarity, matched[:0]
@@ -107,7 +114,7 @@ func (s *scope) matchKeywords(question []term) (scores, coverage []float64) {
 		scores[at] *= unit
 		coverage[at] /= length * identical
 	}
-	return scores, coverage
+	return scores, coverage, hasKeyword
 }
 
 // rarity is BM25's inverse frequency of a word that a number of documents have. It is 1 for a word of one document or of none, whatever the
@@ -129,10 +136,11 @@ func distinct(terms []term, most int) (first []term) {
 
 // The likeness of two words, in thousandths.
 const (
-	identical = 1000
-	sameStem  = 800
-	plain     = 150
-	faint     = 40 // two short words with one trigram in common
+	identical  = 1000
+	sameStem   = 800
+	transposed = 600
+	plain      = 150
+	faint      = 40 // two short words with one trigram in common
 )
 
 // likenessOf returns how alike a term is to a keyword that has a number of trigrams, of which some are shared. It is the square of the
@@ -149,6 +157,8 @@ func likenessOf(e *entry, keyword string, trigrams, shared int32, code bool) uin
 		return 0
 	case shared >= 3 && haveOneStem(e.text, keyword):
 		return max(likeness, sameStem)
+	case shared >= 2 && isTransposed(keyword, e.text):
+		return max(likeness, transposed)
 	}
 	return likeness
 }
@@ -160,6 +170,22 @@ func haveOneStem(a, b string) bool {
 		common++
 	}
 	return 3*common >= 2*longer || common == shorter && 2*common > longer
+}
+
+// isTransposed reports whether a keyword is a word, or its stem, with two letters
+// swapped. That typing error changes four trigrams: "retrun" for "returns".
+func isTransposed(keyword, word string) bool {
+	const shortest, longestEnding = 6, 3 // "trial" is no error for "trail"
+	if len(keyword) < shortest || len(word) < len(keyword) || len(word) > len(keyword)+longestEnding {
+		return false
+	}
+	for i := range len(keyword) - 1 {
+		if keyword[i] != word[i] {
+			swapped := keyword[i] == word[i+1] && keyword[i+1] == word[i]
+			return swapped && strings.HasPrefix(word[i+2:], keyword[i+2:])
+		}
+	}
+	return false
 }
 
 // manyDocuments is the size of a scope above which faint likeness is ignored. Better matches fill the results there, and the faint ones
