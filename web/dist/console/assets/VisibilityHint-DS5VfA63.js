@@ -1,1 +1,0 @@
-import{f as e,gi as t,h as n,hi as r}from"./first-BQpBBh6x.js";import{n as i}from"./locales-BWm0Tjfw.js";function a(){let a=r();n();let o=t(t=>t.queues!==null&&t.queues.length<e(t).length),s=a.session.customRole?.scope;return s===`own`?i(`youSeeOwn`):s===`team`?i(`youSeeTeam`):o?i(`whichYouSee`):null}export{a as t};

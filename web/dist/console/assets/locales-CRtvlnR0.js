@@ -1,1 +1,0 @@
-import{_ as e}from"./i18n-4eV41jwU.js";var{t,count:n,list:r}=e();export{t};

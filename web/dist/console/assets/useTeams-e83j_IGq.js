@@ -1,1 +1,0 @@
-import{gi as e}from"./first-BQpBBh6x.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};

@@ -1,1 +1,0 @@
-import{$ as e}from"./index-CbtnKULe.js";function t(t){let n=e(t);return n.current=t,()=>n.current()}export{t};
