@@ -30,8 +30,15 @@ func TestSlowLinks(t *testing.T) {
 					w.net.Set(slow.id, from.id, memnet.Shape{Delay: c.out})
 				}
 				w.pass(5 * time.Second) // the sudden silence may cause elections
-				w.until("as planned", 2*time.Minute, settled)
-				w.pass(5 * time.Second)
+				// The round trip is as long as the election timeout, so a new leader may lose
+				// its shard at once, and get it again later.
+				unsettledAt := time.Now()
+				w.until("as planned for 5 s", 2*time.Minute, func() bool {
+					if !settled() {
+						unsettledAt = time.Now()
+					}
+					return time.Since(unsettledAt) >= 5*time.Second
+				})
 
 				for _, n := range w.nodes {
 					s := n.rebalancer.Status(w.t.Context(), n.asks)
