@@ -53,6 +53,7 @@ async function examples(one) {
     '/settings/roles/:id': [`/settings/roles/${role.id}`],
     '/settings/rules/:id': ['/settings/rules/new?template=out_of_hours'],
     '/settings/service-levels/:id': ['/settings/service-levels/new'],
+    '/settings/articles/:id': ['/settings/articles/new'],
     '/settings/bots/:id': ['/settings/bots/new'],
     '/settings/panels/:id': ['/settings/panels/new'],
     '/settings/webhooks/:id': ['/settings/webhooks/new'],
