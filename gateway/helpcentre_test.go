@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
 )
@@ -199,6 +200,28 @@ func TestHelpCentreCountsAVoteOnce(t *testing.T) {
 		time.Sleep(time.Minute)
 		if counted(article) != [2]uint64{2, 1} || counted(draft) != [2]uint64{} {
 			t.Errorf("counted %v, and %v for the draft", counted(article), counted(draft))
+		}
+	})
+}
+
+func TestHelpCentreBelowClusterVersion6(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		node := gatewaytest.Start(t, gatewaytest.Options{ClusterVersion: 5})
+		r := newRigOn(t, node)
+		r.backend = node
+		h := &helpReader{t: t, rig: r, editor: r.as(service.Supervisor), at: &url.URL{}}
+		article := h.put(protocol.Article{Title: "Returns", Text: "Text"})
+		h.open("/" + article).shows("Returns").hides(`name="helpful"`)
+
+		vote := r.request("POST", "/articles/"+inbox+"/"+article, "", []byte("helpful=yes"))
+		vote.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+		if got := r.do(vote); got.status < http.StatusBadRequest {
+			t.Errorf("a vote that cannot be stored gets the status %d", got.status)
+		}
+		// An older node would store the text without checking its picture.
+		put := protocol.Article{Title: "Map", Text: "![](picture:" + strings.Repeat("a", 32) + ")"}
+		if got := r.call(h.editor, "put_article", put); got.code() != "cluster_version" {
+			t.Errorf("an article with a picture: %s", got.body)
 		}
 	})
 }

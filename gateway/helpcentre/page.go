@@ -58,6 +58,7 @@ type article struct {
 	HTML         template.HTML
 	Contents     []document.Heading
 	Voted        string
+	TakesVotes   bool
 }
 
 // render returns the body for a request. For an article or a category that customers cannot read,
@@ -193,11 +194,12 @@ func (b *builder) article(ctx context.Context) *protocol.Error {
 	b.Kind, b.Title, b.Canonical = "article", a.Title, name
 	b.Description = document.Excerpt(a.Text, "", descriptionLength)
 	b.Article = &article{
-		ID:       name,
-		Language: a.Language,
-		HTML:     template.HTML(conversations.ArticleHTML(b.env, a, b.root)),
-		Contents: contentsOf(a.Text),
-		Voted:    b.req.voted,
+		ID:         name,
+		Language:   a.Language,
+		HTML:       template.HTML(conversations.ArticleHTML(b.env, a, b.root)),
+		Contents:   contentsOf(a.Text),
+		Voted:      b.req.voted,
+		TakesVotes: takesVotes(b.env),
 	}
 	return nil
 }

@@ -5,6 +5,8 @@ import (
 	"sync"
 	"time"
 
+	"parley/engine/articles"
+	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/service"
@@ -17,11 +19,20 @@ const (
 	maxVoters = 100_000
 )
 
+// takesVotes reports whether the cluster can store votes.
+func takesVotes(env *service.Env) bool {
+	return env.Backend.ClusterVersion() >= articles.HelpCentreSince
+}
+
 // vote counts an answer to "Was this helpful?", and leads back to the article.
 func (s *server) vote(w http.ResponseWriter, r *http.Request) {
 	from, failed := s.admit(r)
 	if failed != nil {
 		s.refuse(w, failed)
+		return
+	}
+	if !takesVotes(s.svc.Env) {
+		s.refuse(w, service.Fault(entity.ErrClusterVersion))
 		return
 	}
 	// Another site could make each of its visitors vote.

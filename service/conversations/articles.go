@@ -51,7 +51,8 @@ func (svc *Service) putArticle(_ context.Context, x *service.Exec, b *protocol.P
 		put.SetQuestions = true
 		a.Questions = *b.Questions
 	}
-	if r.Err == nil && len(a.Category)+len(a.Questions) > 0 && x.Backend.ClusterVersion() < articles.HelpCentreSince {
+	needsHelpCentre := len(a.Category)+len(a.Questions)+len(articles.PictureNames(a.Text)) > 0
+	if r.Err == nil && needsHelpCentre && x.Backend.ClusterVersion() < articles.HelpCentreSince {
 		return service.Plan{}, service.Fault(entity.ErrClusterVersion)
 	}
 	return service.Plan{Target: articles.Base, Body: &art.Command{Body: &art.Command_Put{Put: put}}, OK: func(reply event.Message) any {
