@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"regexp"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -71,6 +72,41 @@ func TestPicturesFollowTheirArticle(t *testing.T) {
 		expect(200, public)
 		must[protocol.Empty](t, r.call(boss, "delete_article", protocol.OfArticle{Article: article}))
 		expect(404, public)
+	})
+}
+
+func TestReadersOfAPictureShareALookup(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		other, boss := newRigOn(t, r.backend), r.as(service.Supervisor)
+		name := must[protocol.OfPicture](t, r.uploadPicture(gatewaytest.Picture(3))).Picture
+		put := protocol.PutArticle{Article: protocol.Article{Title: "Map", Text: "![](picture:" + name + ")"}}
+		save := func(state string) {
+			put.State = state
+			put.ID = must[protocol.OfArticle](t, r.call(boss, "put_article", put)).Article
+		}
+		expect := func(status int) {
+			t.Helper()
+			got := other.do(other.request("GET", "/pictures/"+put.ID+"/"+name, "", nil))
+			if got.status != status {
+				t.Errorf("%s: status %d, want %d", put.State, got.status, status)
+			}
+		}
+		save("draft")
+		expect(404)
+		save("published")
+		before := r.backend.Asked()
+		var readers sync.WaitGroup
+		for range 50 {
+			readers.Go(func() { expect(200) })
+		}
+		readers.Wait()
+		if lookups := r.backend.Asked() - before; lookups != 1 {
+			t.Errorf("%d lookups, want 1", lookups)
+		}
+		save("draft")
+		time.Sleep(10 * time.Second)
+		expect(404)
 	})
 }
 

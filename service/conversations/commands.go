@@ -31,6 +31,8 @@ type Service struct {
 	uses uses
 	// hasArticles caches which inboxes have published articles.
 	hasArticles hasArticlesCache
+	// publicPictures caches which pictures everybody may see.
+	publicPictures pictureCache
 	// starts limits how many conversations a browser begins.
 	starts limit.Buckets[id.ID]
 	// chunks limits the streams of each conversation.

@@ -83,5 +83,15 @@ func (svc *Service) PictureAt(ctx context.Context, article, name, token string) 
 		}
 		get.Article = i[:]
 	}
-	return svc.pictureHash(ctx, get)
+	if get.UpTo != art.Visibility_PUBLISHED {
+		return svc.pictureHash(ctx, get)
+	}
+	lookUp := func() ([32]byte, *protocol.Error) {
+		// Other readers use the result, also if this one leaves.
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), pictureLookupTimeout)
+		defer cancel()
+		return svc.pictureHash(ctx, get)
+	}
+	picture := publicPicture{article: id.FromBytes(get.Article), name: name}
+	return svc.publicPictures.get(picture, svc.ArticleChanges(), svc.Now(), lookUp)
 }
