@@ -172,6 +172,7 @@ func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *disc
 		Proxies: proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 	}, o.Gateway))
 	n.assistants.Start(n.gateway.Service().Integrations)
+	n.checks.Note("embeddings", n.gateway.Service().Meaning.Warning)
 	n.registerBackupMetrics(registry)
 	n.starting("it prepares to serve clients")
 	if n.peers != nil {

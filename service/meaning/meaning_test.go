@@ -219,9 +219,15 @@ func TestWordsDecideWhileTheServerFails(t *testing.T) {
 				if ok := Do[protocol.TestEmbeddingsOK](r.admin, "test_embeddings", settings); ok.Failure == "" && !ok.Slow {
 					t.Errorf("the test passes: %+v", ok)
 				}
+				if r.Services.Meaning.Warning() == "" {
+					t.Error("the operator gets no warning")
+				}
 				r.put("", protocol.Article{Title: "New", Text: "Text"})
 				r.server.set(fault{})
 				r.Pass(time.Minute)
+				if r.Services.Meaning.Warning() != "" {
+					t.Error("the warning stays after the recovery")
+				}
 				r.hasState("ready", 4)
 				r.suggests(aboutMoney, "Refunds")
 			})
