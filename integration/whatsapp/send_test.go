@@ -41,6 +41,16 @@ func TestRepliesAndTheirStatuses(t *testing.T) {
 	})
 }
 
+func TestAnArticleIsSentAsTitleAndLink(t *testing.T) {
+	inRig(t, func(r *rig) {
+		r.gateway.Service().PublicURL = "https://chat.example"
+		put := protocol.Article{Title: "Returns", Text: "Text"}
+		article := done[protocol.OfArticle](r, "put_article", put).Article
+		r.reply(protocol.Send{Conv: r.begin(mia), Article: article})
+		r.expectSent(`"Returns (https://chat.example/articles/` + inbox + "/" + article + `)"`)
+	})
+}
+
 func TestAStatusBeforeItsMessage(t *testing.T) {
 	inRig(t, func(r *rig) {
 		conv := r.begin(mia)
