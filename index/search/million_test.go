@@ -82,6 +82,20 @@ func BenchmarkMillion(b *testing.B) {
 			b.ReportMetric(float64((cpuTime()-began).Milliseconds())/float64(b.N), "cpu-ms/op")
 		})
 	}
+	b.Run("a sample for questions", func(b *testing.B) {
+		x.changes.shards[1].known = true
+		q := &listing.QuestionsQuery{
+			Viewer: supervisor.Bytes(), Since: 1, Shards: []uint32{1}, PerShard: listing.MaxSample,
+		}
+		began := cpuTime()
+		for b.Loop() {
+			records, err := x.sampleFor(b.Context(), q, config, &listing.Questions{})
+			if err != nil || len(records) != listing.MaxSample {
+				b.Fatalf("%d conversations: %v", len(records), err)
+			}
+		}
+		b.ReportMetric(float64((cpuTime()-began).Milliseconds())/float64(b.N), "cpu-ms/op")
+	})
 }
 
 func cpuTime() time.Duration {
