@@ -80,9 +80,6 @@ func (o Renderer) link(href, content string) string {
 // LooksLikeAddress reports whether a reader could take a part of the text for a link or an e-mail address.
 func LooksLikeAddress(s string) bool { return address.MatchString(s) }
 
-// HTML returns a message as HTML. Everything that is no mark is escaped.
-func HTML(s string) string { return Renderer{HTML: true}.Render(s) }
-
 // Plain returns a message without marks. Links show their address.
 func Plain(s string) string { return Renderer{}.Render(s) }
 

@@ -12,6 +12,8 @@ import (
 	"parley/engine/markup"
 )
 
+var messageHTML = markup.Renderer{HTML: true}.Render
+
 // The chat and e-mails show a message in the same way, so both are tested with the same examples.
 func TestFormattingIsThatOfTheChat(t *testing.T) {
 	data, err := os.ReadFile("../../web/kit/markup.examples.json")
@@ -29,7 +31,7 @@ func TestFormattingIsThatOfTheChat(t *testing.T) {
 		examples.Formatted = append(examples.Formatted, [2]string{in, strings.NewReplacer("&", "&amp;", "<", "&lt;").Replace(in)})
 	}
 	for _, x := range examples.Formatted {
-		if got := brief(markup.HTML(x[0])); got != brief(x[1]) {
+		if got := brief(messageHTML(x[0])); got != brief(x[1]) {
 			t.Errorf("%q is\n%s, want\n%s", x[0], got, brief(x[1]))
 		}
 	}
@@ -52,7 +54,7 @@ func brief(page string) string {
 
 func TestManyAddressesTakeLittleTime(t *testing.T) {
 	began := time.Now()
-	if n := strings.Count(markup.HTML(strings.Repeat("a@b.example ", 10_000)), "<a "); n != 10_000 {
+	if n := strings.Count(messageHTML(strings.Repeat("a@b.example ", 10_000)), "<a "); n != 10_000 {
 		t.Errorf("%d links", n)
 	}
 	if took := time.Since(began); took > 20*time.Second {
@@ -70,7 +72,7 @@ func TestScriptsStayText(t *testing.T) {
 		}
 		for _, line := range strings.Split(string(data), "\n") {
 			for _, in := range []string{line, "[x](" + line + ")", "**" + line + "**\n- " + line + "\n- " + line + "\n> " + line} {
-				if rest := allowed.ReplaceAllString(markup.HTML(in), ""); strings.ContainsAny(rest, "<>") {
+				if rest := allowed.ReplaceAllString(messageHTML(in), ""); strings.ContainsAny(rest, "<>") {
 					t.Errorf("%q leaves %q", in, rest)
 				}
 			}

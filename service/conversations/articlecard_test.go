@@ -71,7 +71,7 @@ func TestArticleIsSentAsCardAndLink(t *testing.T) {
 				if m.Article == nil || *m.Article != (protocol.ArticleCard{Article: article, Title: title, URL: url}) {
 					t.Errorf("%s: card %+v", title, m.Article)
 				}
-				html := markup.HTML(m.Text)
+				html := markup.Renderer{HTML: true}.Render(m.Text)
 				if !strings.HasPrefix(m.Text, "For order ▇▇▇▇:\n\n") || !strings.Contains(html, `href="`+url+`"`) {
 					t.Errorf("%s: text %q is shown as %s", title, m.Text, html)
 				}

@@ -15,6 +15,8 @@ import (
 	"parley/service/document"
 )
 
+var messageHTML = markup.Renderer{HTML: true}.Render
+
 func render(text string) string {
 	stored := func(name string) string { return map[string]string{"a.png": "/p/a.png"}[name] }
 	return document.HTML(text, document.Options{Picture: stored})
@@ -94,13 +96,13 @@ func TestArticlesThatWereWrittenAsMessagesKeepTheirMeaning(t *testing.T) {
 		if text == "# a heading" || strings.HasPrefix(text, "[https://bank") {
 			continue // see TestHTML
 		}
-		want := withoutLayout(markup.HTML(text))
+		want := withoutLayout(messageHTML(text))
 		if withoutLayout(render(text)) != want {
 			t.Errorf("%q is rendered as %q", text, render(text))
 		}
 		message := document.Message(text)
 		changed := i < len(typed) && message != strings.Trim(text, "\n")
-		if changed || withoutLayout(markup.HTML(message)) != want {
+		if changed || withoutLayout(messageHTML(message)) != want {
 			t.Errorf("%q becomes the message %q", text, message)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	goldhtml "github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/util"
 
+	"parley/engine/articles"
 	"parley/engine/markup"
 )
 
@@ -128,7 +129,7 @@ func (e *elements) link(n ast.Node) (before, after string) {
 func (e *elements) picture(n ast.Node) string {
 	target := targetOf(n.(*ast.Image).Destination)
 	description := html.EscapeString(wordsOf(n, e.source))
-	name, stored := strings.CutPrefix(target, pictureScheme)
+	name, stored := strings.CutPrefix(target, articles.PictureScheme)
 	if !stored {
 		href := html.EscapeString(target)
 		label := cmp.Or(description, href)

@@ -10,15 +10,13 @@ import (
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
 
+	"parley/engine/articles"
 	"parley/engine/markup"
 )
 
-// pictureScheme precedes the name of a stored picture.
-const pictureScheme = "picture:"
-
 var (
 	linkTarget    = regexp.MustCompile(`^(?i:https?://|mailto:|tel:|#)[+%\pL\w]`)
-	pictureTarget = regexp.MustCompile(`^(?:(?i:https?://)[\pL\w]|` + pictureScheme + `.)`)
+	pictureTarget = regexp.MustCompile(`^(?:(?i:https?://)[\pL\w]|` + articles.PictureScheme + `.)`)
 )
 
 // linkParser leaves links and pictures as they were typed unless their target is safe.

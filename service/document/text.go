@@ -9,6 +9,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	extast "github.com/yuin/goldmark/extension/ast"
 
+	"parley/engine/articles"
 	"parley/engine/markup"
 )
 
@@ -237,7 +238,7 @@ func (w writer) bold(n ast.Node) string {
 
 func (w writer) link(label, target string) string {
 	switch {
-	case w.format == plainText || target[0] == '#' || strings.HasPrefix(target, pictureScheme):
+	case w.format == plainText, target[0] == '#', strings.HasPrefix(target, articles.PictureScheme):
 		return label
 	case label == "" || label == strings.TrimPrefix(target, "mailto:"):
 		return cmp.Or(label, target)
