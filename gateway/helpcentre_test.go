@@ -93,12 +93,12 @@ func TestHelpCentreShowsDocuments(t *testing.T) {
 		}
 		h := newHelpReader(t)
 		h.open("").shows("no articles here yet")
-		article := h.put(protocol.Article{Title: "Returns", Text: string(text)})
+		article := h.put(protocol.Article{Title: "Returns", Text: "# Returns\n\n" + string(text)})
 		h.open("?q=printer").shows("noindex", "No printer?").click("Returns").shows(
 			"<title>Returns · ", `name="description" content="You can return any unused item within`,
 			`href="#h-what-a-return-costs"`, `<h2 id="h-what-a-return-costs">`, "<td>CHF 9.00</td>",
 			"<ol>", "<ul>", "Hand in the parcel.", "</ol>", ">Where the label goes</a>",
-		).hides("<img").hides("ZgotmplZ")
+		).hides("<img").hides("ZgotmplZ").hides("h-returns")
 
 		found := h.rig.call(h.editor, "articles", protocol.FindArticles{Article: article})
 		message := must[protocol.ArticlesOK](t, found).Articles[0].Message

@@ -192,12 +192,13 @@ func (b *builder) article(ctx context.Context) *protocol.Error {
 	others := slices.DeleteFunc(b.Articles, func(s protocol.ArticleSummary) bool { return s.ID == name })
 	b.Articles = others[:min(len(others), relatedLength)]
 	b.Kind, b.Title, b.Canonical = "article", a.Title, name
-	b.Description = document.Excerpt(a.Text, "", descriptionLength)
+	text := document.WithoutTitle(a.Text, a.Title)
+	b.Description = document.Excerpt(text, "", descriptionLength)
 	b.Article = &article{
 		ID:         name,
 		Language:   a.Language,
 		HTML:       template.HTML(conversations.ArticleHTML(b.env, a, b.root)),
-		Contents:   contentsOf(a.Text),
+		Contents:   contentsOf(text),
 		Voted:      b.req.voted,
 		TakesVotes: takesVotes(b.env),
 	}

@@ -56,10 +56,11 @@ func BrowseArticles(ctx context.Context, env *service.Env, inbox id.ID, b *proto
 		if err := cpushare.Yield(ctx); err != nil {
 			return nil, service.Fault(err)
 		}
+		text := document.WithoutTitle(f.Article.Text, f.Article.Title)
 		ok.Articles = append(ok.Articles, protocol.ArticleSummary{
 			ID:        id.Format(id.Articles, id.FromBytes(f.Article.Id)),
 			Title:     f.Article.Title,
-			Excerpt:   document.Excerpt(f.Article.Text, b.Query, excerptLength),
+			Excerpt:   document.Excerpt(text, b.Query, excerptLength),
 			Language:  f.Article.Language,
 			Direction: locale.Direction(f.Article.Language),
 			Category:  categoryID(f.Category),

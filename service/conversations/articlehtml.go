@@ -13,7 +13,8 @@ import (
 
 // ArticleHTML renders an article. root is the path from the reader's page to the server's base URL.
 func ArticleHTML(env *service.Env, a *art.Article, root string) string {
-	return document.HTML(a.Text, document.Options{Picture: PictureURLs(env, a, root)})
+	text := document.WithoutTitle(a.Text, a.Title)
+	return document.HTML(text, document.Options{Picture: PictureURLs(env, a, root)})
 }
 
 func previewArticle(_ context.Context, x *service.Exec, b *protocol.PreviewArticle) (*protocol.Document, *protocol.Error) {

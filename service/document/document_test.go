@@ -128,8 +128,15 @@ func TestFormatsOtherThanHTML(t *testing.T) {
 
 func TestExcerpt(t *testing.T) {
 	filler := strings.Repeat("The rules apply. ", 10)
+	const mixed = "![A parcel](picture:a)\n## Prices\nTo|Cost\n-|-\nPeru|9\n\n## Tax\nNo cost to you."
 	for _, c := range []struct{ text, query, want string }{
 		{"## Costs\n\nIt is **free**.\n## Next\nText", "", "Costs: It is free."},
+		{mixed, "", "Tax: No cost to you."},
+		{mixed, "cost", "No cost to you."},
+		{mixed, "to Peru", "Peru · 9 Tax: No cost to you."},
+		{mixed, "parcels", "A parcel Prices: To · Cost…"},
+		{"## Sizes\nS|M\n-|-", "", "Sizes: S · M"},
+		{"Tap ![Menu](picture:a) once. ![A phone](picture:b) Wait.", "", "Tap Menu once. Wait."},
 		{filler, "zebra", "The rules apply. The rules…"},
 		{filler + "We refund it.", "Where are the refunds?", "We refund it."},
 		{strings.Repeat("word ", 50) + "bicycle", "bicycles", "…word bicycle"},
@@ -138,6 +145,26 @@ func TestExcerpt(t *testing.T) {
 		got := document.Excerpt(c.text, c.query, 30)
 		if got != c.want {
 			t.Errorf("%q: got %q, want %q", c.query, got, c.want)
+		}
+	}
+}
+
+func TestWithoutTitle(t *testing.T) {
+	for text, removed := range map[string]bool{
+		"# What's new?\nText":                      true,
+		"\r\n## **what’s**\u00a0 new\r\nText":      true,
+		"# What's new?\n":                          false,
+		"# What's new in May?\nText":               false,
+		"# [What's new?](https://a.example)\nText": false,
+		"# What's new? ![](picture:a)\nText":       false,
+		"Hello\n# What's new?\nText":               false,
+	} {
+		want := text
+		if removed {
+			want = "Text"
+		}
+		if got := document.WithoutTitle(text, "What's new?"); got != want {
+			t.Errorf("%q becomes %q", text, got)
 		}
 	}
 }

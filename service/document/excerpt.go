@@ -16,13 +16,15 @@ const (
 
 // Excerpt returns at most length code points of the words of an article, on one line. It begins
 // at the sentence that fits a query best, or at the start, and ends with that section unless it is
-// very short. An ellipsis marks a cut.
+// very short. An ellipsis marks a cut. Tables and the descriptions of pictures are used only if
+// the match is there alone, or if the article has nothing else.
 func Excerpt(text, query string, length int) string {
-	sentences := sentencesOf(text)
+	stems := stemsOf(query)
+	sentences := chooseSentences(text, stems)
 	if len(sentences) == 0 || length < 1 {
 		return ""
 	}
-	best, match := bestSentence(sentences, stemsOf(query))
+	best, match := bestSentence(sentences, stems)
 	var rest []rune
 	for _, sentence := range sentences[best:] {
 		if len(rest) > match+length || sentence == "" && len(rest) >= length/3 {
@@ -47,10 +49,32 @@ func Excerpt(text, query string, length int) string {
 	return strings.TrimRight(cut, " .,:;·") + "…"
 }
 
+// chooseSentences returns the prose of an article, or all of it if the best sentence has a stem
+// that the prose lacks.
+func chooseSentences(text string, stems []string) []string {
+	root, source := parse(text)
+	all := sentencesOf(root, source)
+	if !reduceToProse(root, source) {
+		return all
+	}
+	prose := sentencesOf(root, source)
+	if len(prose) == 0 {
+		return all
+	}
+	best, _ := bestSentence(all, stems)
+	inBest := strings.ToLower(all[best])
+	inProse := strings.ToLower(strings.Join(prose, ""))
+	for _, stem := range stems {
+		if strings.Contains(inBest, stem) && !strings.Contains(inProse, stem) {
+			return all
+		}
+	}
+	return prose
+}
+
 // sentencesOf divides the words of an article at the ends of lines and sentences. Each part ends
 // with what separates it from the next one. An empty part precedes each heading.
-func sentencesOf(text string) []string {
-	root, source := parse(text)
+func sentencesOf(root ast.Node, source []byte) []string {
 	var all []string
 	for _, block := range children(root) {
 		words := writer{source: source}.block(block)

@@ -23,28 +23,37 @@ func Headings(text string) []Heading { return placeHeadings(parse(text)) }
 func placeHeadings(root ast.Node, source []byte) []Heading {
 	nodes := descendants[*ast.Heading](root)
 	demote := slices.ContainsFunc(nodes, func(n *ast.Heading) bool { return n.Level == 1 })
-	uses := map[string]int{}
+	anchors := Anchors{}
 	var all []Heading
 	for _, n := range nodes {
 		if demote {
 			n.Level = min(6, n.Level+1)
 		}
 		text := wordsOf(n, source)
-		base := anchorOf(text)
-		anchor := base
-		for uses[anchor] > 0 {
-			anchor = base + "-" + strconv.Itoa(uses[base])
-			uses[base]++
-		}
-		uses[anchor]++
+		anchor := anchors.Add(text)
 		n.SetAttributeString("id", []byte(anchor))
 		all = append(all, Heading{n.Level, text, anchor})
 	}
 	return all
 }
 
-// anchorPrefix keeps anchors apart from the ids of the page that shows the article.
-const anchorPrefix = "h-"
+// Anchors counts the uses of the anchors of one article.
+type Anchors map[string]int
+
+// Add returns the unique anchor of the next heading.
+func (a Anchors) Add(heading string) string {
+	base := anchorOf(heading)
+	anchor := base
+	for a[anchor] > 0 {
+		anchor = base + "-" + strconv.Itoa(a[base])
+		a[base]++
+	}
+	a[anchor]++
+	return anchor
+}
+
+// AnchorPrefix keeps anchors apart from the ids of the page that shows the article.
+const AnchorPrefix = "h-"
 
 // anchorOf follows the rules of GitHub, for which the links in many Markdown files were written.
 func anchorOf(heading string) string {
@@ -57,5 +66,5 @@ func anchorOf(heading string) string {
 		}
 		return -1
 	}, heading)
-	return anchorPrefix + strings.TrimPrefix(slug, anchorPrefix)
+	return AnchorPrefix + strings.TrimPrefix(slug, AnchorPrefix)
 }

@@ -4,6 +4,7 @@ import type { ArticleDocument } from '../../kit/document';
 import { useLive } from '../session/context';
 import { refusal } from '../session/errorText';
 import { codePoints, type Form, MAX_TEXT } from './article';
+import { withoutTitle } from './withoutTitle';
 
 /** The time after the last key until the server renders the text. */
 const PAUSE_MS = 250;
@@ -15,7 +16,8 @@ export interface Rendering {
 }
 
 /** Has the server render a text, as it does for readers. */
-export function useRendering({ text, language }: Form): Rendering {
+export function useRendering({ title, text: typed, language }: Form): Rendering {
+  const text = withoutTitle(typed, title);
   const { connection } = useLive();
   const [rendered, setRendered] = useState<ArticleDocument>();
   const [error, setError] = useState('');
