@@ -36,7 +36,7 @@ func DecodeDataURL(address string) (content []byte, ok bool) {
 	return content, err == nil
 }
 
-func rewriteAddresses(root *html.Node, o Options) {
+func rewriteAddresses(root *html.Node, o Options, anchors Anchors) {
 	for _, n := range elements(root, "iframe", "video", "audio") {
 		linkToMedia(n)
 	}
@@ -50,7 +50,7 @@ func rewriteAddresses(root *html.Node, o Options) {
 		n.Attr = []html.Attribute{{Key: "src", Val: src}, {Key: "alt", Val: alt}}
 	}
 	for _, n := range elements(root, "a") {
-		href := rewrite(withoutRedirect(attribute(n, "href")), o.Link, IsExternal)
+		href := linkTarget(withoutRedirect(attribute(n, "href")), o, anchors)
 		if href == "" {
 			rename(n, "span")
 			continue
@@ -58,6 +58,19 @@ func rewriteAddresses(root *html.Node, o Options) {
 		joinLines(n)
 		n.Attr = []html.Attribute{{Key: "href", Val: href}}
 	}
+}
+
+// linkTarget returns the address to write for a link, or "".
+func linkTarget(href string, o Options, anchors Anchors) string {
+	fragment, local := strings.CutPrefix(href, "#")
+	if !local {
+		return rewrite(href, o.Link, IsExternal)
+	}
+	anchor := anchors.Find(fragment)
+	if anchor == "" {
+		return ""
+	}
+	return "#" + anchor
 }
 
 // rewrite passes an address through replace, or, if that is nil, through the filter keep.

@@ -20,6 +20,9 @@ var standard = goldmark.New(
 
 var tagStart = regexp.MustCompile(`</?[A-Za-z][\w-]*`)
 
+// headingID matches the end of "## Costs {#fees}", as site generators name a heading.
+var headingID = regexp.MustCompile(` \{#([\pL\w-]+)\}(</h[1-6]>)`)
+
 // usualTags are those that people write in Markdown. Others are placeholders, as <order number> is.
 var usualTags = strings.Fields(`a abbr aside audio b blockquote br caption center cite code col
 	colgroup dd del details div dl dt em figcaption figure font h1 h2 h3 h4 h5 h6 hr i iframe img
@@ -42,5 +45,5 @@ func ConvertMarkdown(source string, o Options) (Result, error) {
 		}
 		return "&lt;" + tag[1:]
 	})
-	return Convert(rendered, o)
+	return Convert(headingID.ReplaceAllString(rendered, `<a id="$1"></a>$2`), o)
 }

@@ -38,9 +38,12 @@ func removeHidden(root *html.Node) {
 		switch {
 		case is(n, "head", "title", "script", "style", "template", "noscript", "svg", "select", "xml"),
 			style(n, "display") == "none" && !isCollapsed(n),
-			style(n, "mso-element") == "comment-list", dom.HasClass(n, "MsoCommentReference"),
-			isPermalink(n):
+			style(n, "mso-element") == "comment-list", dom.HasClass(n, "MsoCommentReference"):
 			dom.RemoveNode(n)
+		case isPermalink(n):
+			target := newElement("span") // links may name its id
+			target.Attr = n.Attr
+			dom.ReplaceNode(n, target)
 		}
 	}
 }

@@ -35,7 +35,7 @@ type Options struct {
 	// nil: those on the web are kept.
 	Picture func(src string) string
 	// Link returns the address to write for a link, or "" to keep only its text.
-	// nil: those for which IsExternal holds are kept.
+	// nil: those for which IsExternal holds are kept. Links to the text's own headings always are.
 	Link func(href string) string
 	// Title gets the heading that names the whole text, and reports whether to leave it out.
 	// It may be nil.
@@ -47,6 +47,8 @@ type Result struct {
 	Text     string
 	Title    string // of the title element
 	Language string // of the html element
+	URL      string // the canonical address that the page names
+	Anchors  Anchors
 }
 
 // Convert returns the Markdown for HTML in UTF-8. Errors: ErrTooLarge.
@@ -67,6 +69,11 @@ func Convert(source string, o Options) (Result, error) {
 			result.Title = plainText(title)
 		}
 	}
+	for _, link := range elements(root, "link") {
+		if attribute(link, "rel") == "canonical" {
+			result.URL = attribute(link, "href")
+		}
+	}
 	applyClasses(root)
 	if o.Page {
 		root = mainContent(root)
@@ -84,7 +91,8 @@ func Convert(source string, o Options) (Result, error) {
 		}
 		dom.RemoveNode(heading)
 	}
-	rewriteAddresses(root, o)
+	result.Anchors = findAnchors(root)
+	rewriteAddresses(root, o, result.Anchors)
 	simplifyTables(root)
 	rebuildEmphasis(root)
 	result.Text, err = markdown(root)

@@ -66,6 +66,25 @@ func TestConvertMarkdown(t *testing.T) {
 	}
 }
 
+func TestLinksLeadToTheirHeadings(t *testing.T) {
+	for _, source := range []string{
+		`<h2>Costs</h2><p>a</p><h2 id="h_1f">Costs</h2>`,
+		`<h2 id="h_1f">📦 <b>Größe&nbsp;</b> &amp;<br>Preis&nbsp;</h2>`,
+		`<h2><a name="h_1f"></a>Costs</h2>`,
+		`<p><a name="h_1f"></a></p><h2></h2><h3>Costs <img alt="in euros"></h3>`,
+		`<div id="h_1f"> <h2>Costs</h2></div>`,
+		"## Costs {#h_1f}",
+		"## H_1f",
+	} {
+		got, _ := htmlconv.ConvertMarkdown("[a](#h_1f) [b](#gone)\n\n"+source, htmlconv.Options{})
+		headings := document.Headings(got.Text)
+		want := `<p><a href="#` + headings[len(headings)-1].Anchor + `">a</a> b</p>`
+		if shown := document.HTML(got.Text, document.Options{}); !strings.HasPrefix(shown, want) {
+			t.Errorf("%s is shown as %s", source, shown)
+		}
+	}
+}
+
 func TestTextStaysTextInTheArticle(t *testing.T) {
 	for _, text := range []string{
 		"1. a", "1) a", "# a", "> a", "- a", "+ a", "---", "===", "```", "`a`", "*a* **b** _c_ ~~d~~", "a_b 5*3 ~5",

@@ -39,6 +39,9 @@ type conversion struct {
 }
 
 // Convert reads one of f.Articles. Its error does not name the file.
+//
+// The headings and the web address of a file are known once it has been converted. So links are
+// complete only after each file has been converted once.
 func (f *Folder) Convert(file string, addresses Addresses) (*Article, error) {
 	c := &conversion{folder: f, file: file, addresses: addresses}
 	data, err := f.read(file, htmlconv.MaxBytes)
@@ -66,6 +69,7 @@ func (f *Folder) Convert(file string, addresses Addresses) (*Article, error) {
 	if err != nil {
 		return nil, err
 	}
+	f.remember(file, converted)
 	c.complete(matter, converted)
 	return &c.article, nil
 }
@@ -73,14 +77,19 @@ func (f *Folder) Convert(file string, addresses Addresses) (*Article, error) {
 func (c *conversion) complete(matter frontMatter, converted htmlconv.Result) {
 	a := &c.article
 	name := strings.TrimSuffix(path.Base(c.file), path.Ext(c.file))
-	a.Title = cmp.Or(a.Title, converted.Title, readable(name))
+	// Editors that export a file write its name as the title.
+	if strings.TrimSuffix(converted.Title, ".md") == name && numberPrefix.MatchString(name) {
+		converted.Title = ""
+	}
+	a.Title = cmp.Or(a.Title, converted.Title, readable(name, c.folder.numbered[c.file]))
 	a.Text = converted.Text
 	a.Language = cmp.Or(matter.Language, matter.Lang, converted.Language)
-	a.State = matter.State
-	if matter.Draft || matter.Published == false || matter.Published == "no" {
+	a.State = strings.ToLower(matter.State)
+	published := strings.ToLower(fmt.Sprint(matter.Published))
+	if matter.Draft || published == "false" || published == "no" {
 		a.State = protocol.ArticleDraft
 	}
-	if category := cmp.Or(matter.Category, categoryOf(c.file)); category != "" {
+	if category := cmp.Or(matter.Category, c.folder.categoryOf(c.file)); category != "" {
 		a.Category = &category
 	}
 	if len(matter.Questions) > 0 {
@@ -144,44 +153,4 @@ func (c *conversion) storePicture(src string) (_ string, err error) {
 		return "", errors.New("it is not a PNG, JPEG, GIF or WebP file")
 	}
 	return c.addresses.Picture(content)
-}
-
-func (c *conversion) link(href string) string {
-	if htmlconv.IsExternal(href) {
-		return href
-	}
-	if strings.HasPrefix(href, "#") {
-		// Only in Markdown do the anchors follow from the headings. Those of footnotes have a colon.
-		if hasType(c.file, markdownTypes) && !strings.Contains(href, ":") {
-			return href
-		}
-		return ""
-	}
-	target := c.folder.findArticle(c.resolve(href))
-	if target == "" {
-		c.problem("the link to %.100q becomes text, because that is no article of the folder", href)
-		return ""
-	}
-	c.article.Linked = true
-	if c.addresses.Article == nil {
-		return ""
-	}
-	address := c.addresses.Article(target)
-	if _, heading, _ := strings.Cut(href, "#"); address != "" && heading != "" {
-		address += "#h-" + heading // the prefix of package document
-	}
-	return address
-}
-
-// findArticle returns the file that a link means, also as site generators write links, or "".
-func (f *Folder) findArticle(link string) string {
-	for _, candidate := range []string{
-		link, strings.TrimSuffix(link, ".html") + ".md", link + ".html",
-		path.Join(link, "index.md"), path.Join(link, "index.html"), path.Join(link, "README.md"),
-	} {
-		if file := f.find(candidate); isArticle(file) {
-			return file
-		}
-	}
-	return ""
 }

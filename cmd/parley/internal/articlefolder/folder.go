@@ -3,7 +3,6 @@
 package articlefolder
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -12,12 +11,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"golang.org/x/text/collate"
 	"golang.org/x/text/language"
 	"golang.org/x/text/unicode/norm"
+
+	"parley/service/htmlconv"
 )
 
 var (
@@ -34,6 +33,10 @@ type Folder struct {
 	root   *os.Root
 	files  map[string]bool
 	folded map[string]string // paths by fold
+
+	numbered   map[string]bool             // the paths whose names begin with a position
+	anchors    map[string]htmlconv.Anchors // by path
+	savedPages map[string]string           // paths by the pageKey of their web address
 }
 
 // Open lists a folder. It returns an error if there are no articles in it.
@@ -42,7 +45,10 @@ func Open(dir string) (*Folder, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &Folder{root: root, files: map[string]bool{}, folded: map[string]string{}}
+	f := &Folder{
+		root: root, files: map[string]bool{}, folded: map[string]string{},
+		anchors: map[string]htmlconv.Anchors{}, savedPages: map[string]string{},
+	}
 	err = fs.WalkDir(root.FS(), ".", f.visit)
 	if err == nil && len(f.Articles) == 0 {
 		err = fmt.Errorf("%s has no files that end in .md, .markdown, .html or .htm", dir)
@@ -51,6 +57,7 @@ func Open(dir string) (*Folder, error) {
 		return nil, errors.Join(err, root.Close())
 	}
 	collate.New(language.Und, collate.Numeric).SortStrings(f.Articles)
+	f.numbered = findNumbered(f.Articles)
 	return f, nil
 }
 
@@ -115,31 +122,4 @@ func (f *Folder) read(file string, limit int64) ([]byte, error) {
 		return nil, fmt.Errorf("it has more than %d MB", limit>>20)
 	}
 	return f.root.ReadFile(file)
-}
-
-// orderPrefix matches "01-" and "2. ", but not the number of "30-day-returns".
-var orderPrefix = regexp.MustCompile(`^(0\d+[-_. ]+|\d+(_|\. | - ))`)
-
-// readable turns the name of a file or folder into a title.
-func readable(name string) string {
-	name = norm.NFC.String(cmp.Or(orderPrefix.ReplaceAllString(name, ""), name))
-	if !strings.Contains(name, " ") {
-		name = strings.NewReplacer("-", " ", "_", " ").Replace(name)
-	}
-	name = strings.TrimSpace(name)
-	if name == "" || name != strings.ToLower(name) {
-		return name
-	}
-	first, size := utf8.DecodeRuneInString(name)
-	return string(unicode.ToTitle(first)) + name[size:]
-}
-
-// categoryOf names the subfolders of a file. Categories are flat, so their names are joined.
-func categoryOf(file string) string {
-	names := strings.Split(file, "/")
-	names = names[:len(names)-1]
-	for i := range names {
-		names[i] = readable(names[i])
-	}
-	return strings.Join(names, " / ")
 }
