@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"strings"
 
 	"parley/cmd/parley/internal/moving"
+	"parley/service/htmlconv"
 )
 
 // exportCmd is `parley export`.
@@ -43,10 +45,26 @@ type importCmd struct {
 
 type importFlags struct {
 	centreFlags
-	DryRun bool `help:"Count what would be imported, and write nothing."`
+	DryRun    bool   `help:"Count what would be imported, and write nothing."`
+	PublicURL string `help:"Address of the centre for links between articles, if it differs from --url." placeholder:"URL"`
+}
+
+// publicURL returns the address at which customers reach the centre.
+func (c importFlags) publicURL() (string, error) {
+	public, err := url.Parse(cmp.Or(c.PublicURL, c.URL))
+	if err != nil || !htmlconv.IsWebURL(public.String()) {
+		return "", usageError{errors.New("--url and --public-url take an address such as https://chat.example.org")}
+	}
+	public.User = nil // customers read these links
+	return public.String(), nil
 }
 
 func (c importFlags) importFrom(ctx context.Context, s streams, from moving.Source, o moving.Options) error {
+	public, err := c.publicURL()
+	if err != nil {
+		return err
+	}
+	o.PublicURL = public
 	o.DryRun, o.Getenv, o.Plan = c.DryRun, os.Getenv, s.Out
 	return c.runImport(ctx, s, func(to *moving.Centre, summary *moving.Summary) error {
 		return moving.Import(ctx, from, to, o, summary)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"parley/cmd/parley/internal/articlefolder"
@@ -109,7 +108,7 @@ func (x *articleImport) chooseInbox(inboxes []protocol.InboxConfig) error {
 		x.inboxID = ids[0]
 	}
 	if len(ids) > 0 {
-		x.pages = strings.TrimRight(x.options.PublicURL, "/") + "/articles/" + slices.Min(ids) + "/"
+		x.pages = pagesURL(x.options.PublicURL, slices.Min(ids))
 	}
 	return nil
 }

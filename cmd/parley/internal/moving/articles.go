@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"parley/client"
 	"parley/engine/articles"
@@ -47,7 +48,7 @@ func (c *Centre) readArticles(ctx context.Context, all *contents) (err error) {
 			if len(valueOf(a.Questions)) == 0 {
 				a.Questions = nil
 			}
-			all.articles = append(all.articles, a.Article)
+			all.articles = append(all.articles, Article{Article: a.Article})
 		}
 		more = ok.More
 	}
@@ -67,12 +68,20 @@ func refusedOrTooOld(err error) string {
 	return refusedContent(err)
 }
 
+// existingArticle is an article that the centre had before the import.
+type existingArticle struct {
+	id   string
+	text string // without links to articles, which an earlier run may have changed
+}
+
 // rememberArticles notes the articles, categories and pictures that the centre has.
 func (w *writer) rememberArticles(all *contents) {
-	w.articles = map[string]int{}
+	w.articles = map[string][]existingArticle{}
 	w.storedPictures = map[string]bool{}
-	for _, a := range all.articles {
-		w.articles[articleKey(&a)]++
+	for i, a := range all.articles {
+		key := articleKey(&a.Article)
+		existing := existingArticle{id: all.articleRows[i].ID, text: withoutPageLinks(a.Text)}
+		w.articles[key] = append(w.articles[key], existing)
 		for _, name := range articles.PictureNames(a.Text) {
 			w.storedPictures[name] = true
 		}
@@ -83,20 +92,58 @@ func (w *writer) rememberArticles(all *contents) {
 	}
 }
 
-func (o *objects) article(a protocol.Article) {
-	if key := articleKey(&a); o.articles[key] > 0 {
-		o.articles[key]--
+// article creates an article unless the centre has it.
+func (o *objects) article(a Article) {
+	saved := o.matchArticle(&a.Article)
+	if saved == "" {
+		saved = o.createArticle(a.Article)
+	} else {
 		o.summary.count("articles", protocol.ImportUnchanged, 1)
-		return
 	}
+	if saved != "" {
+		o.links.add(saved, a)
+	}
+}
+
+// matchArticle returns the id of the centre's article for a record, or "". Among several with the
+// same key, the text decides.
+func (w *writer) matchArticle(a *protocol.Article) string {
+	key := articleKey(a)
+	free := w.articles[key]
+	if len(free) == 0 {
+		return ""
+	}
+	text := withoutPageLinks(a.Text)
+	i := max(0, slices.IndexFunc(free, func(e existingArticle) bool { return e.text == text }))
+	matched := free[i].id
+	w.articles[key] = slices.Delete(free, i, i+1)
+	return matched
+}
+
+// createArticle returns the id of the new article, or "" if none is saved.
+func (o *objects) createArticle(a protocol.Article) string {
 	a.Inbox = cmp.Or(o.inbox(a.Inbox, a.Inbox), a.Inbox) // without an inbox it would be shown in all
 	a.Category = o.categoryID(a.Category)
 	a.Text = o.withPictures(&a)
-	o.put("articles", a.Title, "put_article", protocol.PutArticle{Article: a})
-	// A centre that cannot store the state or the questions yet takes the rest of the import.
-	if tooOld(o.err) && (a.State != "" || a.Questions != nil) {
-		o.summary.count("articles", protocol.ImportRefused, 1)
-		o.summary.problem("articles: %.60q: %s", a.Title, refusedOrTooOld(o.err))
-		o.err = nil
+	if o.err != nil {
+		return ""
 	}
+	var ok protocol.OfArticle
+	if !o.DryRun {
+		o.err = o.centre.callOnce(o.ctx, "put_article", protocol.PutArticle{Article: a}, &ok)
+	}
+	why := refusedContent(o.err)
+	// A centre that cannot store the state or the questions yet takes the rest of the import.
+	if a.State != "" || a.Questions != nil {
+		why = refusedOrTooOld(o.err)
+	}
+	switch {
+	case why != "":
+		o.summary.count("articles", protocol.ImportRefused, 1)
+		o.summary.problem("articles: %.60q: %s", a.Title, why)
+		o.err = nil
+	case o.err == nil:
+		o.summary.count("articles", protocol.ImportCreated, 1)
+	}
+	return ok.Article
 }

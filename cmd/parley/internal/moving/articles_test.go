@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"parley/client"
+	"parley/cmd/parley/internal/moving"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 )
@@ -30,7 +31,8 @@ func TestAMovePublishesNoArticle(t *testing.T) {
 		has(t, text, `{"article":{"title":"A","text":"Text"}}`, `{"unpublished_article":{"title":"B"`, `{"unpublished_article":{"title":"C"`)
 		b.imports(folder, "articles: 3 created")
 		b.imports(folder, "articles: 3 unchanged")
-		b.imports(recordList{{UnpublishedArticle: &protocol.Article{Title: "D", Text: "Text"}}}, "articles: 1 created")
+		stateless := &moving.Article{Article: protocol.Article{Title: "D", Text: "Text"}}
+		b.imports(recordList{{UnpublishedArticle: stateless}}, "articles: 1 created")
 		equal(t, b.articleStates(), "A published, B internal, C draft, D draft")
 
 		upgrading := newRigWith(t, gatewaytest.Options{ClusterVersion: 4})

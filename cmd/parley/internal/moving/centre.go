@@ -84,7 +84,7 @@ type contents struct {
 	responses []CannedResponse
 
 	categories  []Category
-	articles    []protocol.Article    // with names in place of ids
+	articles    []Article             // with names in place of ids
 	articleRows []protocol.ArticleRow // as the centre returns them
 }
 

@@ -75,6 +75,7 @@ type chatwootPortal struct {
 type chatwootArticle struct {
 	ID                             int64
 	Title, Content, Status, Locale string
+	Slug                           string
 	Category                       struct{ Name, Locale string }
 }
 
@@ -205,6 +206,7 @@ func (s *chatwoot) articles(ctx context.Context) (all []Record, _ error) {
 					all = append(all, s.article(sourceArticle{
 						title: a.Title, text: a.Content, locale: cmp.Or(a.Locale, a.Category.Locale),
 						draft: a.Status != "published", category: a.Category.Name, convert: htmlconv.ConvertMarkdown,
+						path: "/hc/" + portal.Slug + "/articles/" + a.Slug,
 					})...)
 				}
 				seen[a.ID] = true

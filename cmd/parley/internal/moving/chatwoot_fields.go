@@ -13,7 +13,7 @@ var chatwootLeftOut = []*leftOut{
 	leftOutOf[chatwootResponse]("canned response", "account_id created_at id updated_at"),
 	leftOutOf[chatwootPortal]("portal", "*"),
 	leftOutOf[chatwootArticle]("article", `account_id associated_articles author category.icon* category.id category.slug description id meta
-		position slug updated_at views`),
+		position updated_at views`),
 	leftOutOf[chatwootContact]("contact", `availability_status company_id contact_inboxes created_at last_activity_at thumbnail
 		additional_attributes.avatar_url_hash additional_attributes.country_code additional_attributes.created_at_ip additional_attributes.description
 		additional_attributes.external additional_attributes.from_* additional_attributes.language_code additional_attributes.last_avatar_sync_at

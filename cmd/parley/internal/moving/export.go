@@ -78,8 +78,10 @@ func readHead(ctx context.Context, c *Centre, s *Summary) ([]Record, error) {
 	slices.SortFunc(all.responses, func(a, b CannedResponse) int {
 		return cmp.Or(cmp.Compare(a.Short, b.Short), cmp.Compare(a.Queue, b.Queue))
 	})
-	slices.SortFunc(all.articles, func(a, b protocol.Article) int {
-		return cmp.Or(cmp.Compare(articleKey(&a), articleKey(&b)), cmp.Compare(a.Text, b.Text), cmp.Compare(a.State, b.State))
+	all.addLinkedPaths()
+	slices.SortFunc(all.articles, func(a, b Article) int {
+		return cmp.Or(cmp.Compare(articleKey(&a.Article), articleKey(&b.Article)),
+			cmp.Compare(a.Text, b.Text), cmp.Compare(a.State, b.State))
 	})
 	for _, r := range all.responses {
 		r.Text = centrefile.MentionsByName(r.Text, all.names)

@@ -31,7 +31,8 @@ func TestACentreInUseTakesNoHistoryWithoutItsSettings(t *testing.T) {
 
 func TestImportsTakeTurns(t *testing.T) {
 	bubble(t, func(t *testing.T) {
-		r, source := newRig(t), recordList{{Inbox: "Old shop"}, {Article: &protocol.Article{Title: "Returns", Text: "Within 30 days."}}}
+		article := &moving.Article{Article: protocol.Article{Title: "Returns", Text: "Within 30 days."}}
+		r, source := newRig(t), recordList{{Inbox: "Old shop"}, {Article: article}}
 		other := *r
 		r.API = func(ctx context.Context, command string, body, ok any) error {
 			if command == "put_inbox" {

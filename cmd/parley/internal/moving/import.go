@@ -26,9 +26,11 @@ type Options struct {
 	SkipSettings bool                // ignore the settings of an export, except for names
 	Getenv       func(string) string // returns the secrets that the settings name
 	Plan         io.Writer           // gets the changes of the settings
+	PublicURL    string              // of the centre, for links between articles
 }
 
-// writer is an import in progress. Except for the settings of an export, it only creates what the centre lacks, and changes nothing.
+// writer is an import in progress. Except for the settings of an export and the links between
+// articles, it only creates what the centre lacks, and changes nothing.
 type writer struct {
 	Options
 	centre  *Centre
@@ -40,11 +42,13 @@ type writer struct {
 	fileBytes     int64             // the largest file that the centre takes
 	ids           map[string]string // by nameKey; "" for an object that the centre has refused
 	responses     map[string]bool   // by queue and short name
-	articles      map[string]int    // by articleKey: how many of the centre's articles no record has matched yet
 	takesSettings bool              // the centre had no conversations when the settings came
 	skipped       map[string]names  // by nameKey: of the settings that are not applied
 
 	choices map[string][]string // of the centre's choice attributes, by key
+
+	articles map[string][]existingArticle // by articleKey: those that no record has matched yet
+	links    articleLinks
 
 	categories     map[string]string // ids by folded key; "" for one that the centre has refused
 	pictures       map[string]string // the source's, by name: what Source.File takes
@@ -63,6 +67,7 @@ type writer struct {
 func Import(ctx context.Context, from Source, to *Centre, o Options, s *Summary) error {
 	w := &writer{Options: o, centre: to, source: from, summary: s, seed: maphash.MakeSeed(), withConversation: map[uint64]struct{}{},
 		pictures: map[string]string{}, largeUpload: make(chan struct{}, 1)}
+	w.links = articleLinks{targets: map[string]linkedPage{}, sources: map[string]bool{}}
 	if o.DryRun {
 		return w.run(ctx)
 	}
@@ -81,7 +86,10 @@ func (w *writer) run(ctx context.Context) error {
 	if err := w.source.Read(ctx, func(r Record) error { return w.write(ctx, r) }); err != nil {
 		return err
 	}
-	return w.flushCustomers(ctx)
+	if err := w.flushCustomers(ctx); err != nil {
+		return err
+	}
+	return w.relinkArticles(ctx) // last, because the first inbox may come with a conversation
 }
 
 func nameKey(prefix, name string) string { return prefix + " " + spelling.Login(name) }

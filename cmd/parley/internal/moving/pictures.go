@@ -16,7 +16,7 @@ import (
 // Picture is a picture of the articles that follow it.
 type Picture struct {
 	Name string `json:"name"` // in their texts
-	Hash string `json:"hash"` // what Source.File takes
+	Hash string `json:"hash"` // what Source.File takes, or a data: URL
 }
 
 // head writes the records before the conversations, and each picture before its first article.
@@ -24,7 +24,7 @@ func (x *exporter) head(ctx context.Context, records []Record) error {
 	written := map[string]bool{}
 	for _, r := range records {
 		if a := r.anyArticle(); a != nil {
-			if err := x.pictures(ctx, a, written); err != nil {
+			if err := x.pictures(ctx, &a.Article, written); err != nil {
 				return err
 			}
 		}
@@ -96,6 +96,9 @@ func (o *objects) copyPicture(name string) (string, error) {
 		return articles.PictureScheme + name, nil
 	case !declared, o.err != nil:
 		return "", ErrGone
+	}
+	if content, embedded := htmlconv.DecodeDataURL(hash); embedded {
+		return o.storePicture(content)
 	}
 	content, err := o.source.File(o.ctx, hash)
 	if err == nil {

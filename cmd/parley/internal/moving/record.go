@@ -8,6 +8,7 @@ import (
 	"errors"
 
 	"parley/gateway/protocol"
+	"parley/service/htmlconv"
 )
 
 // format is the version of the format of exports.
@@ -25,7 +26,7 @@ type Record struct {
 	Label          string                     `json:"label,omitempty"`
 	Attribute      *protocol.Attribute        `json:"attribute,omitempty"`
 	CannedResponse *CannedResponse            `json:"canned_response,omitempty"`
-	Article        *protocol.Article          `json:"article,omitempty"` // with the names of its inbox and category
+	Article        *Article                   `json:"article,omitempty"` // with the names of its inbox and category
 	Category       *Category                  `json:"article_category,omitempty"`
 	Picture        *Picture                   `json:"article_picture,omitempty"`
 	View           *protocol.ArchivedView     `json:"view,omitempty"`
@@ -35,14 +36,23 @@ type Record struct {
 
 	// UnpublishedArticle is a draft or an internal article. It has a key of its own, because an older release would ignore the state of an
 	// Article and publish it.
-	UnpublishedArticle *protocol.Article `json:"unpublished_article,omitempty"`
+	UnpublishedArticle *Article `json:"unpublished_article,omitempty"`
 
 	// Problem says what a source leaves out. Conversation.Load may emit one too: from any goroutine, and after Source.Read has returned.
 	Problem string `json:"-"`
 }
 
+// Article is an article, and how other articles of its source link to it.
+type Article struct {
+	protocol.Article
+	// Paths has the paths of its pages in the source, each with the name of its inbox or "".
+	Paths map[string]string `json:"paths,omitempty"`
+
+	anchors htmlconv.Anchors // nil if the anchors of its headings stay the same
+}
+
 // articleRecord returns the record of an article. That of a published one has no state, so that older releases know all of its fields.
-func articleRecord(a protocol.Article) Record {
+func articleRecord(a Article) Record {
 	if a.State != "" && a.State != protocol.ArticlePublished {
 		return Record{UnpublishedArticle: &a}
 	}
@@ -51,7 +61,7 @@ func articleRecord(a protocol.Article) Record {
 }
 
 // anyArticle returns the article of a record in any state, or nil.
-func (r Record) anyArticle() *protocol.Article { return cmp.Or(r.Article, r.UnpublishedArticle) }
+func (r Record) anyArticle() *Article { return cmp.Or(r.Article, r.UnpublishedArticle) }
 
 // Header is the first record.
 type Header struct {

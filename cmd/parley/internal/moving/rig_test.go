@@ -126,6 +126,7 @@ func must(t *testing.T, err error) {
 func (r *rig) tryImport(from moving.Source, o moving.Options) (string, error) {
 	var plan, out strings.Builder
 	o.Plan, o.Getenv = &plan, func(string) string { return "" }
+	o.PublicURL = r.URL
 	s := moving.NewSummary(&out)
 	err := moving.Import(r.t.Context(), from, &r.Centre, o, s)
 	return plan.String() + regexp.MustCompile("so far: .*\n").ReplaceAllString(out.String(), "") + s.String() + "\n", err

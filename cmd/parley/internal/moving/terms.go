@@ -96,6 +96,7 @@ func (a *account) cannedResponses(title, text string, queues ...string) (all []R
 type sourceArticle struct {
 	title, text, locale string
 	category            string
+	path                string                                                  // of its page
 	convert             func(string, htmlconv.Options) (htmlconv.Result, error) // for the format of text
 	draft               bool
 	restricted          bool // only some readers have access
@@ -103,25 +104,28 @@ type sourceArticle struct {
 
 // articleText converts the text of an article, and returns the records of its pictures. These are
 // named by their addresses, so that only those of new articles are downloaded.
-func (a *account) articleText(from sourceArticle) (text string, pictures []Record, _ error) {
+func (a *account) articleText(from sourceArticle) (_ htmlconv.Result, pictures []Record, _ error) {
 	base, err := url.Parse(a.api.base)
 	if err != nil {
-		return "", nil, err
+		return htmlconv.Result{}, nil, err
 	}
 	link := func(href string) string {
 		u, err := base.Parse(href)
-		if err != nil || strings.HasPrefix(href, "#") || !htmlconv.IsExternal(u.String()) {
+		if err != nil || !htmlconv.IsExternal(u.String()) {
 			return ""
 		}
 		return u.String()
 	}
 	picture := func(src string) string {
 		p := &Picture{Name: articles.PictureName(sha256.Sum256([]byte(src))), Hash: link(src)}
+		if _, embedded := htmlconv.DecodeDataURL(src); embedded {
+			p.Hash = src
+		}
 		pictures = append(pictures, Record{Picture: p})
 		return articles.PictureScheme + p.Name
 	}
 	converted, err := from.convert(from.text, htmlconv.Options{Picture: picture, Link: link})
-	return converted.Text, pictures, err
+	return converted, pictures, err
 }
 
 // article returns the pictures and the parts of an article.
@@ -134,18 +138,21 @@ func (a *account) article(from sourceArticle) (parts []Record) {
 		state = protocol.ArticleInternal
 		a.problem("articles: %q is for all agents and no customers, because only some readers had access to it", from.title)
 	}
-	text, pictures, err := a.articleText(from)
+	converted, pictures, err := a.articleText(from)
 	if err != nil {
 		a.problem("articles: %q is left out: %v", from.title, err)
 		return nil
 	}
 	language := cmp.Or(locale.Normalize(from.locale), from.locale)
-	for titles, rest := (distinctNames{}), text; len(parts) == 0 || !spelling.Blank(rest); {
+	for titles, rest := (distinctNames{}), converted.Text; len(parts) == 0 || !spelling.Blank(rest); {
 		part := protocol.Article{Title: titles.name(from.title, maxName), Language: language, State: state}
 		part.Category = new(receive.Limit(from.category, maxCategoryName))
 		part.Text, rest = cut(rest, maxArticle)
-		parts = append(parts, articleRecord(part))
+		parts = append(parts, articleRecord(Article{Article: part}))
 	}
+	first := parts[0].anyArticle()
+	first.Paths = map[string]string{from.path: ""}
+	first.anchors = converted.Anchors
 	return append(pictures, parts...)
 }
 

@@ -102,6 +102,7 @@ type zendeskField struct {
 }
 
 type zendeskArticle struct {
+	ID                  int64
 	Title, Body, Locale string
 	Draft               bool
 	Section             int64   `json:"section_id"`
@@ -381,6 +382,7 @@ func (s *zendesk) articles(ctx context.Context) (all []Record, _ error) {
 			all = append(all, s.article(sourceArticle{
 				title: a.Title, text: a.Body, convert: htmlconv.Convert, locale: a.Locale,
 				draft: a.Draft, restricted: a.Segment != 0 || len(a.Segments) > 0, category: sections[a.Section],
+				path: zendeskPath(fmt.Sprint(a.ID)),
 			})...)
 		}
 	})

@@ -12,7 +12,7 @@ var zendeskLeftOut = []*leftOut{
 		custom_field_options.position custom_field_options.raw_name custom_field_options.url custom_statuses description editable_in_portal key position
 		raw_* regexp_for_validation relationship_* required* sub_type_id system_field_options tag title_in_portal type updated_at url visible_in_portal`),
 	leftOutOf[zendeskMacro]("macro", "created_at default description id position raw_title updated_at url"),
-	leftOutOf[zendeskArticle]("article", `author_id comments_disabled content_tag_ids created_at edited_at html_url id label_names name outdated*
+	leftOutOf[zendeskArticle]("article", `author_id comments_disabled content_tag_ids created_at edited_at html_url label_names name outdated*
 		permission_group_id position promoted source_locale updated_at url vote_*`),
 	leftOutOf[zendeskSection]("section", `category_id created_at description html_url locale outdated
 		parent_section_id position sorting source_locale theme_template updated_at url`),
