@@ -1,4 +1,4 @@
-import type { PublicArticle, Refusal } from '@parley/client';
+import type { ArticleCard, PublicArticle, Refusal } from '@parley/client';
 import { useEffect, useState } from 'preact/hooks';
 import { languageAttributes } from '../kit/document';
 import { articleText } from './articleTexts';
@@ -18,6 +18,7 @@ interface Props {
 export function ArticleReader({ session, summary, back }: Props) {
   const [article, setArticle] = useState<PublicArticle>();
   const [error, setError] = useState<Refusal>();
+  const [linked, setLinked] = useState<ArticleCard>();
   useEffect(() => {
     if (error) return;
     session.connection.call('read_article', { article: summary.article }, PATIENCE_MS).then(setArticle, setError);
@@ -25,18 +26,21 @@ export function ArticleReader({ session, summary, back }: Props) {
   const shown = article ?? summary;
   const gone = error?.code === 'not_found';
   return (
-    <HelpLayer session={session} back={back}>
-      <h2 class="help-title" {...languageAttributes(shown)}>
-        {shown.title}
-      </h2>
-      {article && <DocumentView article={article} />}
-      {!article && !error && (
-        <p class="meta" role="status">
-          {articleText('loading')}
-        </p>
-      )}
-      {gone && <p role="alert">{articleText('gone')}</p>}
-      {error && !gone && <LoadFailed retry={() => setError(undefined)} />}
-    </HelpLayer>
+    <>
+      {linked && <ArticleReader session={session} summary={linked} back={() => setLinked(undefined)} />}
+      <HelpLayer session={session} back={back}>
+        <h2 class="help-title" {...languageAttributes(shown)}>
+          {shown.title}
+        </h2>
+        {article && <DocumentView article={article} inbox={session.inbox?.id} read={setLinked} />}
+        {!article && !error && (
+          <p class="meta" role="status">
+            {articleText('loading')}
+          </p>
+        )}
+        {gone && <p role="alert">{articleText('gone')}</p>}
+        {error && !gone && <LoadFailed retry={() => setError(undefined)} />}
+      </HelpLayer>
+    </>
   );
 }

@@ -91,7 +91,7 @@ export function Articles({ session, text, go, done, back }: Props) {
       {found.map((one) => (
         <details key={one.article} name="article" onToggle={(e) => e.currentTarget.open && setOpen(one.article)}>
           <summary {...languageAttributes(one)}>{one.title}</summary>
-          <DocumentView article={one} />
+          <DocumentView article={one} inbox={session.inbox?.id} read={(card) => session.showHelp({ card })} />
         </details>
       ))}
       {person}

@@ -207,7 +207,8 @@ export function Form({ session }: { session: Session }) {
   // The server's objection to a field that it no longer has is nothing that the visitor can correct.
   for (const { key, type } of left) if (type) delete faults[key];
   const control = (key: string) => ({ id: idOf(key), ...invalid(faults[key], idOf(key)) });
-  const greeting = inbox?.greeting_translated ? session.translatedGreeting : inbox?.greeting;
+  const translated = inbox?.greeting_translated && !session.defaultGreeting;
+  const greeting = translated ? session.translatedGreeting : inbox?.greeting;
   const said = session.proactive ?? (direct && greeting && { from: inbox.centre || inbox.name, text: greeting });
   const above = (
     <>

@@ -50,7 +50,10 @@ async function start(): Promise<void> {
   host.on('mode', () => void language(session));
   void import('./background').then(
     (m) => m.work(session, host, key, kept.store, !remember),
-    () => {},
+    () => {
+      session.defaultGreeting = true;
+      session.emit('change', null);
+    },
   );
   session.follow(window);
   stage?.direct(session);

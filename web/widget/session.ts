@@ -101,6 +101,8 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
   inbox: Inbox | null = null;
   /** The greeting in the visitor's language, if the inbox has several (greeting.ts). */
   translatedGreeting?: string;
+  /** The script that translates the greeting failed to load, so the default one is shown. */
+  defaultGreeting?: boolean;
   /** Whether the inbox has published articles. */
   hasArticles?: boolean;
   /** Set while articles cover the chat: the one of a card, or else all. */
