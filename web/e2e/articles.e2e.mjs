@@ -315,6 +315,26 @@ test('ci: the editor formats text, takes pasted documents and pictures, and lose
   await one.context.close();
 });
 
+test('ci: the editor links words to another article, and completes the name of a language', async () => {
+  const { article } = await boss.call('put_article', { title: 'Customs', text: 'We pay the duty.', state: 'draft' });
+  const { one, page, button, text } = await openAsEditor('/new');
+  await text.fill('the fees');
+  await text.selectText();
+  await button('Link to an article').click();
+  await page.getByRole('searchbox', { name: 'Search articles' }).fill('customs');
+  await page.getByRole('button', { name: /^Customs/ }).click();
+  await page
+    .getByRole('group', { name: 'Preview' })
+    .locator(`a[href$="/${article}"]`, { hasText: 'the fees' })
+    .waitFor();
+
+  const language = page.getByRole('combobox', { name: 'Language' });
+  await language.fill('germ');
+  await language.blur();
+  assert.equal(await language.inputValue(), 'German');
+  await one.context.close();
+});
+
 test('ci: a supervisor restores an earlier version and a deleted article', async () => {
   const { article } = await boss.call('put_article', { title: 'Warranty', text: 'Two years.' });
   await boss.call('put_article', { article, title: 'Guarantee', text: 'One year.', questions: ['Is it covered?'] });

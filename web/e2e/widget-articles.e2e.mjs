@@ -146,6 +146,15 @@ test('ci: an agent finds an article with a slash, and sends it as a card', async
   await page.waitForFunction(() => document.activeElement.value === 'Unsent ');
   await check(marta, 'card-console');
 
+  await field.fill('See .');
+  await field.press('ArrowLeft');
+  await field.pressSequentially('/kay');
+  await page.getByRole('option', { name: /^Send a kayak back/ }).click();
+  await button(page, /^Insert link/).waitFor();
+  await page.keyboard.press('Shift+Enter');
+  const sentence = `See [Send a kayak back](${place.demo.base}/articles/${shop.id}/${article}).`;
+  await page.waitForFunction((text) => document.activeElement.value === text, sentence);
+
   await field.fill('/kayak');
   await field.press('Control+Enter');
   assert.equal(await field.inputValue(), 'We sell kayaks.');
@@ -183,6 +192,31 @@ test('ci: an agent finds an article with a slash, and sends it as a card', async
   await card.click();
   await anna.frame.getByText('This article is no longer available.').waitFor();
   for (const one of [anna, marta]) await one.context.close();
+});
+
+test('ci: a link to another article opens in the chat', async () => {
+  const inbox = await newInbox('Linked', {}, []);
+  const { article } = await admin.call('put_article', { inbox, title: 'Customs', text: 'We pay the duty.' });
+  const text = `See [the fees](${place.demo.base}/articles/${inbox}/${article}).`;
+  await admin.call('put_article', { inbox, title: 'Abroad', text });
+  const { page, context } = await visit(inbox);
+  await button(page, 'Search for help').click();
+  await button(page, /^Abroad/).click();
+  await page.getByRole('link', { name: 'the fees' }).click();
+  await page.getByRole('heading', { name: 'Customs' }).waitFor();
+  await button(page, 'Back').click();
+  await page.locator('a:focus', { hasText: 'the fees' }).waitFor();
+  await context.close();
+});
+
+test('ci: the default greeting is shown if the script that translates it fails', async () => {
+  const inbox = await newInbox('Untranslated', { greeting: 'Welcome in\n[fr]\nBonjour', no_form: true }, []);
+  const { page, context } = await visit(inbox, {}, '?lang=fr');
+  await page.getByText('Bonjour').waitFor();
+  await page.route('**/background-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'throw 0' }));
+  await page.reload();
+  await page.getByText('Welcome in').waitFor();
+  await context.close();
 });
 
 test('ci: fr_FR is French in the greeting and in suggestions, on a site and on the hosted page', async () => {

@@ -8,7 +8,7 @@ const TAGS: Record<string, string> = { '**': 'strong', '*': 'em', _: 'em', '~~':
 const ATOM = /(`{1,3})([^`]+)\1|\[([^\][]+)\]\(((?:[^\s()]|\([^\s()]*\))+)\)/gu;
 const SCHEME = /^(?:https?:\/\/|mailto:|tel:)[+\w]/i;
 /** Looks like an address. A link with such a text could lead to another one. */
-const ADDRESS = /[\p{L}\d]\.\p{L}{2}|\/\/|@/u;
+export const ADDRESS = /[\p{L}\d]\.\p{L}{2}|\/\/|@/u;
 /**
  * What may stand before a mark that opens and after one that closes. Digits and letters may not, nor do the signs of
  * formulas, paths and patterns: 2*3*4, snake_case_name and src/*.ts are plain text. Chinese, Japanese and Korean have

@@ -8,7 +8,6 @@ import { useLive } from '../session/context';
 import { Unsaved } from '../settings/ConfirmLeave';
 import { useEditorState } from '../settings/editorContext';
 import { FormBar } from '../settings/FormBar';
-import { helpCentreAddress } from '../settings/Install';
 import { t as s } from '../settings/locales';
 import { Page } from '../settings/Page';
 import { useHold } from '../shell/Upgrade';
@@ -17,6 +16,7 @@ import { ArticleHistory } from './ArticleHistory';
 import { ArticleSettings } from './ArticleSettings';
 import { crumbs } from './crumbs';
 import { LengthHint } from './LengthHint';
+import { articleAddress } from './links';
 import { t } from './locales';
 import { Preview, scrollAlong } from './Preview';
 import { TextEditor } from './TextEditor';
@@ -107,6 +107,7 @@ export function ArticleEditor({ opened, prefilled = {}, deleted = false, list }:
             <TextEditor
               box={box}
               text={form.text}
+              inbox={form.inbox}
               language={form.language}
               direction={rendering.rendered?.direction}
               readOnly={busy}
@@ -120,7 +121,7 @@ export function ArticleEditor({ opened, prefilled = {}, deleted = false, list }:
       </div>
       <FormBar>
         {saved.state === 'published' && shownIn && (
-          <a className="btn" href={`${helpCentreAddress(shownIn)}/${saved.article}`} target="_blank" rel="noopener">
+          <a className="btn" href={articleAddress(shownIn, saved.article!)} target="_blank" rel="noopener">
             {t('publicPage')}
           </a>
         )}

@@ -1,6 +1,8 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { Link, useLocation } from 'react-router';
 import { number } from '../i18n';
+import { languageName } from '../offers/Offers';
+import { address } from '../root';
 import { useLive } from '../session/context';
 import { refusal } from '../session/errorText';
 import { useEditorState } from '../settings/editorContext';
@@ -70,7 +72,14 @@ export function ArticleList({ query, state, inbox, category, categories }: Props
   }
   if (!found) return <Skeleton rows={4} height={56} />;
   if (found.articles.length === 0) {
-    return <Empty icon="note" title={t(found.filters ? 'noArticleFound' : 'noArticles')} />;
+    if (found.filters) return <Empty icon="note" title={t('noArticleFound')} />;
+    return (
+      <Empty icon="note" title={t('noArticles')}>
+        <a href={`${address()}/help/guides/articles#import-a-folder`} target="_blank" rel="noopener">
+          {t('importArticles')}
+        </a>
+      </Empty>
+    );
   }
   return (
     <>
@@ -92,7 +101,7 @@ function Item({ row, categories }: { row: ArticleRow; categories: readonly Categ
   const facts = [
     categories.find((one) => one.category === row.category)?.name,
     config?.inboxes.find((one) => one.id === row.inbox)?.name,
-    row.language,
+    row.language && languageName(row.language),
     suggested > 0 && t('suggestedSolved', { n: number(suggested), m: number(solved) }),
     votes > 0 && t('foundHelpful', { n: number(helpful), all: number(votes) }),
   ];

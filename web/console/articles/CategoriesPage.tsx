@@ -54,7 +54,9 @@ export function CategoriesPage() {
         </button>
       }
     >
-      <p className="hint">{t('categoriesMean')}</p>
+      <p className="hint">
+        {t('categoriesMean')} {t('categoriesByLanguage')}
+      </p>
       {error && (
         <p className="t-bad" role="alert">
           {error}

@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import { useEditorState } from '../settings/editorContext';
-import { Copy, helpCentreAddress } from '../settings/Install';
+import { Copy } from '../settings/Install';
 import { t as s } from '../settings/locales';
+import { helpCentreAddress } from './links';
 import { t } from './locales';
 
 /** The address of the public help centre. Each inbox has its own. */

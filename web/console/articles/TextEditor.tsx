@@ -1,8 +1,11 @@
 import { type DragEvent, type RefObject, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { replaceText } from '../conversation/composer/replaceText';
-import { MAX_TEXT } from './article';
+import { useEditorState } from '../settings/editorContext';
+import { type ArticleRow, MAX_TEXT } from './article';
+import { ChooseArticle } from './ChooseArticle';
 import { LengthHint } from './LengthHint';
+import { articleAddress, linkEdit } from './links';
 import { t } from './locales';
 import { block, hasRemotePicture } from './markdown';
 import { PICTURE_TYPES, PictureSheet } from './PictureSheet';
@@ -12,6 +15,8 @@ import { usePaste } from './usePaste';
 interface Props {
   box: RefObject<HTMLTextAreaElement | null>;
   text: string;
+  /** The inbox of the article, or '' for all. */
+  inbox: string;
   language: string;
   direction: string | undefined;
   readOnly: boolean;
@@ -23,11 +28,19 @@ interface Props {
 const hasFiles = (event: DragEvent) => event.dataTransfer.types.includes('Files');
 
 /** The Markdown of an article, with its toolbar. It takes pasted text and pictures. */
-export function TextEditor({ box, text, language, direction, readOnly, onChange, onConverting }: Props) {
+export function TextEditor({ box, text, inbox, language, direction, readOnly, onChange, onConverting }: Props) {
   const id = useId();
   const chooser = useRef<HTMLInputElement>(null);
   const [pictures, setPictures] = useState<File[]>([]);
   const { onPaste, status } = usePaste(setPictures, onConverting);
+  const [linking, setLinking] = useState(false);
+  const firstInbox = useEditorState().config?.inboxes[0]?.id;
+
+  function insertLink(target: ArticleRow) {
+    flushSync(() => setLinking(false));
+    const url = articleAddress(target.inbox || inbox || firstInbox!, target.article);
+    replaceText(box.current!, linkEdit(box.current!, { title: target.title, url }));
+  }
 
   function onDrop(event: DragEvent) {
     if (!hasFiles(event)) return;
@@ -50,7 +63,11 @@ export function TextEditor({ box, text, language, direction, readOnly, onChange,
       <label className="lbl" htmlFor={id}>
         {t('articleText')}
       </label>
-      <Toolbar box={box} choosePicture={() => chooser.current!.click()} />
+      <Toolbar
+        box={box}
+        choosePicture={() => chooser.current!.click()}
+        chooseArticle={firstInbox ? () => setLinking(true) : undefined}
+      />
       <textarea
         id={id}
         ref={box}
@@ -84,6 +101,14 @@ export function TextEditor({ box, text, language, direction, readOnly, onChange,
           target.value = '';
         }}
       />
+      {linking && (
+        <ChooseArticle
+          title={t('toolArticleLink')}
+          inbox={inbox || undefined}
+          choose={insertLink}
+          close={() => setLinking(false)}
+        />
+      )}
       {pictures[0] && <PictureSheet file={pictures[0]} insert={nextPicture} close={() => nextPicture()} />}
     </div>
   );

@@ -10,6 +10,8 @@ import { heading, table } from './markdown';
 interface Props {
   box: RefObject<HTMLTextAreaElement | null>;
   choosePicture: () => void;
+  /** Undefined while the centre has no inbox, and so no article has an address. */
+  chooseArticle: (() => void) | undefined;
 }
 
 interface Tool {
@@ -21,7 +23,7 @@ interface Tool {
 }
 
 /** The buttons that format an article. They are one tab stop, and the arrow keys move between them. */
-export function Toolbar({ box, choosePicture }: Props) {
+export function Toolbar({ box, choosePicture, chooseArticle }: Props) {
   const tip = useTip();
   const [active, setActive] = useState(0);
   const apply = (edit: (text: string, from: number, to: number) => Edit) => () => {
@@ -47,6 +49,7 @@ export function Toolbar({ box, choosePicture }: Props) {
     { name: t('toolTable'), sign: <Icon name="table" />, run: addTable },
     { name: t('toolPicture'), sign: <Icon name="picture" />, run: choosePicture },
   ];
+  if (chooseArticle) tools.push({ name: t('toolArticleLink'), sign: <Icon name="file" />, run: chooseArticle });
 
   function moveFocus(event: KeyboardEvent) {
     const right = document.dir === 'rtl' ? -1 : 1;

@@ -1,6 +1,7 @@
 import type { Refusal } from '@parley/client';
 import { type KeyboardEvent, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { articleAddress, type Link, linkEdit, linkMarkdown } from '../articles/links';
 import { available, perform } from '../keyboard/KeyListener';
 import type { Entry } from '../keyboard/paletteSearch';
 import { t } from '../lists/locales';
@@ -11,8 +12,10 @@ import { DocumentView } from '../ui/DocumentView';
 import { Icon } from '../ui/Icon';
 import { Keys, MAC } from '../ui/Keys';
 import { Sheet, SheetTitle } from '../ui/Sheet';
+import { replaceText } from './composer/replaceText';
 import { useReplyTarget } from './composer/replyTarget';
 import { type Article, useArticleSearch } from './useArticleSearch';
+import { useOpenInbox } from './useOpenInbox';
 
 const PATIENCE_MS = 5000;
 
@@ -57,22 +60,22 @@ function useArticle(id: string): { loaded?: Article; error?: Refusal } {
   return result;
 }
 
-type Action = 'reply' | 'note' | 'send';
+type Action = 'reply' | 'note' | 'link' | 'send';
 
 interface Props {
   article: Article;
   /** The field that the agent writes in, if any. */
   field?: 'reply' | 'note';
-  /** Called before the article is inserted or sent. */
-  onUse?: () => void;
+  /** Replaces the slash and the words that found the article, and says if they were still there. */
+  replaceQuery?: (text: string) => boolean;
   close: () => void;
 }
 
 /**
- * Shows an article, to insert its text or to send it as a card. One that is not published can
- * only be inserted in a note.
+ * Shows an article, to insert its text or its link, or to send it as a card. One that is not
+ * published can only be inserted in a note.
  */
-export function ArticleSheet({ article, field, onUse, close }: Props) {
+export function ArticleSheet({ article, field, replaceQuery, close }: Props) {
   const live = useLive();
   const [conv] = useState(live.store.state.current);
   const { loaded, error } = useArticle(article.article);
@@ -83,6 +86,8 @@ export function ArticleSheet({ article, field, onUse, close }: Props) {
   const usable = conv !== null && allowed && !error;
   const reply = useReplyTarget(conv);
   const sends = usable && mode === 'reply' && reply !== undefined;
+  const [inbox] = useState(useOpenInbox());
+  const links = usable && mode === 'reply' && inbox !== undefined;
 
   const insert = (into: string, target: 'reply' | 'note', text: string) =>
     // Waits until the sheet has restored the focus.
@@ -93,25 +98,41 @@ export function ArticleSheet({ article, field, onUse, close }: Props) {
       live.drafts.append(into, text, '\n');
     });
 
+  /** A link is part of a sentence, so it is inserted at the caret. */
+  const insertLink = (into: string, link: Link) =>
+    afterPaint(() => {
+      const switched = live.store.state.current === into && flushSync(() => perform('reply'));
+      const box = document.activeElement;
+      if (switched && box instanceof HTMLTextAreaElement) replaceText(box, linkEdit(box, link));
+      else live.drafts.append(into, linkMarkdown(link), ' ');
+    });
+
   // A key can be faster than the server. Its action then waits for the article.
   const [action, setAction] = useState<Action>();
   const run = useEffectEvent(() => {
     if (!action || !loaded) return;
     setAction(undefined);
     // The field or the article's state may have changed while the action waited.
-    const offered = action === 'send' ? sends : action === mode;
-    if (!usable || !offered) return;
-    onUse?.();
+    const offered = { send: sends, link: links, reply: mode === 'reply', note: mode === 'note' };
+    if (!usable || !offered[action]) return;
+    const link = action === 'link' && { title, url: articleAddress(inbox!, loaded.article) };
+    const replaced = replaceQuery?.(link ? linkMarkdown(link) : '');
     close();
     if (action === 'send') live.outbox.post(conv, { text: title, article: loaded.article, cc: reply?.cc });
-    else insert(conv, action, loaded.message ?? loaded.text);
+    else if (action !== 'link') insert(conv, action, loaded.message ?? loaded.text);
+    else if (link && !replaced) insertLink(conv, link);
   });
   useEffect(() => run(), [action, loaded]);
 
   const onKeyDown = (e: KeyboardEvent) => {
-    if (e.key !== 'Enter' || !(MAC ? e.metaKey : e.ctrlKey) || e.target instanceof HTMLAnchorElement) return;
-    e.preventDefault();
-    if (sends) setAction('send');
+    if (e.key !== 'Enter' || e.target instanceof HTMLAnchorElement) return;
+    if (MAC ? e.metaKey : e.ctrlKey) {
+      e.preventDefault();
+      if (sends) setAction('send');
+    } else if (e.shiftKey) {
+      e.preventDefault();
+      if (links) setAction('link');
+    }
   };
   return (
     <Sheet label={title} close={close} className="reading">
@@ -138,6 +159,11 @@ export function ArticleSheet({ article, field, onUse, close }: Props) {
             <button type="button" className={sends ? 'btn' : 'btn pri'} data-first onClick={() => setAction(mode)}>
               {t(mode === 'note' ? 'insertInNote' : 'insertInReply')}
             </button>
+            {links && (
+              <button type="button" className="btn" onClick={() => setAction('link')}>
+                {t('insertArticleLink')} <Keys keys={['⇧', '↵']} />
+              </button>
+            )}
             {sends && (
               <button type="button" className="btn pri" onClick={() => setAction('send')}>
                 {t('sendArticle')} <Keys keys={[MAC ? '⌘' : 'Ctrl', '↵']} />

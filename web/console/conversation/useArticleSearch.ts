@@ -16,35 +16,52 @@ const PATIENCE_MS = 5000;
 
 const NONE: readonly Article[] = [];
 
+interface Filter {
+  /** Nothing is requested for null. */
+  query: string | null;
+  inbox: string | undefined;
+  /** A constant: another array starts another request. */
+  states: string[];
+  limit: number;
+}
+
 interface Search {
   articles: readonly Article[];
+  error?: unknown;
   /** Whether the server has yet to answer. */
   pending: boolean;
 }
 
-/**
- * Returns the articles for a query, and none until the server has answered or if query is null.
- * While a conversation is open, only the articles of its inbox are found.
- */
-export function useArticleSearch(query: string | null, limit: number): Search {
+/** Searches while somebody types. The previous result stays until the server has answered. */
+export function useMatchingArticles({ query, inbox, states, limit }: Filter): Search {
   const { connection } = useLive();
-  const inbox = useOpenInbox();
-  const [found, setFound] = useState({ query: null as string | null, inbox, articles: NONE });
+  const [found, setFound] = useState<Partial<Filter & Search>>({});
   useEffect(() => {
-    if (query === null || !allows('article.read')) return;
+    if (query === null) return;
     let current = true;
-    const show = (articles: readonly Article[]) => current && setFound({ query, inbox, articles });
     const ask = () =>
-      connection.call('articles', { query, inbox, states: FOR_AGENTS, limit }, PATIENCE_MS).then(
-        (ok) => show(ok.articles),
-        () => show(NONE),
+      connection.call('articles', { query, inbox, states, limit }, PATIENCE_MS).then(
+        ({ articles }) => current && setFound({ query, inbox, articles }),
+        (error: unknown) => current && setFound({ query, inbox, error }),
       );
-    const timer = setTimeout(() => void ask(), PAUSE_MS);
+    const timer = setTimeout(() => void ask(), query ? PAUSE_MS : 0);
     return () => {
       current = false;
       clearTimeout(timer);
     };
-  }, [connection, query, inbox, limit]);
-  if (found.query === query && found.inbox === inbox) return { articles: found.articles, pending: false };
-  return { articles: NONE, pending: query !== null && allows('article.read') };
+  }, [connection, query, inbox, states, limit]);
+  if (query === null) return { articles: NONE, pending: false };
+  const pending = found.query !== query || found.inbox !== inbox;
+  return { articles: found.articles ?? NONE, error: found.error, pending };
+}
+
+/**
+ * Returns the articles that an agent can use, and none until the server has answered.
+ * While a conversation is open, only the articles of its inbox are found.
+ */
+export function useArticleSearch(typed: string | null, limit: number): Search {
+  const inbox = useOpenInbox();
+  const query = allows('article.read') ? typed : null;
+  const search = useMatchingArticles({ query, inbox, states: FOR_AGENTS, limit });
+  return search.pending ? { articles: NONE, pending: true } : search;
 }

@@ -1,17 +1,22 @@
 import { Refusal } from '@parley/client';
 import { useRef, useState } from 'react';
 import { Link } from 'react-router';
+import { ChooseArticle } from '../articles/ChooseArticle';
 import { blank } from '../../kit/blank';
 import { useLive } from '../session/context';
 import { refusal } from '../session/errorText';
 import { useInboxName } from '../session/useInboxes';
 import { rich } from '../ui/rich';
-import { type ArticleName, ChooseArticle } from './ChooseArticle';
 import { count, t } from './locales';
 import type { Question } from './useQuestions';
 
 /** The longest example question that the server takes. */
 const MAX_LENGTH = 300;
+
+interface ArticleName {
+  article: string;
+  title: string;
+}
 
 /** A question is open, dismissed, or added to an article. */
 type Review = 'open' | 'dismissed' | ArticleName;
@@ -114,7 +119,9 @@ export function QuestionRow({ question: asked }: { question: Question }) {
           {failure}
         </p>
       )}
-      {choosing && <ChooseArticle inbox={inbox} choose={approve} close={() => setChoosing(false)} />}
+      {choosing && (
+        <ChooseArticle title={t('addToArticle')} inbox={inbox} choose={approve} close={() => setChoosing(false)} />
+      )}
     </li>
   );
 }

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { copyText } from '../../kit/copy';
+import { helpCentreAddress } from '../articles/links';
 import { address, ROOT } from '../root';
 import { Icon } from '../ui/Icon';
 import { t } from './locales';
@@ -15,9 +16,6 @@ export function snippet(origin: string, inbox: string, proactive: boolean): stri
 function link(page: string, inside: string): string {
   return `<a href="${page}" data-parley>${inside}</a>`;
 }
-
-/** Returns the address of the public articles of an inbox. */
-export const helpCentreAddress = (inbox: string): string => `${address()}/articles/${inbox}`;
 
 export function Install({
   id,

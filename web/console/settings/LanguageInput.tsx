@@ -8,8 +8,8 @@ const CODES =
   'zh zh-Hant';
 
 /**
- * A language, chosen from a list that typing narrows. value is its code; '' stands for what the placeholder says. A
- * text that is no language is dropped when the field is left.
+ * A language, chosen from a list that typing narrows. value is its code; '' stands for what the placeholder says.
+ * When the field is left, a code or the beginning of only one name is completed, and any other text is dropped.
  */
 export function LanguageInput({
   value,
@@ -34,6 +34,15 @@ export function LanguageInput({
     setTyped(chosen ? null : text);
     if (chosen || (text === '' && value)) set(chosen?.code ?? '');
   };
+  const complete = () => {
+    const text = typed?.trim().toLowerCase();
+    setTyped(null);
+    if (!text) return;
+    const byCode = options.find(({ code }) => code.toLowerCase() === text);
+    const byName = options.filter(({ name }) => name.toLowerCase().startsWith(text));
+    if (byCode) set(byCode.code);
+    else if (byName.length === 1) set(byName[0]!.code);
+  };
   return (
     <>
       <input
@@ -44,7 +53,7 @@ export function LanguageInput({
         list={list}
         value={typed ?? (value && languageName(value))}
         onChange={(e) => change(e.target.value)}
-        onBlur={() => setTyped(null)}
+        onBlur={complete}
       />
       <datalist id={list}>
         {options.map(({ code, name }) => (

@@ -316,16 +316,21 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
   const exact = active && list.some(({ short }) => fold(short) === fold(typed.word));
   const searches = active && matches !== null && !exact && typed.word.length >= ARTICLES_FROM;
   const { articles, pending } = useArticleSearch(searches ? typed.word : null, ARTICLES_SHOWN);
-  const [reading, setReading] = useState<{ article: Article; onUse: () => void; close: () => void }>();
+  const [reading, setReading] = useState<{
+    article: Article;
+    replaceQuery: (text: string) => boolean;
+    close: () => void;
+  }>();
   /** Opens an article. The slash and its word stay in the draft unless the article is used. */
   const read = (article: Article) => {
-    const onUse = () => {
+    const replaceQuery = (text: string) => {
       const field = box.current;
-      if (!typed || !field?.value.startsWith(`/${typed.word}`, typed.from)) return;
-      field.setRangeText('', typed.from, typed.from + 1 + typed.word.length, 'end');
+      if (!typed || !field?.value.startsWith(`/${typed.word}`, typed.from)) return false;
+      field.setRangeText(text, typed.from, typed.from + 1 + typed.word.length, 'end');
       draft.change(field.value);
+      return true;
     };
-    setReading({ article, onUse, close: () => setReading(undefined) });
+    setReading({ article, replaceQuery, close: () => setReading(undefined) });
   };
   const arrived = searches && !pending && typed.word === awaited;
   const readFirst = useEffectEvent(() => {

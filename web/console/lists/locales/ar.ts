@@ -436,6 +436,7 @@ export const words = {
   agentsOnly: 'للموظفين فقط',
   insertInNote: 'إدراج في ملاحظة',
   sendArticle: 'إرسال المقالة',
+  insertArticleLink: 'إدراج الرابط',
   insertInReply: 'إدراج في الرد',
   queueNamed: 'القائمة: {queue}',
   people: 'الأشخاص',

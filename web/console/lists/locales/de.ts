@@ -443,6 +443,7 @@ export const words = {
   agentsOnly: 'Nur für Agenten',
   insertInNote: 'In eine Notiz einfügen',
   sendArticle: 'Artikel senden',
+  insertArticleLink: 'Link einfügen',
   insertInReply: 'In die Antwort einfügen',
   queueNamed: 'Warteschlange: {queue}',
   people: 'Personen',

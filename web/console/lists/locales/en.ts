@@ -441,6 +441,7 @@ export const words = {
   agentsOnly: 'Agents only',
   insertInNote: 'Insert in a note',
   sendArticle: 'Send article',
+  insertArticleLink: 'Insert link',
   insertInReply: 'Insert in the reply',
   queueNamed: 'Queue: {queue}',
   people: 'People',

@@ -443,6 +443,7 @@ export const words = {
   agentsOnly: 'Solo agentes',
   insertInNote: 'Insertar en una nota',
   sendArticle: 'Enviar artículo',
+  insertArticleLink: 'Insertar enlace',
   insertInReply: 'Insertar en la respuesta',
   queueNamed: 'Cola: {queue}',
   people: 'Personas',

@@ -446,6 +446,7 @@ export const words = {
   agentsOnly: 'Conseillers uniquement',
   insertInNote: 'Insérer dans une note',
   sendArticle: 'Envoyer l’article',
+  insertArticleLink: 'Insérer le lien',
   insertInReply: 'Insérer dans la réponse',
   queueNamed: 'File : {queue}',
   people: 'Personnes',

@@ -457,6 +457,7 @@ export const words = {
   agentsOnly: 'Tylko dla konsultantów',
   insertInNote: 'Wstaw do notatki',
   sendArticle: 'Wyślij artykuł',
+  insertArticleLink: 'Wstaw link',
   insertInReply: 'Wstaw do odpowiedzi',
   queueNamed: 'Kolejka: {queue}',
   people: 'Osoby',

@@ -42,7 +42,4 @@ export const words = {
   questionDismissed: 'استُبعد السؤال ولن يظهر مجددًا.',
   questionAdded: 'أُضيف إلى {article}',
   articleFullOfQuestions: 'لا يتسع هذا المقال لمزيد من أمثلة الأسئلة. احذف أحدها أولًا.',
-  searchForAnswer: 'البحث في المقالات',
-  noAnswerFound: 'لم يُعثر على مقالات.',
-  answerNotPublished: 'غير منشور',
 };

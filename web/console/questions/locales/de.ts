@@ -31,7 +31,4 @@ export const words = {
   questionDismissed: 'Verworfen. Die Frage erscheint nicht wieder.',
   questionAdded: 'Zu {article} hinzugefügt',
   articleFullOfQuestions: 'Dieser Artikel hat keinen Platz für weitere Beispielfragen. Entfernen Sie zuerst eine.',
-  searchForAnswer: 'Artikel suchen',
-  noAnswerFound: 'Keine Artikel gefunden.',
-  answerNotPublished: 'Nicht veröffentlicht',
 };

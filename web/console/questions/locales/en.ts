@@ -30,7 +30,4 @@ export const words = {
   questionDismissed: 'Dismissed. It will not be listed again.',
   questionAdded: 'Added to {article}',
   articleFullOfQuestions: 'This article has no room for more example questions. Remove one from it first.',
-  searchForAnswer: 'Search articles',
-  noAnswerFound: 'No articles found.',
-  answerNotPublished: 'Not published',
 };

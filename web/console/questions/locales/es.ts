@@ -31,7 +31,4 @@ export const words = {
   questionDismissed: 'Descartada. No volverá a aparecer.',
   questionAdded: 'Añadida a {article}',
   articleFullOfQuestions: 'Este artículo no admite más preguntas de ejemplo. Quita una primero.',
-  searchForAnswer: 'Buscar artículos',
-  noAnswerFound: 'No se encontraron artículos.',
-  answerNotPublished: 'Sin publicar',
 };

@@ -31,7 +31,4 @@ export const words = {
   questionDismissed: 'Écartée. Elle ne sera plus proposée.',
   questionAdded: 'Ajoutée à {article}',
   articleFullOfQuestions: 'Cet article ne peut pas recevoir d’autres exemples de questions. Retirez-en un d’abord.',
-  searchForAnswer: 'Rechercher des articles',
-  noAnswerFound: 'Aucun article trouvé.',
-  answerNotPublished: 'Non publié',
 };

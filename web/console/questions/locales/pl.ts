@@ -36,7 +36,4 @@ export const words = {
   questionDismissed: 'Odrzucone. Nie pojawi się ponownie.',
   questionAdded: 'Dodano do: {article}',
   articleFullOfQuestions: 'W tym artykule nie ma miejsca na kolejne przykładowe pytania. Najpierw usuń jedno.',
-  searchForAnswer: 'Szukaj artykułów',
-  noAnswerFound: 'Nie znaleziono artykułów.',
-  answerNotPublished: 'Nieopublikowany',
 };
