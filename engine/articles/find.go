@@ -2,7 +2,6 @@ package articles
 
 import (
 	"bytes"
-	"cmp"
 	"slices"
 	"strings"
 
@@ -19,25 +18,6 @@ const (
 	briefBytes   = 1000
 	maxSuggested = 3
 	maxForModel  = 10
-)
-
-// cutoff says which articles fit a question.
-type cutoff struct {
-	best  float64 // none does unless one has this score
-	score float64 // the least score of each
-	share float64 // its least share of the best score
-}
-
-// nearlyBest is the share of the best score that a nearly as good article has.
-const nearlyBest = 0.5
-
-var (
-	// A suggestion that does not help costs the customer time.
-	forCustomer = cutoff{best: 0.19, share: nearlyBest}
-	// A person who searches judges the results, but wants none that only shares a few letters.
-	forSearch = cutoff{best: 0.08, score: 0.06, share: 0.1}
-	// A model reads weak results at no cost to the customer.
-	forModel = cutoff{best: 0.04, share: 0.05}
 )
 
 func (s *State) result(a *article) *art.Found {
@@ -93,15 +73,16 @@ func (s *State) find(c *art.Find, config *centre.Config) *art.Reply {
 }
 
 // search ranks the articles in the reader's language. The query may be in another
-// one, so it ranks all if only they have a good match, or any match.
+// one. So it ranks all articles if that finds nothing, or if only they have an answer.
 func (s *State) search(own, all []*article, c *art.Find) []*article {
-	rank := func(among []*article, least cutoff, literal bool) []*article {
-		return s.rank(slices.Clone(among), c.Query, c.Similar, least, literal)
+	inOwn := s.rank(own, c.Query, c.Similar, true)
+	found := inOwn.results(forSearch)
+	if len(own) == len(all) || inOwn.hasAnswer() {
+		return found
 	}
-	hasGood := func(among []*article) bool { return len(rank(among, forCustomer, false)) > 0 }
-	found := rank(own, forSearch, true)
-	if len(own) < len(all) && (len(found) == 0 || !hasGood(own) && hasGood(all)) {
-		return rank(all, forSearch, true)
+	inAll := s.rank(all, c.Query, c.Similar, true)
+	if len(found) == 0 || inAll.hasAnswer() {
+		return inAll.results(forSearch)
 	}
 	return found
 }
@@ -126,11 +107,14 @@ func (s *State) suggest(c *art.Suggest, config *centre.Config) *art.Reply {
 		least, most = forModel, maxForModel
 	}
 	own := inLanguage(readable, language)
-	found := s.rank(own, c.Text, c.Similar, least, false)
-	if len(found) == 0 && len(c.Similar) > 0 && len(own) < len(readable) {
-		// The answer may not be translated yet.
-		found = s.rank(readable, c.Text, c.Similar, least, false)
+	ranked := s.rank(own, c.Text, c.Similar, false)
+	if len(c.Similar) > 0 && len(own) < len(readable) && !ranked.hasAnswer() {
+		inAll := s.rank(readable, c.Text, c.Similar, false) // the answer may not be translated yet
+		if inAll.hasAnswer() || !ranked.reaches(least) {
+			ranked = inAll
+		}
 	}
+	found := ranked.results(least)
 	reply := &art.Reply{}
 	for _, a := range found[:min(len(found), most)] {
 		reply.Found = append(reply.Found, s.result(a))
@@ -152,47 +136,3 @@ func (s *State) readable(may func(*article) bool) []*article {
 }
 
 func byTitle(a, b *article) int { return strings.Compare(a.key, b.key) }
-
-// rank returns those of the readable articles that fit a question, the best one first. An article whose title is the question comes before
-// all others. With literal, an article that has all words of the question is returned whatever its score, and the others must then
-// be nearly as good as the best.
-func (s *State) rank(readable []*article, question string, similar []*art.Similar, least cutoff, literal bool) []*article {
-	scope := s.index.scope()
-	scope.needsKeyword = literal
-	for _, a := range readable {
-		scope.include(a.slot)
-	}
-	terms := split(question)
-	scores, hasAll := scope.scores(terms), make([]bool, len(scope.has))
-	if len(similar) > 0 {
-		s.addMeaning(scores, scope, similar)
-		least.share = min(least.share, nearlyBestByMeaning)
-	}
-	if literal {
-		if hasAll = scope.literal(terms); slices.Contains(hasAll, true) {
-			least.share = nearlyBest
-		}
-	}
-	const sameGist, sameTitle = 1000, 2000 // above any score
-	best, folded, asked := 0.0, spelling.Search(question), gist(terms)
-	for _, a := range readable {
-		best = max(best, scores[a.slot])
-		if a.title == folded {
-			scores[a.slot] += sameTitle
-		} else if a.gist == asked && asked != "" {
-			scores[a.slot] += sameGist
-		}
-	}
-	enough := max(least.score, least.share*best)
-	if best < least.best {
-		enough = least.best
-	}
-	found := slices.DeleteFunc(readable, func(a *article) bool { return scores[a.slot] < enough && !hasAll[a.slot] })
-	slices.SortFunc(found, func(a, b *article) int {
-		if order := cmp.Compare(scores[b.slot], scores[a.slot]); order != 0 {
-			return order
-		}
-		return byTitle(a, b)
-	})
-	return found
-}

@@ -138,13 +138,14 @@ func TestWeakMatches(t *testing.T) {
 
 func TestExampleQuestionsAreSearched(t *testing.T) {
 	s := base(t)
-	a := &art.Article{Title: "Refunds", Text: "They take five days.", Questions: []string{"When do I get my money?", "Order 48213977?"}}
+	a := &art.Article{Title: "Refunds", Text: "They take five days."}
+	a.Questions = []string{"When do I get my money?", "Order 48213977?", "Is 4711-0815 or 6532 9901 paid?"}
 	refunds := do(t, s, event.Agent(sofia), put(a)).Id
 	replace := put(&art.Article{Id: refunds, Title: "Refunds", Text: "They take six days."})
 	do(t, s, event.Agent(sofia), replace)
 	wantFirst(t, s, "Where is my money?", "Refunds")
 
-	for _, part := range []string{"4821", "48213977", "hen"} {
+	for _, part := range []string{"4821", "48213977", "0815", "6532", "hen"} {
 		if found := searches(t, s, part)[2]; strings.Contains(found, "Refunds") {
 			t.Errorf("%q reveals a part of a question", part)
 		}
@@ -179,6 +180,18 @@ func TestModelGetsTenArticles(t *testing.T) {
 		if found := searches(t, s, "vouchers")[i]; strings.Count(found, "Voucher") != want {
 			t.Errorf("search %d: %s", i, found)
 		}
+	}
+}
+
+func TestASuggestionStandsOut(t *testing.T) {
+	s := base(t)
+	for _, topic := range strings.Fields("fees limits colours statements interest points delivery design") {
+		do(t, s, event.Agent(sofia), put(&art.Article{Title: "Platinum credit card " + topic, Text: "Read on."}))
+	}
+	wantFirst(t, s, "Which fees has the platinum credit card?", "Platinum credit card fees")
+	found := searches(t, s, "platinum credit card stolen")
+	if found[0] != "" || found[1] == "" || found[2] == "" {
+		t.Errorf("got %q, want no suggestion, but results for the model and the search", found)
 	}
 }
 

@@ -34,8 +34,8 @@ type entry struct {
 	stopIn    languageSet
 	frequency float32 // counts within addTerms, and is zero otherwise
 
-	// unseen has the documents that have the term only in their example questions.
-	unseen map[slot]bool
+	// onlyInQuestions has the documents that have the term only in their example questions.
+	onlyInQuestions map[slot]bool
 }
 
 // posting says how much a document is about a term, from 0 for a stop word to nearly fullStrength.
@@ -69,15 +69,18 @@ type document struct {
 }
 
 func documentOf(title, text string, questions []string) document {
-	asked := slices.DeleteFunc(split(strings.Join(questions, "\n")), func(t term) bool {
-		return longNumber.MatchString(t.text)
-	})
-	return document{split(title), split(text), asked, text}
+	asked := WithoutLongNumbers(strings.Join(questions, "\n"))
+	return document{split(title), split(text), split(asked), text}
 }
 
-// longNumber matches what may identify a customer or an order. If it were indexed
-// from an example question, searches could find it out digit by digit.
-var longNumber = regexp.MustCompile(`(\d\D*){5}`)
+// longNumber matches five or more digits in one word or in groups, such as 4711-0815.
+var longNumber = regexp.MustCompile(`\p{Latin}*(\pN\p{Latin}*[\pP\pZ]?){5,}`)
+
+// WithoutLongNumbers removes from an example question what may identify a customer or
+// an order. If that were indexed, searches could find it out digit by digit.
+func WithoutLongNumbers(question string) string {
+	return longNumber.ReplaceAllString(question, " ")
+}
 
 // add indexes a document. Without a language tag, the language is detected.
 func (x *index) add(title, text, language string, questions ...string) slot {
@@ -126,10 +129,10 @@ func (x *index) addTerms(at slot, d document) {
 	seen := len(distinct)
 	count(d.questions, diluted)
 	for _, e := range distinct[seen:] {
-		if e.unseen == nil {
-			e.unseen = map[slot]bool{}
+		if e.onlyInQuestions == nil {
+			e.onlyInQuestions = map[slot]bool{}
 		}
-		e.unseen[at] = true
+		e.onlyInQuestions[at] = true
 	}
 	for _, e := range distinct {
 		p := posting{slot: at}
@@ -174,7 +177,7 @@ func (x *index) remove(at slot, title, text string, questions []string) {
 		}
 		done[t.text] = true
 		e := x.entries[t.text]
-		delete(e.unseen, at)
+		delete(e.onlyInQuestions, at)
 		e.in = withoutSlot(e.in, at)
 		if len(e.in) > 0 {
 			continue

@@ -10,8 +10,8 @@ import (
 // The score of an article whose similarity is known. It has the scale of the scores of words, so
 // that the cutoffs hold for both.
 const (
-	wordsWeight   = 0.39
-	meaningWeight = 0.78
+	wordsWeight   = 0.36
+	meaningWeight = 0.80
 )
 
 // An article has to stand out, because in a bank any question about money is somewhat like many
@@ -23,7 +23,7 @@ const (
 )
 
 // nearlyBestByMeaning replaces nearlyBest, because that subtraction widens the gaps.
-const nearlyBestByMeaning = 0.3
+const nearlyBestByMeaning = 0.2
 
 // MaxSimilar is the number of nearest articles that a gateway names.
 const MaxSimilar = 200
@@ -40,9 +40,11 @@ func (s *State) addMeaning(scores []float64, readable *scope, similar []*art.Sim
 			similarities = append(similarities, float64(near.Similarity))
 		}
 	}
-	baseline := runnersUpWeight * meanOfRunnersUp(similarities)
+	baseline := runnersUpWeight * mean(highest(similarities, 1+runnersUp, unrelated)[1:])
 	words := slices.Clone(scores)
-	if len(similar) == MaxSimilar { // the other articles are further away, which must not favour them
+	// The other articles are further away, which must not favour them. But if a filter
+	// has left hardly any of the nearest, the others need their words to be found at all.
+	if len(similar) == MaxSimilar && len(slots) > runnersUp {
 		for _, a := range s.all {
 			if a.Visibility != art.Visibility_DRAFT {
 				scores[a.slot] *= wordsWeight
@@ -52,15 +54,4 @@ func (s *State) addMeaning(scores []float64, readable *scope, similar []*art.Sim
 	for i, at := range slots {
 		scores[at] = wordsWeight*words[at] + meaningWeight*max(0, similarities[i]-baseline)
 	}
-}
-
-func meanOfRunnersUp(similarities []float64) float64 {
-	padded := append(slices.Repeat([]float64{unrelated}, 1+runnersUp), similarities...)
-	slices.Sort(padded)
-	slices.Reverse(padded)
-	sum := 0.0
-	for _, similarity := range padded[1 : 1+runnersUp] {
-		sum += similarity
-	}
-	return sum / runnersUp
 }

@@ -85,7 +85,7 @@ func prioritize(passages []*passage, questions []string) {
 		scope.include(p.slot)
 	}
 	for _, question := range questions {
-		scores := scope.scores(split(question))
+		scores, _ := scope.scores(split(question))
 		if best := slices.Max(scores); best > 0 {
 			for _, p := range passages {
 				p.priority += scores[p.slot] / best

@@ -56,33 +56,42 @@ const (
 
 // scores returns by slot how well each document fits a question: 0 if it has no
 // keyword of it, and about 0.5 if the question is one rare word of its title.
-func (s *scope) scores(question []term) []float64 {
-	scores, coverage, hasKeyword := s.matchKeywords(question)
+// hasEach says whether it has each keyword, or a word with its stem.
+func (s *scope) scores(question []term) (scores []float64, hasEach []bool) {
 	titles := s.cosines(s.titles, question)
 	leads := s.cosines(s.leads, question)
-	for at := range scores {
-		scores[at] = keywordWeight*scores[at] + coverageWeight*coverage[at]
-		if hasKeyword[at] || !s.needsKeyword && scores[at] > 0 {
+	wanted := distinct(keywords(question, s.likely), maxKeywords)
+	scores = make([]float64, len(s.has))
+	hasEach = make([]bool, len(s.has))
+	for at, m := range s.matchKeywords(wanted) {
+		scores[at] = keywordWeight*m.score + coverageWeight*m.coverage
+		if m.hasKeyword || !s.needsKeyword && scores[at] > 0 {
 			scores[at] += titleCosineWeight*titles[at] + leadCosineWeight*leads[at]
 		}
+		hasEach[at] = m.stems > 0 && int(m.stems) == len(wanted)
 	}
-	return scores
+	return scores, hasEach
 }
 
-// matchKeywords returns its results by slot. For scores, each keyword adds its best
-// match in the document, times its rarity. The sum is divided by the length of the
-// question as a vector of rarities, so a keyword that no document has counts against
-// all. coverage is the share of the question that the document has anywhere.
-// hasKeyword is false if its words are only faintly alike.
-func (s *scope) matchKeywords(question []term) (scores, coverage []float64, hasKeyword []bool) {
-	hasKeyword = make([]bool, len(s.has))
-	scores = make([]float64, len(s.has))
-	coverage = make([]float64, len(s.has))
+// keywordMatch says how a document matches the keywords of a question.
+type keywordMatch struct {
+	// For score, each keyword adds its best match in the document, times its rarity. The sum
+	// is divided by the length of the question as a vector of rarities, so a keyword that no
+	// document has counts against all.
+	score      float64
+	coverage   float64 // the share of the question that the document has anywhere
+	stems      uint8   // the number of keywords whose stem it has
+	hasKeyword bool    // false if its words are only faintly alike
+}
+
+// matchKeywords returns its results by slot.
+func (s *scope) matchKeywords(wanted []term) []keywordMatch {
+	matches := make([]keywordMatch, len(s.has))
 	length := leastLength
 	// match is the best term of a document for a keyword. It has integers, so that no sum depends on the order of the documents.
 	type match struct{ likeness, strength uint32 }
 	best, matched := make([]match, len(s.has)), make([]slot, 0, s.size)
-	for n, t := range distinct(keywords(question, s.likely), maxKeywords) {
+	for n, t := range wanted {
 		for e, likeness := range s.alike(t, n < maxInexact) {
 			for _, p := range e.in {
 				if p.strength == 0 || !s.has[p.slot] {
@@ -102,19 +111,23 @@ func (s *scope) matchKeywords(question []term) (scores, coverage []float64, hasK
 		}
 		rarity := s.rarity(float64(having) / (identical * identical))
 		for _, at := range matched {
-			scores[at] += rarity * float64(best[at].strength)
-			coverage[at] += rarity * rarity * float64(best[at].likeness)
-			hasKeyword[at] = hasKeyword[at] || best[at].likeness >= plain
+			m := &matches[at]
+			m.score += rarity * float64(best[at].strength)
+			m.coverage += rarity * rarity * float64(best[at].likeness)
+			m.hasKeyword = m.hasKeyword || best[at].likeness >= plain
+			if best[at].likeness >= sameStem {
+				m.stems++
+			}
 			best[at] = match{}
 		}
 		length, matched = length+rarity*rarity, matched[:0]
 	}
 	unit := 1 / (math.Sqrt(length) * identical * fullStrength)
-	for at := range scores {
-		scores[at] *= unit
-		coverage[at] /= length * identical
+	for at := range matches {
+		matches[at].score *= unit
+		matches[at].coverage /= length * identical
 	}
-	return scores, coverage, hasKeyword
+	return matches
 }
 
 // rarity is BM25's inverse frequency of a word that a number of documents have. It is 1 for a word of one document or of none, whatever the
@@ -242,7 +255,7 @@ func (s *scope) literal(query []term) []bool {
 		kept, n := make([]bool, len(left)), 0
 		for e := range s.containing(t) {
 			for _, p := range e.in {
-				if left[p.slot] && !kept[p.slot] && !e.unseen[p.slot] {
+				if left[p.slot] && !kept[p.slot] && !e.onlyInQuestions[p.slot] {
 					kept[p.slot] = true
 					n++
 				}

@@ -24,7 +24,7 @@ type entry struct {
 	version    string
 	digest     [sha256.Size]byte // of the texts, which many changes of an article leave as they are
 	parts      []packed          // one for each text
-	whole      packed            // the mean of the parts
+	whole      packed            // their mean without the title, which each passage has already
 }
 
 // newEntry returns an entry without vectors.
@@ -40,9 +40,11 @@ func newEntry(f *art.Found, texts []string) *entry {
 
 func (e *entry) setVectors(parts []vector) {
 	sum := make(vector, len(parts[0]))
-	for _, v := range parts {
-		sum.add(v, 1)
+	for i, v := range parts {
 		e.parts = append(e.parts, pack(v))
+		if i > 0 || len(parts) == 1 {
+			sum.add(v, 1)
+		}
 	}
 	e.whole = pack(normalize(sum))
 }

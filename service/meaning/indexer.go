@@ -23,9 +23,9 @@ import (
 const (
 	batchArticles = 8
 	batchTexts    = 16 // of one request; some servers take no more
-	batchWithin   = time.Minute
-	firstRetry    = time.Second
-	lastRetry     = 30 * time.Second
+	batchTimeout  = time.Minute
+	minRetryDelay = time.Second
+	maxRetryDelay = 30 * time.Second
 	// checkEvery is how often a server that is in use must show that it still has the same model.
 	checkEvery = time.Minute
 )
@@ -53,7 +53,7 @@ func (m *model) runIndexer() {
 			}
 			m.mu.Unlock()
 		}
-		backoff.Sleep(m.ctx, backoff.Delay(firstRetry, lastRetry, retries))
+		backoff.Sleep(m.ctx, backoff.Delay(minRetryDelay, maxRetryDelay, retries))
 		retries++
 	}
 }
@@ -94,7 +94,7 @@ func (m *model) checkServer() (*space, error) {
 	m.mu.Unlock()
 	switch {
 	case in == nil:
-		vectors, err := m.embed(unrelated, batchWithin)
+		vectors, err := m.embed(unrelated, batchTimeout)
 		if err != nil {
 			return nil, err
 		}
@@ -114,6 +114,7 @@ func (m *model) checkServer() (*space, error) {
 	defer m.mu.Unlock()
 	if m.mu.down {
 		m.Logger.Info("the embeddings server answers again")
+		m.mu.failures = 0
 	}
 	m.mu.space = in
 	m.mu.down = false
@@ -139,7 +140,7 @@ func (m *model) retryRefusedLocked() {
 }
 
 func (m *model) sendSample(in *space) error {
-	vectors, err := m.embed([]string{sample}, TryWithin)
+	vectors, err := m.embed([]string{sample}, TryTimeout)
 	if err != nil {
 		return err
 	}
@@ -220,12 +221,12 @@ func (m *model) addVectors(in *space, updates []*update) error {
 	}
 	var vectors []vector
 	for batch := range slices.Chunk(texts, batchTexts) {
-		answer, err := m.embed(batch, batchWithin)
+		answer, err := m.embed(batch, batchTimeout)
 		if err != nil {
 			return err
 		}
 		for _, raw := range answer {
-			v, err := in.place(raw)
+			v, err := in.project(raw)
 			if err != nil {
 				return err
 			}

@@ -136,13 +136,13 @@ func (s *Search) Similar(
 // outgoingText returns what the server gets of a question. A search without an inbox is masked
 // as in each of them, because agents paste the words of any customer.
 func outgoingText(c *centre.Config, inbox id.ID, question string) string {
-	question = beginning(question, 4*maxText) // the margin keeps a number at the final cut whole
+	question = truncate(question, 4*maxText) // the margin keeps a number at the final cut whole
 	for each := range c.Inboxes {
 		if each == inbox || c.Inbox(inbox) == nil {
 			question = c.Masker(each).Mask(question)
 		}
 	}
-	return beginning(contactmask.Text(question), maxText)
+	return truncate(contactmask.Text(question), maxText)
 }
 
 // Status says whether this node finds articles by meaning.

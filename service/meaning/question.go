@@ -14,11 +14,11 @@ import (
 const (
 	maxAsking   = 64 // requests for questions at a time; further searches use words alone
 	maxFailures = 3  // of questions in a row, after which the server counts as down
-	// questionWithin is longer than a search waits, because ending a request closes its connection,
+	// questionTimeout is longer than a search waits, because ending a request closes its connection,
 	// and opening the next one would make that request late too.
-	questionWithin = 5 * time.Second
-	maxCached      = 1000
-	cachedFor      = time.Minute
+	questionTimeout = 5 * time.Second
+	maxCached       = 1000
+	cachedFor       = time.Minute
 )
 
 var errSlow = fmt.Errorf("the server took more than %d ms", MaxWait.Milliseconds())
@@ -117,9 +117,9 @@ func (m *model) request(q *question, text string) {
 	late := time.AfterFunc(m.Wait, func() { m.finish(q, nil, errSlow) })
 	defer late.Stop()
 	var v vector
-	answer, err := m.embed([]string{text}, max(questionWithin, m.Wait))
+	answer, err := m.embed([]string{text}, max(questionTimeout, m.Wait))
 	if err == nil {
-		v, err = q.space.place(answer[0])
+		v, err = q.space.project(answer[0])
 	}
 	m.finish(q, v, err)
 }

@@ -47,13 +47,13 @@ func newSpace(vectors [][]float32) *space {
 	for _, v := range vectors {
 		s.common.add(normalize(v), 1/float32(len(vectors)))
 	}
-	var placed []packed
+	var projected []packed
 	for _, raw := range vectors {
-		v, _ := s.place(raw) // the vectors of one answer have the same length
-		placed = append(placed, pack(v))
+		v, _ := s.project(raw) // the vectors of one answer have the same length
+		projected = append(projected, pack(v))
 	}
-	s.sample = placed[0]
-	s.chance = 2 * deviation(placed)
+	s.sample = projected[0]
+	s.chance = 2 * deviation(projected)
 	return s
 }
 
@@ -72,8 +72,8 @@ func deviation(vectors []packed) float32 {
 	return float32(math.Sqrt(max(0, squares/pairs-mean*mean)))
 }
 
-// place converts a vector of the server. Errors: errOtherModel.
-func (s *space) place(raw []float32) (vector, error) {
+// project converts a vector of the server. Errors: errOtherModel.
+func (s *space) project(raw []float32) (vector, error) {
 	if len(raw) != len(s.common) {
 		return nil, errOtherModel
 	}
@@ -86,7 +86,7 @@ func (s *space) place(raw []float32) (vector, error) {
 // models have vectors of the same length. Errors: errOtherModel.
 func (s *space) verify(raw []float32) error {
 	const same = 0.95 // servers do not compute exactly the same numbers each time
-	v, err := s.place(raw)
+	v, err := s.project(raw)
 	if err == nil && pack(v).cosine(s.sample) < same {
 		return errOtherModel
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"parley/engine/articles"
 	"parley/engine/msg/art"
 	"parley/service/document"
 )
@@ -19,23 +20,26 @@ const (
 // textsOf returns the texts that stand for an article: its title, its example questions, and
 // each passage under the title.
 func textsOf(a *art.Article) []string {
-	texts := []string{beginning(a.Title, maxText)}
+	texts := []string{truncate(a.Title, maxText)}
 	for _, question := range a.Questions {
-		texts = append(texts, beginning(question, maxText))
+		question = strings.TrimSpace(articles.WithoutLongNumbers(question))
+		if question != "" {
+			texts = append(texts, truncate(question, maxText))
+		}
 	}
-	heading := beginning(a.Title, maxHeading) + "\n"
+	heading := truncate(a.Title, maxHeading) + "\n"
 	rest := strings.TrimSpace(document.Text(a.Text))
 	for rest != "" {
-		passage := beginning(rest, maxText-len(heading))
+		passage := truncate(rest, maxText-len(heading))
 		texts = append(texts, heading+strings.TrimSpace(passage))
 		rest = strings.TrimSpace(rest[len(passage):])
 	}
 	return texts
 }
 
-// beginning returns at most limit bytes of a text, if possible up to the end of a paragraph, a
+// truncate returns at most limit bytes of a text, if possible up to the end of a paragraph, a
 // sentence or a word.
-func beginning(text string, limit int) string {
+func truncate(text string, limit int) string {
 	if len(text) <= limit {
 		return text
 	}

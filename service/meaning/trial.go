@@ -11,15 +11,15 @@ import (
 	"parley/internal/outgoing"
 )
 
-// TryWithin limits Try.
-const TryWithin = 20 * time.Second
+// TryTimeout limits Try.
+const TryTimeout = 20 * time.Second
 
 // Try sends a sample question to a server. It measures a second request, because the first one
 // opens the connection and may load the model.
 func Try(
 	ctx context.Context, out *outgoing.Client, server openai.Model, now func() time.Time,
 ) *protocol.TestEmbeddingsOK {
-	ctx, cancel := context.WithTimeout(ctx, TryWithin)
+	ctx, cancel := context.WithTimeout(ctx, TryTimeout)
 	defer cancel()
 	ok := &protocol.TestEmbeddingsOK{}
 	for range 2 {
