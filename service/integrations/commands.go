@@ -105,6 +105,7 @@ func (svc *Service) Commands() []*service.Command {
 			Summary: "Return how many tokens an assistant has used today, and its last failure."}, assistantUsage),
 		service.NewWrite[protocol.PutEmbeddings, protocol.VersionOK](service.Command{
 			Name: "put_embeddings", Needs: service.IntegrationManage, BlocksIf: service.Always,
+			Since:   centre.EmbeddingsObject.Since,
 			Summary: "Set or remove the embeddings server, with which articles are found by meaning.",
 		}, svc.putEmbeddings),
 		service.NewRead(service.Command{
@@ -113,7 +114,7 @@ func (svc *Service) Commands() []*service.Command {
 		}, embeddings),
 		service.NewRead(service.Command{
 			Name: "test_embeddings", Needs: service.IntegrationManage,
-			Within: meaning.TryWithin + 5*time.Second, Waits: true,
+			Within: meaning.TryTimeout + 5*time.Second, Waits: true,
 			Summary: "Send a sample question to an embeddings server, without saving the settings.",
 		}, svc.testEmbeddings),
 		service.NewWrite[protocol.RotateSecret, protocol.RotateSecretOK](service.Command{Name: "rotate_secret", Needs: service.IntegrationManage,

@@ -35,10 +35,6 @@ func (svc *Service) readEmbeddings(
 func (svc *Service) putEmbeddings(
 	ctx context.Context, x *service.Exec, b *protocol.PutEmbeddings,
 ) (service.Plan, *protocol.Error) {
-	// The org entity checks this too, but it may run on a node that does not know the command.
-	if x.Backend.ClusterVersion() < centre.EmbeddingsObject.Since {
-		return service.Plan{}, service.Fault(entity.ErrClusterVersion)
-	}
 	e, err := svc.readEmbeddings(ctx, x, &b.Embeddings)
 	command := &cfg.Command{Body: &cfg.Command_PutEmbeddings{PutEmbeddings: e}, Expect: b.Expect}
 	return service.Plan{Target: org.Self, Body: command, OK: service.VersionOK}, err

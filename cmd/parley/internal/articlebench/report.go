@@ -88,10 +88,13 @@ func (r *Report) Write(w io.Writer) {
 		fmt.Fprintf(w, "\n  By words and meaning, with %s\n", r.Model)
 		s.WithMeaning.write(w, r.ListMissed)
 	}
-	if !r.ListMissed && slices.ContainsFunc(r.Sets, func(s Result) bool { return len(s.Missed) > 0 }) {
+	if !r.ListMissed && slices.ContainsFunc(r.Sets, Result.hasMisses) {
 		fmt.Fprintln(w, "\n--missed lists the questions that were missed.")
 	}
 }
+
+// hasMisses reports whether --missed would list a question.
+func (s Result) hasMisses() bool { return len(cmp.Or(s.WithMeaning, &s.Ranking).Missed) > 0 }
 
 func (r *Ranking) write(w io.Writer, listMissed bool) {
 	r.Widget.write(w, "among the widget's three suggestions")
