@@ -49,10 +49,10 @@ func removeHidden(root *html.Node) {
 }
 
 // isCollapsed reports whether a hidden element follows what opens it, as an answer in a list
-// of questions does.
+// of questions does. The title of the page opens nothing.
 func isCollapsed(n *html.Node) bool {
 	opener := dom.PrevSiblingElement(n)
-	if opener == nil {
+	if opener == nil || is(opener, "h1") {
 		return false
 	}
 	return is(opener, headings...) || is(opener, "button", "dt") || attribute(opener, "aria-expanded") != ""

@@ -90,7 +90,7 @@ export function ArticleEditor({ opened, prefilled = {}, deleted = false, list }:
           {notice}
         </p>
         <div className="article-panes">
-          <div onScrollCapture={() => scrollAlong(box.current!, preview.current!)}>
+          <div onScrollCapture={(e) => e.target === box.current && scrollAlong(box.current, preview.current!)}>
             <label>
               <span className="lbl">{t('articleTitle')}</span>
               <input

@@ -208,9 +208,9 @@ func (x *articleImport) update(f *articleFile) {
 	}
 	outcome := protocol.ImportUnchanged
 	switch {
-	case f.saved.Text == f.Text:
 	case f.saved.State == protocol.ArticlePublished && f.State != "" && f.State != f.saved.State:
 		x.summary.problem("%s: its state is %s, so it does not replace the published article", f.path, f.State)
+	case f.saved.Text == f.Text:
 	case !lacksOnlyLinks && !x.options.Update:
 		x.summary.problem("%s: the article %.60q has another text; --update replaces it", f.path, f.Title)
 	default:
