@@ -49,6 +49,7 @@ func findAnchors(root *html.Node) Anchors {
 		anchor := taken.Add(words)
 		slug := strings.TrimPrefix(anchor, document.AnchorPrefix)
 		found[slug] = cmp.Or(found[slug], anchor)
+		found[anchor] = cmp.Or(found[anchor], anchor)
 		for _, name := range names {
 			found[name] = anchor
 		}

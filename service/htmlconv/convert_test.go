@@ -22,6 +22,7 @@ func TestConvert(t *testing.T) {
 		{"signs", "Menu &gt; Q&amp;A: &lt;b&gt; &amp;lt; 5&nbsp;m<sup>2</sup>", "Menu > Q&A: <b> &lt; 5\u00a0m²"},
 		{"a collapsed answer", "<h2>Why?</h2><div style='display:none'>So.</div>", "## Why?\n\nSo."},
 		{"hidden below the title", "<h1>Fees</h1><div style='display:none'>Staff</div>", "# Fees"},
+		{"a link of parley to a heading", "<h2>Fees</h2><a href='#h-fees'>Up</a>", "## Fees\n\n[Up](#h-fees)"},
 		{"hidden", "<script>a</script><p style='display: none'>b</p><a href='javascript:f()'>c</a>", "c"},
 		{"code", "<pre><code>a &lt; b\n  *c*</code></pre>", "```\na < b\n  *c*\n```"},
 		{"emphasis", "<b>注意：</b>返品 un<i>real</i> <i>so </i>far", "**注意**：返品 unreal *so* far"},

@@ -78,10 +78,10 @@ func (c *conversion) complete(matter frontMatter, converted htmlconv.Result) {
 	a := &c.article
 	name := strings.TrimSuffix(path.Base(c.file), path.Ext(c.file))
 	// Editors that export a file write its name as the title.
-	if strings.TrimSuffix(converted.Title, ".md") == name && numberPrefix.MatchString(name) {
+	if strings.TrimSuffix(converted.Title, ".md") == name && orderPrefix.MatchString(name) {
 		converted.Title = ""
 	}
-	a.Title = cmp.Or(a.Title, converted.Title, readable(name, c.folder.numbered[c.file]))
+	a.Title = cmp.Or(a.Title, converted.Title, readable(name))
 	a.Text = converted.Text
 	a.Language = cmp.Or(matter.Language, matter.Lang, converted.Language)
 	a.State = strings.ToLower(matter.State)
@@ -89,7 +89,7 @@ func (c *conversion) complete(matter frontMatter, converted htmlconv.Result) {
 	if matter.Draft || published == "false" || published == "no" {
 		a.State = protocol.ArticleDraft
 	}
-	if category := cmp.Or(matter.Category, c.folder.categoryOf(c.file)); category != "" {
+	if category := cmp.Or(matter.Category, categoryOf(c.file)); category != "" {
 		a.Category = &category
 	}
 	if len(matter.Questions) > 0 {

@@ -87,12 +87,12 @@ func TestQuestionsInTOML(t *testing.T) {
 
 func TestPositionsAreNoPartOfNames(t *testing.T) {
 	for names, want := range map[string]string{
-		"01-a 09-b 10-c 11-30-days": "[A B C 30 days]",
-		"1-a 2.b 30-days":           "[A B 30 days]",
-		"10-a/x 20-b/1-click":       "[A X B 1 click]",
-		"2-factors 3-d":             "[2 factors 3 d]",
-		"1.1-notes 2.0-notes":       "[1.1 notes 2.0 notes]",
-		"403-error 404-error":       "[403 error 404 error]",
+		"01-a 09-30-days 10_c":    "[A 30 days C]",
+		"01-a/x 02-b/1-click":     "[A X B 1 click]",
+		"1-year-plan 2-year-plan": "[1 year plan 2 year plan]",
+		"2-factors 3-d":           "[2 factors 3 d]",
+		"1.1-notes 2.0-notes":     "[1.1 notes 2.0 notes]",
+		"403-error 404-error":     "[403 error 404 error]",
 	} {
 		files := fstest.MapFS{}
 		for name := range strings.FieldsSeq(names) {

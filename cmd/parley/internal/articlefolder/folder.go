@@ -34,7 +34,6 @@ type Folder struct {
 	files  map[string]bool
 	folded map[string]string // paths by fold
 
-	numbered   map[string]bool             // the paths whose names begin with a position
 	anchors    map[string]htmlconv.Anchors // by path
 	savedPages map[string]string           // paths by the pageKey of their web address
 }
@@ -57,7 +56,6 @@ func Open(dir string) (*Folder, error) {
 		return nil, errors.Join(err, root.Close())
 	}
 	collate.New(language.Und, collate.Numeric).SortStrings(f.Articles)
-	f.numbered = findNumbered(f.Articles)
 	return f, nil
 }
 

@@ -30,7 +30,10 @@ func (c *conversion) link(href string) string {
 		return fallback
 	}
 	address := c.addresses.Article(target)
-	if address != "" && anchor != "" {
+	if address == "" {
+		return fallback
+	}
+	if anchor != "" {
 		address += "#" + anchor
 	}
 	return address

@@ -200,7 +200,7 @@ func (x *articleImport) update(f *articleFile) {
 		if target := x.files[path]; target != nil && target.saved != nil && x.pages != "" {
 			return x.pages + target.saved.ID
 		}
-		x.summary.problem("%s: the link to %s becomes text, because that has no page", f.path, path)
+		x.summary.problem("%s: the link to %s cannot lead to its article, because that has no page", f.path, path)
 		return ""
 	}
 	if f.Linked && !x.convert(f, articlefolder.Addresses{Picture: x.storePicture, Article: link}) {

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 
+	"parley/engine/articles"
 	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/service/htmlconv"
@@ -29,10 +30,19 @@ type pageAddress struct {
 
 func parsePageLink(link string) pageAddress {
 	m := pageLink.FindStringSubmatch(link)
-	return pageAddress{m[1], m[2], m[3], m[4], m[5], m[6]}
+	return pageAddress{
+		path: m[1], inbox: m[2], article: m[3], number: m[4], query: m[5], fragment: m[6],
+	}
 }
 
-func withoutPageLinks(text string) string { return pageLink.ReplaceAllString(text, "") }
+// withoutAddresses removes what an import changes in a text: links to articles, and the names
+// of pictures.
+func withoutAddresses(text string) string {
+	for _, name := range articles.PictureNames(text) {
+		text = strings.ReplaceAll(text, name, "")
+	}
+	return pageLink.ReplaceAllString(text, "")
+}
 
 // zendeskPath returns the path of an article of Zendesk without its language and title.
 func zendeskPath(number string) string { return "/hc/articles/" + number }
@@ -85,8 +95,9 @@ func (l articleLinks) add(saved string, a Article) {
 // relinker is a call of relinkArticles.
 type relinker struct {
 	*writer
-	inboxOf     map[string]string // of each article of the centre, by id; "" = all
-	oldestInbox string
+	inboxOf      map[string]string // of each article of the centre, by id; "" = all
+	published    map[string]bool   // by id
+	defaultInbox string
 }
 
 // relinkArticles replaces the source's addresses in the imported articles. It works on their
@@ -99,12 +110,13 @@ func (w *writer) relinkArticles(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	r := &relinker{writer: w, inboxOf: map[string]string{}}
+	r := &relinker{writer: w, inboxOf: map[string]string{}, published: map[string]bool{}}
 	for _, inbox := range all.config.Inboxes {
-		r.oldestInbox = min(cmp.Or(r.oldestInbox, inbox.ID), inbox.ID)
+		r.defaultInbox = min(cmp.Or(r.defaultInbox, inbox.ID), inbox.ID)
 	}
 	for _, row := range all.articleRows {
 		r.inboxOf[row.ID] = row.Inbox
+		r.published[row.ID] = row.State == protocol.ArticlePublished
 	}
 	for _, row := range all.articleRows {
 		if !w.links.sources[row.ID] {
@@ -153,11 +165,14 @@ func (r *relinker) newAddress(link string, from *protocol.ArticleRow) string {
 		target, imported = r.links.targets[zendeskPath(old.number)]
 	}
 	named := r.ids[nameKey(id.Inbox.Prefix(), target.inbox)]
-	inbox := cmp.Or(r.inboxOf[target.article], named, from.Inbox, r.oldestInbox)
+	inbox := cmp.Or(r.inboxOf[target.article], named, from.Inbox, r.defaultInbox)
 	if !imported || inbox == "" {
 		r.summary.problem("articles: %.60q still links to %.200q, for which no page is known here",
 			from.Title, link)
 		return link
+	}
+	if r.published[from.ID] && !r.published[target.article] {
+		r.summary.problem("articles: %.60q links to an article that is not published", from.Title)
 	}
 	address := pagesURL(r.PublicURL, inbox) + target.article + old.query
 	anchor := old.fragment

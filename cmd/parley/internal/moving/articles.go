@@ -80,7 +80,7 @@ func (w *writer) rememberArticles(all *contents) {
 	w.storedPictures = map[string]bool{}
 	for i, a := range all.articles {
 		key := articleKey(&a.Article)
-		existing := existingArticle{id: all.articleRows[i].ID, text: withoutPageLinks(a.Text)}
+		existing := existingArticle{id: all.articleRows[i].ID, text: withoutAddresses(a.Text)}
 		w.articles[key] = append(w.articles[key], existing)
 		for _, name := range articles.PictureNames(a.Text) {
 			w.storedPictures[name] = true
@@ -113,7 +113,7 @@ func (w *writer) matchArticle(a *protocol.Article) string {
 	if len(free) == 0 {
 		return ""
 	}
-	text := withoutPageLinks(a.Text)
+	text := withoutAddresses(a.Text)
 	i := max(0, slices.IndexFunc(free, func(e existingArticle) bool { return e.text == text }))
 	matched := free[i].id
 	w.articles[key] = slices.Delete(free, i, i+1)
