@@ -1,1 +1,0 @@
-import{_i as e,f as t,h as n,vi as r}from"./first-DL0onAQX.js";import{n as i}from"./locales-DWMaxSY1.js";function a(){let a=e();n();let o=r(e=>e.queues!==null&&e.queues.length<t(e).length),s=a.session.customRole?.scope;return s===`own`?i(`youSeeOwn`):s===`team`?i(`youSeeTeam`):o?i(`whichYouSee`):null}export{a as t};

@@ -1,9 +1,0 @@
-function e(e,{from:n,to:r,text:i,select:a}){e.readOnly||(e.focus({preventScroll:!0}),e.setSelectionRange(n,r),document.activeElement===e?i.split(`
-`).length>50?t(e,i):i!==e.value.slice(n,r)&&document.execCommand(i===``?`delete`:`insertText`,!1,i):(e.setRangeText(i),e.dispatchEvent(new Event(`input`,{bubbles:!0}))),e.setSelectionRange(n+a[0],n+a[1]))}function t(e,t){let{value:n,selectionStart:r,selectionEnd:i}=e,a=n.slice(0,r)+t+n.slice(i);document.execCommand(`insertHTML`,!1,t.replaceAll(`&`,`&amp;`).replaceAll(`<`,`&lt;`)),e.value!==a&&(e.select(),document.execCommand(`insertText`,!1,a))}var n={bold:`**`,italic:`_`,struck:`~~`,code:"`"},r={bullets:()=>`- `,numbers:e=>`${e+1}. `,quote:()=>`> `},i=/^(?:[-*] |\d{1,3}\. |> )/;function a(e,t,a,s){let c=e.slice(t,a),l=r[s];if(l)return o(e,t,a,e=>{let t=e.every((e,t)=>e.startsWith(l(t)));return e.map((e,n)=>(t?``:l(n))+e.replace(i,``))});if(s===`link`){let[e,n]=/^\s*(?:https?:\/\/|mailto:|tel:)\S+\s*$/.test(c)?[``,c.trim()]:[c.trim(),`https://`],r=e===``?1:e.length+3;return{from:t,to:a,text:`[${e}](${n})`,select:[r,e===``?r:r+n.length]}}if(s===`code`&&c.includes(`
-`))return o(e,t,a,e=>["```",...e,"```"]);let u=n[s],d=u.length;if(e.slice(t-d,t)===u&&e.slice(a,a+d)===u)return{from:t-d,to:a+d,text:c,select:[0,c.length]};if(c.trim()===``)return{from:t,to:a,text:u+u,select:[d,d]};let f=c.split(`
-`).map(e=>/^(\s*(?:(?:[-*]|\d{1,3}\.|>) )?)(.*?)(\s*)$/.exec(e).slice(1)),p=f.every(([,e])=>e===``||e.length>2*d&&e.startsWith(u)&&e.endsWith(u)),m=f.map(([e,t,n])=>e+(t===``?``:p?t.slice(d,-d):u+t+u)+n).join(`
-`),[h,,g]=f[0];return{from:t,to:a,text:m,select:f.length===1&&!p?[h.length+d,m.length-g.length-d]:[0,m.length]}}function o(e,t,n,r){let i=e.slice(0,t).lastIndexOf(`
-`)+1,a=e.indexOf(`
-`,Math.max(t,n-1)),o=a<0?e.length:a,s=r(e.slice(i,o).split(`
-`)).join(`
-`);return{from:i,to:o,text:s,select:t===n?[s.length,s.length]:[0,s.length]}}export{o as n,e as r,a as t};

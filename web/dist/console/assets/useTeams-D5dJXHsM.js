@@ -1,1 +1,0 @@
-import{vi as e}from"./first-DL0onAQX.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
