@@ -31,6 +31,7 @@ const (
 	MailOff      = "mail_off"      // the inbox has no account any more
 	MailWithheld = "mail_withheld" // it was waiting in a backup, and the restored centre was resumed without it
 	MailGivenUp  = "mail_given_up" // the server could not be used for five days
+	MailNoURL    = "mail_no_url"   // it needs a link, and the node has no public URL
 )
 
 // mailLedger is what a conversation knows of its e-mails. Its fields are those of conv.MailLedger.

@@ -134,7 +134,7 @@ type PublicKindSet struct {
 type PublicMail struct {
 	Kind  string `json:"kind" class:"plain" public:"true" enum:"unread,transcript,returned" doc:"replies that the customer has not read, a transcript, or an e-mail that came back"`
 	State string `json:"state" class:"plain" public:"true" enum:"requested,sent,failed,needless,delayed" doc:"needless: the customer has read everything before it was sent; delayed: it could not be sent yet"`
-	Why   string `json:"why,omitempty" class:"plain" public:"true" enum:"mail_refused,mail_returned,mail_rejected,mail_given_up,mail_off,mail_withheld" doc:"of failed"`
+	Why   string `json:"why,omitempty" class:"plain" public:"true" enum:"mail_refused,mail_returned,mail_rejected,mail_given_up,mail_off,mail_withheld,mail_no_url" doc:"of failed"`
 }
 
 // PublicNothing is the empty body of kinds that this gateway does not know (other).
