@@ -24,6 +24,10 @@ func (w *writer) listRow(r *ListRow) {
 	w.int(`,"active_at":`, r.ActiveAt)
 	w.nonZero(`,"queued_at":`, r.QueuedAt)
 	w.nonZero(`,"ended_at":`, r.EndedAt)
+	w.optional(`,"merged_into":`, r.MergedInto)
+	if r.MergedIntoNumber != 0 {
+		w.uint(`,"merged_into_number":`, r.MergedIntoNumber)
+	}
 	w.nonZero(`,"snoozed_until":`, r.SnoozedUntil)
 	w.optional(`,"priority":`, r.Priority)
 	w.nonZero(`,"snooze_ended_at":`, r.SnoozeEndedAt)

@@ -25,6 +25,7 @@ type List struct {
 	Mine       bool   `json:"mine,omitempty" doc:"open ones that one has or takes part in, and ended ones in which one took part"`
 	Unassigned bool   `json:"unassigned,omitempty" doc:"open ones that no agent and no bot has"`
 	Ended      *bool  `json:"ended,omitempty" doc:"true: resolved or closed; false: all others"`
+	Merged     *bool  `json:"merged,omitempty" doc:"true: only those that are merged into another conversation; false: all others"`
 	Parked     bool   `json:"parked,omitempty" doc:"only those that are pending, on hold or snoozed"`
 	ReturnsTo  string `json:"returns_to,omitempty" doc:"only those that wait, and that this agent had last"`
 	Deleted    bool   `json:"deleted,omitempty" doc:"only those that were deleted in the last 30 days, which are in no other list; for supervisors"`
@@ -76,45 +77,47 @@ type Counts struct {
 
 // ListRow is a conversation in a list, in its state when the list was read.
 type ListRow struct {
-	Conv            string   `json:"conv" class:"plain"`
-	Number          uint64   `json:"number"`
-	Status          string   `json:"status" class:"plain" enum:"bot,new,open,pending,on_hold,snoozed,resolved,closed"`
-	Route           string   `json:"route" class:"plain" enum:"idle,queued,offered,assigned"`
-	Contact         string   `json:"contact" class:"plain"`
-	Inbox           string   `json:"inbox" class:"plain"`
-	Queue           Named    `json:"queue"`
-	Name            string   `json:"name" class:"mixed"`
-	Email           string   `json:"email,omitempty" class:"contact"`
-	Owner           *Named   `json:"owner,omitempty" doc:"who has it, or had it when it ended"`
-	OfferedTo       *Named   `json:"offered_to,omitempty"`
-	ReturnsTo       *Named   `json:"returns_to,omitempty" doc:"of a waiting conversation: the agent who had it last"`
-	StartedAt       int64    `json:"started_at"`
-	ActiveAt        int64    `json:"active_at" doc:"last message of either side"`
-	QueuedAt        int64    `json:"queued_at,omitempty"`
-	EndedAt         int64    `json:"ended_at,omitempty"`
-	SnoozedUntil    int64    `json:"snoozed_until,omitempty" doc:"of a snoozed conversation; left out: until the customer writes"`
-	Priority        string   `json:"priority,omitempty" class:"plain" enum:"urgent,high,low" doc:"normal when left out"`
-	SnoozeEndedAt   int64    `json:"snooze_ended_at,omitempty" doc:"as in Row"`
-	UnansweredSince int64    `json:"unanswered_since,omitempty"`
-	ReplyWarn       int64    `json:"reply_warn,omitempty" doc:"when half the time for the reply is over, in business hours"`
-	ReplyDue        int64    `json:"reply_due,omitempty" doc:"by when the customer should have a reply"`
-	ResolveDue      int64    `json:"resolve_due,omitempty" doc:"by when it should be resolved, in business hours"`
-	Policy          string   `json:"policy,omitempty" class:"plain" doc:"name of the service level policy that sets these times"`
-	Breached        bool     `json:"breached,omitempty" doc:"as the filter sla selects it"`
-	Last            *Line    `json:"last,omitempty"`
-	Score           string   `json:"score,omitempty" class:"plain" enum:"bad,fine,good"`
-	RatedAt         int64    `json:"rated_at,omitempty" doc:"first rating; a later change keeps it"`
-	Comment         string   `json:"comment,omitempty" class:"plain" doc:"of the rating, shortened to 200 characters"`
-	Labels          []string `json:"labels,omitempty" class:"plain"`
-	Kind            string   `json:"kind" class:"plain" required:"false" enum:"live,ticket"`
-	Subject         string   `json:"subject,omitempty" class:"text" doc:"of a ticket"`
-	DeletedAt       int64    `json:"deleted_at,omitempty"`
-	Channel         string   `json:"channel,omitempty" class:"plain" enum:"web,email,api,whatsapp" doc:"as in Row"`
-	ChannelName     string   `json:"channel_name,omitempty" class:"plain" doc:"of its messaging channel"`
-	Undelivered     int      `json:"undelivered,omitempty" doc:"replies in that channel that have failed, or whose fate is unknown"`
-	MailNext        int64    `json:"mail_next,omitempty" doc:"as in Row"`
-	MailFailedAt    int64    `json:"mail_failed_at,omitempty" doc:"as in Row"`
-	Cursor          string   `json:"cursor" class:"plain" doc:"send it as after to get the rows that follow"`
+	Conv             string   `json:"conv" class:"plain"`
+	Number           uint64   `json:"number"`
+	Status           string   `json:"status" class:"plain" enum:"bot,new,open,pending,on_hold,snoozed,resolved,closed"`
+	Route            string   `json:"route" class:"plain" enum:"idle,queued,offered,assigned"`
+	Contact          string   `json:"contact" class:"plain"`
+	Inbox            string   `json:"inbox" class:"plain"`
+	Queue            Named    `json:"queue"`
+	Name             string   `json:"name" class:"mixed"`
+	Email            string   `json:"email,omitempty" class:"contact"`
+	Owner            *Named   `json:"owner,omitempty" doc:"who has it, or had it when it ended"`
+	OfferedTo        *Named   `json:"offered_to,omitempty"`
+	ReturnsTo        *Named   `json:"returns_to,omitempty" doc:"of a waiting conversation: the agent who had it last"`
+	StartedAt        int64    `json:"started_at"`
+	ActiveAt         int64    `json:"active_at" doc:"last message of either side"`
+	QueuedAt         int64    `json:"queued_at,omitempty"`
+	EndedAt          int64    `json:"ended_at,omitempty"`
+	MergedInto       string   `json:"merged_into,omitempty" class:"plain" doc:"as in Row"`
+	MergedIntoNumber uint64   `json:"merged_into_number,omitempty" doc:"as in Row"`
+	SnoozedUntil     int64    `json:"snoozed_until,omitempty" doc:"of a snoozed conversation; left out: until the customer writes"`
+	Priority         string   `json:"priority,omitempty" class:"plain" enum:"urgent,high,low" doc:"normal when left out"`
+	SnoozeEndedAt    int64    `json:"snooze_ended_at,omitempty" doc:"as in Row"`
+	UnansweredSince  int64    `json:"unanswered_since,omitempty"`
+	ReplyWarn        int64    `json:"reply_warn,omitempty" doc:"when half the time for the reply is over, in business hours"`
+	ReplyDue         int64    `json:"reply_due,omitempty" doc:"by when the customer should have a reply"`
+	ResolveDue       int64    `json:"resolve_due,omitempty" doc:"by when it should be resolved, in business hours"`
+	Policy           string   `json:"policy,omitempty" class:"plain" doc:"name of the service level policy that sets these times"`
+	Breached         bool     `json:"breached,omitempty" doc:"as the filter sla selects it"`
+	Last             *Line    `json:"last,omitempty"`
+	Score            string   `json:"score,omitempty" class:"plain" enum:"bad,fine,good"`
+	RatedAt          int64    `json:"rated_at,omitempty" doc:"first rating; a later change keeps it"`
+	Comment          string   `json:"comment,omitempty" class:"plain" doc:"of the rating, shortened to 200 characters"`
+	Labels           []string `json:"labels,omitempty" class:"plain"`
+	Kind             string   `json:"kind" class:"plain" required:"false" enum:"live,ticket"`
+	Subject          string   `json:"subject,omitempty" class:"text" doc:"of a ticket"`
+	DeletedAt        int64    `json:"deleted_at,omitempty"`
+	Channel          string   `json:"channel,omitempty" class:"plain" enum:"web,email,api,whatsapp" doc:"as in Row"`
+	ChannelName      string   `json:"channel_name,omitempty" class:"plain" doc:"of its messaging channel"`
+	Undelivered      int      `json:"undelivered,omitempty" doc:"replies in that channel that have failed, or whose fate is unknown"`
+	MailNext         int64    `json:"mail_next,omitempty" doc:"as in Row"`
+	MailFailedAt     int64    `json:"mail_failed_at,omitempty" doc:"as in Row"`
+	Cursor           string   `json:"cursor" class:"plain" doc:"send it as after to get the rows that follow"`
 
 	Details *ListDetails `json:"details,omitempty" doc:"if they were asked for"`
 }

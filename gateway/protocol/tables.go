@@ -66,6 +66,7 @@ type TableConversation struct {
 	Attributes Values   `json:"attributes,omitempty"`
 	Deleted    bool     `json:"deleted,omitempty"`
 	Erased     bool     `json:"erased,omitempty"`
+	MergedInto string   `json:"merged_into,omitempty"`
 
 	WaitQueue      string `json:"wait_queue,omitempty"`
 	AnsweredAt     int64  `json:"answered_at,omitempty"`
@@ -84,6 +85,7 @@ type TableConversation struct {
 	BotHandovers   int64  `json:"bot_handovers,omitempty"`
 	BotRating      string `json:"bot_rating,omitempty"`
 	RatedAt        int64  `json:"rated_at,omitempty"`
+	RatingAskedAt  int64  `json:"rating_asked_at,omitempty"`
 
 	Work  TableWork   `json:"work"`
 	Parts []TablePart `json:"parts,omitempty"`
