@@ -11,7 +11,6 @@ import (
 	"parley/engine/id"
 	"parley/engine/locale"
 	"parley/engine/redact"
-	"parley/engine/template"
 )
 
 // maxClose is the longest time that a resolved conversation stays open (F23).
@@ -40,7 +39,7 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 	{Name: "queue", Type: Reference, Refers: id.Queue, Must: true, Section: "work", Label: "Queue", Doc: "Where new conversations of this inbox go.", TakesEffect: nextConversation},
 	{Name: "bot", Type: Reference, Since: 4, Refers: id.Bot, None: "none",
 		Section: "work", Label: "Bot", Doc: "Answers new chats first, then hands them to the queue. It gets no tickets.", TakesEffect: nextConversation},
-	{Name: "handover_text", Type: Text, Since: 4, Max: maxGreeting, None: "built-in text", Valid: func(s string) bool { return notBlank(s) && template.Unknown(s) == "" },
+	{Name: "handover_text", Type: Text, Since: 4, Max: maxGreeting, None: "built-in text", Valid: automaticText,
 		Section: "work", Label: "Handover message", Hint: "Tells customers in messaging channels that an agent is taking over from the bot.", Doc: "Tells customers in messaging channels that an agent is taking over from the bot. It can have variables and a version for each language. The built-in text is English if the channel does not name the customer’s language, as with WhatsApp.", TakesEffect: atOnce},
 	{Name: "pull_only", Type: Flag, Since: 3,
 		Section: "work", Label: "Manual assignment for this inbox", Doc: "Conversations are not offered. Agents pick them from the list.", TakesEffect: nextConversation},
@@ -58,7 +57,28 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 	{Name: "peek", Type: Flag,
 		Section: "privacy", Label: "Typing preview", Hint: "Agents see messages while customers type them. Not allowed in every country.", Doc: "Agents see a customer’s text before it is sent, and the form says so. Not every country allows this.", TakesEffect: nextLoad},
 	{Name: "rating", Type: Flag,
-		Section: "form", Label: "Satisfaction rating (CSAT)", Hint: "Ask customers to rate the conversation when it ends.", Doc: "Customers are asked once for a rating, with three faces and an optional comment, if an agent has replied.", TakesEffect: nextResolved},
+		Section: "form", Label: "Satisfaction rating (CSAT)", Hint: "Ask for a rating in the chat when the conversation ends.", Doc: "The chat asks customers once for a rating, with three faces and an optional comment, if an agent has replied.", TakesEffect: nextResolved},
+	{Name: "rating_by_email", Type: Flag, Since: 6,
+		Section: "form", Label: "Ask for ratings by e-mail", TakesEffect: nextResolved,
+		Hint: "Resolved tickets get an e-mail with three faces. Needs the server’s public URL.",
+		Doc:  "The customer of a resolved ticket gets an e-mail with three faces, if an agent has replied. Its links need the public URL of the server."},
+	{Name: "rating_delay_ms", Type: Length, Since: 6, Min: second, Max: maxRatingDelay, Immediate: true, Default: defaultRatingDelay,
+		Section: "form", Label: "Send the rating e-mail after", Unit: "h", TakesEffect: nextResolved,
+		Doc: "Counts from when the ticket is resolved. Reopening it cancels the e-mail."},
+	{Name: "rating_in_messengers", Type: Flag, Since: 6,
+		Section: "form", Label: "Ask for ratings in messaging channels", TakesEffect: nextResolved,
+		Doc: "WhatsApp and connectors get three buttons if the reply window is still open."},
+	{Name: "rating_text", Type: Text, Since: 6, Max: maxGreeting, Valid: automaticText, None: "built-in text",
+		Section: "form", Label: "Rating question", TakesEffect: nextResolved,
+		Hint: "Shown above the three buttons in messaging channels.",
+		Doc:  "Shown above the three buttons in messaging channels. It can have variables and a version for each language."},
+	{Name: "rating_interval_ms", Type: Length, Since: 6, Min: second, Max: 365 * day, CanBeOff: true, Default: defaultRatingInterval,
+		Section: "form", Label: "Time between rating requests", Unit: "h", TakesEffect: atOnce,
+		Hint: "A customer is asked at most once in this time.",
+		Doc:  "A customer is asked at most once in this time by e-mail or in a messaging channel. Requests of other inboxes count too."},
+	{Name: "rating_interval_in_chat", Type: Flag, Since: 6,
+		Section: "form", Label: "Limit rating requests in the chat too", TakesEffect: nextConversation,
+		Doc: "The time between rating requests also applies to the chat, which otherwise always asks."},
 	{Name: "greeting", Type: Text, Max: maxGreeting, None: "none",
 		Section: "look", Label: "Greeting", Hint: "Sent when a conversation starts, unless its queue has a greeting.", Doc: "Sent once when a conversation starts, unless its queue has a greeting. It can have variables and a version for each language.", TakesEffect: nextConversation},
 	{Name: "origins", Type: List, Max: 100, Valid: origin, None: "any site",

@@ -33,3 +33,6 @@ func (d *draft) rate(c *conv.Rate) error {
 	d.answer()
 	return nil
 }
+
+// RatingValidFor is how long the links and buttons of a request for a rating work.
+const RatingValidFor = 14 * 24 * time.Hour

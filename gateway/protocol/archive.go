@@ -74,7 +74,7 @@ type ArchivedRating struct {
 
 // ArchivedEvent is a message, or a step that reports count.
 type ArchivedEvent struct {
-	Type   string `json:"type" enum:"message,note,queued,assigned,unassigned,transferred,bot_assigned,handed_over,kind_set,status_set,resolved,reopened,closed,rated"`
+	Type   string `json:"type" enum:"message,note,queued,assigned,unassigned,transferred,bot_assigned,handed_over,kind_set,status_set,resolved,reopened,closed,rating_asked,rating_failed,rated"`
 	At     int64  `json:"at"`
 	N      uint32 `json:"n,omitempty" doc:"in an import: how many earlier events have the same time"`
 	By     string `json:"by" enum:"customer,agent,bot,third_party,system"`
@@ -85,12 +85,13 @@ type ArchivedEvent struct {
 	Agent  string `json:"agent,omitempty" doc:"who is assigned or unassigned, or the only agent who reads a note"`
 	Queue  string `json:"queue,omitempty"`
 	Bot    string `json:"bot,omitempty"`
-	Value  string `json:"value,omitempty" doc:"the kind, status, reason or score"`
+	Value  string `json:"value,omitempty" doc:"the kind, status, reason, channel or score"`
 
 	OriginalText string `json:"original_text,omitempty" doc:"what the agent has written, if text is its translation"`
 	Via          string `json:"via,omitempty" enum:"email,api,whatsapp" doc:"how the customer has written, if not in the chat"`
 	Doubt        string `json:"doubt,omitempty" enum:"other_sender,forged" doc:"why the sender of an e-mail is in doubt"`
 	Failed       bool   `json:"failed,omitempty" doc:"the reply did not reach the customer"`
+	Survey       bool   `json:"survey,omitempty" doc:"of resolved: the chat has asked for a rating"`
 
 	Additions []Addition `json:"additions,omitempty" doc:"as in a message, without message_seq. An import finds the earlier message by the excerpt"`
 }

@@ -131,7 +131,7 @@ type DeliveryBody struct {
 	MessageSeq uint64 `json:"message_seq" doc:"seq of the reply"`
 	Status     string `json:"status" class:"plain" enum:"pending,unknown,sent,failed,delivered,read" doc:"pending: it is being sent, or an agent has sent it again"`
 	Retrying   bool   `json:"retrying,omitempty" doc:"of unknown: the channel is still being asked"`
-	Code       string `json:"code,omitempty" class:"plain" doc:"of failed: refused, unreachable, deleted, banned, or the error that send would have returned"`
+	Code       string `json:"code,omitempty" class:"plain" doc:"of failed: refused, unreachable, deleted, banned, cancelled, or the error that send would have returned"`
 	Reason     string `json:"reason,omitempty" class:"delivery" doc:"of failed: what the channel said"`
 
 	ExternalID string `json:"external_id,omitempty" class:"contact" doc:"of the customer in the channel, beside a reason"`

@@ -19,6 +19,7 @@ var Events = []Kind{
 	{"reopened", ReopenedBody{}, "A resolved or parked conversation continues."},
 	{"closed", PublicClosed{}, "The conversation is closed. A further message starts a new one."},
 	{"rated", PublicRated{}, "The customer has rated the conversation."},
+	{"rating_request", RatingRequestBody{}, "A request for a rating by e-mail or in a messaging channel is planned, made, skipped or cancelled."},
 	{"queued", QueuedBody{}, "The conversation waits in a queue."},
 	{"offered", OfferedBody{}, "The conversation is offered to an agent."},
 	{"offer_ended", OfferEndedBody{}, "The offer has ended without an assignment."},
