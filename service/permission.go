@@ -19,6 +19,8 @@ type Permission struct {
 	Personal bool
 	// AllQueues is set if the permission gives access to all conversations, so that no key for some queues has it.
 	AllQueues bool
+	// Since is the cluster version that brought the permission, if older API keys must not gain it.
+	Since uint32
 }
 
 // Permissions are all permissions, in the order of the reference pages.
@@ -35,6 +37,7 @@ var (
 	ConversationCreate  = permission(Permission{Name: "conversation.create", Role: Agent, Summary: "Create tickets."})
 	ConversationReply   = permission(Permission{Name: "conversation.reply", Role: Agent, Summary: "Write to customers, and send transcripts."})
 	ConversationNote    = permission(Permission{Name: "conversation.note", Role: Agent, Summary: "Write internal notes."})
+	ConversationForward = permission(Permission{Name: "conversation.forward", Role: Agent, Since: 6, Summary: "Write to third parties in side conversations, and add people in CC or BCC."})
 	ConversationLabel   = permission(Permission{Name: "conversation.label", Role: Agent, Summary: "Set the labels, attributes, priority and required skills of conversations."})
 	ConversationAssign  = permission(Permission{Name: "conversation.assign", Role: Agent, Summary: "Assign and transfer conversations, and invite agents."})
 	ConversationResolve = permission(Permission{Name: "conversation.resolve", Role: Agent, Summary: "Resolve, reopen, park and mute conversations."})
@@ -101,7 +104,10 @@ func (c *Caller) Can(p *Permission) bool {
 	case p.Personal || p.AllQueues && len(c.Key.Queues) > 0:
 		return false
 	}
-	return len(c.Key.Permissions) == 0 || slices.Contains(c.Key.Permissions, p.Name)
+	if len(c.Key.Permissions) == 0 {
+		return p.Since <= c.Key.PermissionsVersion
+	}
+	return slices.Contains(c.Key.Permissions, p.Name)
 }
 
 // Needs returns the refusal of an agent or a program that lacks a permission. Customers have no permissions and pass: the table and

@@ -107,13 +107,28 @@ func (d *draft) notifyMentioned(p *conv.Posted, author id.ID) {
 		told = []id.ID{idOf(p.To)}
 	}
 	for _, agent := range told {
-		if a := d.env.Config.Agent(agent); a == nil || a.Deactivated || agent == author {
-			continue
-		}
-		d.send(id.Agent, agent, &agt.Command{Body: &agt.Command_Mention{Mention: &agt.Mention{
-			Conversation: d.env.Self.ID.Bytes(), Number: d.number, Seq: d.seq, By: author.Bytes(),
-		}}})
+		d.notifyAgent(agent, author, "")
 	}
+}
+
+// Reasons for which an agent is notified without being mentioned.
+const (
+	ReasonSideReply  = "side_reply"
+	ReasonSideFailed = "side_failed"
+	ReasonMerged     = "merged"
+)
+
+// notifyAgent adds the last event to the mentions of an active agent, unless that is its author.
+// It gives the agent no access. The reason is empty for a note that mentions the agent.
+func (d *draft) notifyAgent(agent, author id.ID, reason string) {
+	a := d.env.Config.Agent(agent)
+	if a == nil || a.Deactivated || agent == author {
+		return
+	}
+	d.send(id.Agent, agent, &agt.Command{Body: &agt.Command_Mention{Mention: &agt.Mention{
+		Conversation: d.env.Self.ID.Bytes(), Number: d.number, Seq: d.seq, By: author.Bytes(),
+		Reason: reason,
+	}}})
 }
 
 // applyMentions remembers who was mentioned, because they may read the conversation and write notes in it.

@@ -91,7 +91,10 @@ type ArchivedEvent struct {
 	Via          string `json:"via,omitempty" enum:"email,api,whatsapp" doc:"how the customer has written, if not in the chat"`
 	Doubt        string `json:"doubt,omitempty" enum:"other_sender,forged" doc:"why the sender of an e-mail is in doubt"`
 	Failed       bool   `json:"failed,omitempty" doc:"the reply did not reach the customer"`
-	Survey       bool   `json:"survey,omitempty" doc:"of resolved: the chat has asked for a rating"`
+
+	Side   *Side       `json:"side,omitempty" doc:"of a note that is an e-mail to or from a third party; without messages"`
+	People *MailPeople `json:"people,omitempty" doc:"with side"`
+	Survey bool        `json:"survey,omitempty" doc:"of resolved: the chat has asked for a rating"`
 
 	Additions []Addition `json:"additions,omitempty" doc:"as in a message, without message_seq. An import finds the earlier message by the excerpt"`
 }

@@ -97,7 +97,8 @@ type Send struct {
 
 	ReplyToSeq uint64 `json:"reply_to_seq,omitempty" doc:"bots: the seq of the message that this one answers or follows. It is refused with overtaken if the customer or the bot has written since"`
 
-	Cc []string `json:"cc,omitempty" doc:"agents: who gets a copy of the reply to a ticket. Only addresses that have been in copy of its e-mails, such as copies of the row"`
+	Cc  []string `json:"cc,omitempty" doc:"agents: who gets a copy of the reply to a ticket. An address that has not been in copy of its e-mails needs the permission conversation.forward"`
+	Bcc []string `json:"bcc,omitempty" doc:"agents: who gets a blind copy of the reply to a ticket. It needs the permission conversation.forward"`
 
 	OriginalText string `json:"original_text,omitempty" doc:"agents: what the agent has written, if text is its translation. The customer does not get it"`
 

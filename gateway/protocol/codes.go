@@ -203,6 +203,11 @@ var Codes = []Code{
 	// E-mail.
 	{"mail_off", http.StatusConflict, Stop, "This inbox sends no e-mail. An administrator can set up its e-mail account."},
 	{"address_missing", http.StatusConflict, Fix, "No e-mail address is known. Enter one."},
+	{"recipient_own", http.StatusUnprocessableEntity, Fix, "This is the address of one of your inboxes. Transfer the conversation or create a ticket instead."},
+	{"recipient_customer", http.StatusUnprocessableEntity, Fix, "This is the customer's address. Write to the customer in a reply."},
+	{"recipient_domain", http.StatusUnprocessableEntity, Fix, "This inbox does not allow e-mail to this domain. An administrator can add it."},
+	{"too_many_sides", http.StatusConflict, Stop, "A conversation can have 20 side conversations. Continue one of them."},
+	{"forward_limit", http.StatusConflict, Stop, "You have reached this inbox's hourly limit of third-party recipients. Try again later."},
 	{"too_many_transcripts", http.StatusTooManyRequests, Stop, "This conversation was sent 5 times in the last hour. Try again later."},
 	{"transcript_over", http.StatusConflict, Stop, "The conversation ended more than a day ago. It cannot be sent any more."},
 

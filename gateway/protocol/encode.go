@@ -149,6 +149,9 @@ func (w *writer) body(body any, set []byte) {
 		if m.People != nil {
 			w.value(`,"people":`, m.People)
 		}
+		if m.Side != nil {
+			w.value(`,"side":`, m.Side)
+		}
 		w.optional(`,"original_text":`, m.OriginalText)
 		if len(m.Additions) > 0 {
 			w.value(`,"additions":`, m.Additions)

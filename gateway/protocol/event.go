@@ -120,6 +120,7 @@ type MessageBody struct {
 	SentBy   *Named  `json:"sent_by,omitempty" doc:"who has sent it with announce; from is the system"`
 
 	People *MailPeople `json:"people,omitempty" doc:"of an e-mail, and of a reply with copies"`
+	Side   *Side       `json:"side,omitempty" doc:"of a note that belongs to a side conversation"`
 
 	OriginalText string `json:"original_text,omitempty" class:"text" doc:"what the agent has written, if text is its translation"`
 
@@ -133,6 +134,7 @@ type MailPeople struct {
 	InCopy   bool     `json:"in_copy,omitempty" doc:"the sender is somebody in copy, and has written the text. Otherwise a form or an agent has sent it for the customer"`
 	To       []string `json:"to,omitempty" class:"contact"`
 	Cc       []string `json:"cc,omitempty" class:"contact"`
+	Bcc      []string `json:"bcc,omitempty" class:"contact"`
 	ReplyTo  string   `json:"reply_to,omitempty" class:"contact"`
 }
 
@@ -195,6 +197,7 @@ type SeekEndedBody struct {
 type ReopenedBody struct {
 	PublicReopened
 	SnoozeOver bool `json:"snooze_over,omitempty"`
+	SideReply  bool `json:"side_reply,omitempty" doc:"a third party has answered in a side conversation"`
 }
 
 // StatusSetBody reports that the conversation is parked: it is still assigned, and uses no slot.
@@ -263,6 +266,8 @@ type MailBody struct {
 	To       string `json:"to" class:"contact" required:"false" doc:"to agents"`
 	Messages uint32 `json:"messages,omitempty" doc:"how many messages it has, once it is sent"`
 	Detail   string `json:"detail,omitempty" class:"mixed" doc:"what the mail server said"`
+	Side     uint32 `json:"side,omitempty" doc:"of the kind side: the side conversation"`
+	Seq      uint64 `json:"seq,omitempty" doc:"of the kind side: the message"`
 }
 
 // UntilBody is the body of events that start a period: the time for a disconnected customer to come back, the wait for an owner

@@ -4,7 +4,7 @@ package protocol
 type ExportContact struct {
 	Contact  string `json:"contact"`
 	Format   string `json:"format,omitempty" enum:"json,html" doc:"html: a page for people instead of the JSON answer; left out: json"`
-	Notes    bool   `json:"notes,omitempty" doc:"also the team's notes, and the text of messages of agents that were deleted"`
+	Notes    bool   `json:"notes,omitempty" doc:"also the team's notes and side conversations, and the text of messages of agents that were deleted"`
 	Language string `json:"language,omitempty" enum:"en,de,pl,fr,es,ar" doc:"of the page; left out: that of the newest conversation, or English"`
 }
 
@@ -110,6 +110,9 @@ type DataMessage struct {
 	Files   []File `json:"files,omitempty"`
 
 	OriginalText string `json:"original_text,omitempty" doc:"with notes: what the agent has written, if text is its translation"`
+
+	Side   *Side       `json:"side,omitempty" doc:"of a note that is an e-mail to or from a third party; without messages"`
+	People *MailPeople `json:"people,omitempty" doc:"with side"`
 
 	Choices []Choice `json:"choices,omitempty"`
 	Value   string   `json:"value,omitempty" doc:"of the choice that the customer has pressed"`

@@ -93,6 +93,10 @@ type Row struct {
 
 	Messaging *Messaging `json:"messaging,omitempty" doc:"only in a messaging channel"`
 
+	Sides          []SideConversation `json:"sides,omitempty" doc:"side conversations, oldest first; left out for bots and in webhooks, as the next two"`
+	InboxMail      bool               `json:"inbox_mail,omitempty" doc:"the inbox sends e-mail, which forward needs"`
+	ForwardDomains []string           `json:"forward_domains,omitempty" class:"plain" doc:"the setting of the inbox"`
+
 	Bot      *Named `json:"bot,omitempty" doc:"the bot that has the conversation, or had it last"`
 	Handover string `json:"handover,omitempty" class:"plain" enum:"bot,customer,timeout,failed,disabled,limit,agent,rule" doc:"why that bot has lost it, as in the event handed_over"`
 	Summary  string `json:"summary,omitempty" class:"plain" doc:"the first 500 characters of the bot's summary, until an agent gets the conversation; left out in webhooks, because it is a note"`
@@ -334,6 +338,7 @@ type Mention struct {
 	At     int64  `json:"at"`
 	By     Named  `json:"by"`
 	Unread bool   `json:"unread,omitempty" doc:"until read_mention"`
+	Reason string `json:"reason,omitempty" class:"plain" enum:"side_reply,side_failed,merged" doc:"in place of a mention: a third party has answered, an e-mail to one has failed, or a conversation was merged into this one. by is empty for the first two"`
 }
 
 // Offer is an open offer to the agent, or a colleague's question, which is in the field invited of the conversation's row.
