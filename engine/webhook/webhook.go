@@ -93,6 +93,10 @@ func conversationType(e *conv.Event) string {
 		return "conversation.contact_set"
 	case *conv.Event_KindSet:
 		return "conversation.kind_set"
+	case *conv.Event_Merged:
+		return "conversation.merged"
+	case *conv.Event_Unmerged:
+		return "conversation.unmerged"
 	case *conv.Event_TargetsSet:
 		if slices.ContainsFunc(b.TargetsSet.Results, func(c *conv.Clock) bool { return c.Result == conv.Result_MISSED }) {
 			return "conversation.target_missed"

@@ -29,6 +29,8 @@ type ArchivedConversation struct {
 	Snoozed      bool             `json:"snoozed,omitempty" doc:"of an open one"`
 	SnoozedUntil int64            `json:"snoozed_until,omitempty" doc:"left out: until the customer writes"`
 	Muted        bool             `json:"muted,omitempty" doc:"it stays resolved, and takes the customer's messages without telling anybody"`
+	MergedInto   string           `json:"merged_into,omitempty" doc:"id of the conversation into which it was merged"`
+	Merged       []string         `json:"merged,omitempty" doc:"ids of the conversations that were merged into it"`
 	Rating       *ArchivedRating  `json:"rating,omitempty"`
 	Events       []ArchivedEvent  `json:"events,omitempty" doc:"oldest first; at most 200 in an import"`
 	More         bool             `json:"more,omitempty" doc:"further events follow in the next request or answer"`
@@ -89,6 +91,7 @@ type ArchivedEvent struct {
 
 	OriginalText string `json:"original_text,omitempty" doc:"what the agent has written, if text is its translation"`
 	Via          string `json:"via,omitempty" enum:"email,api,whatsapp" doc:"how the customer has written, if not in the chat"`
+	MergedFrom   string `json:"merged_from,omitempty" doc:"id of the merged conversation to which the customer has sent it"`
 	Doubt        string `json:"doubt,omitempty" enum:"other_sender,forged" doc:"why the sender of an e-mail is in doubt"`
 	Failed       bool   `json:"failed,omitempty" doc:"the reply did not reach the customer"`
 

@@ -29,7 +29,7 @@ type AuditEntry struct {
 	State    *AgentState   `json:"state,omitempty"`
 	File     string        `json:"file,omitempty" class:"text" doc:"name of an export"`
 	Domains  []string      `json:"domains,omitempty" class:"plain" doc:"of the third parties who got an e-mail"`
-	Did      string        `json:"did,omitempty" class:"plain" enum:"deleted,restored,erased,made,ended,changed,resolved,transferred,assigned,deleted_message,redacted_message,signed_in,signed_in_by_link,signed_in_by_sso,set_second_factor,removed_second_factor,sign_in_failed,set_password,issued_link,forwarded,added_copies,banned,lifted_ban,accepted_mail,erased_mail,accepted_sender,removed_sender" doc:"of an e-mail to a third party, an intervention, a removal, a display, content, a sign-in or a ban"`
+	Did      string        `json:"did,omitempty" class:"plain" enum:"deleted,restored,erased,made,ended,changed,resolved,transferred,assigned,merged,unmerged,deleted_message,redacted_message,signed_in,signed_in_by_link,signed_in_by_sso,set_second_factor,removed_second_factor,sign_in_failed,set_password,issued_link,forwarded,added_copies,banned,lifted_ban,accepted_mail,erased_mail,accepted_sender,removed_sender" doc:"of an e-mail to a third party, an intervention, a removal, a display, content, a sign-in or a ban"`
 	Contact  string        `json:"contact,omitempty" class:"plain" doc:"the customer who was erased or banned"`
 	Team     string        `json:"team,omitempty" class:"plain" doc:"name of a link for wall displays"`
 	Button   string        `json:"button,omitempty" class:"plain" doc:"id of the button of a panel, which is the object"`
@@ -45,6 +45,8 @@ type AuditEntry struct {
 	Changes  []AuditChange `json:"changes,omitempty" doc:"fields of the object"`
 	Version  any           `json:"version,omitempty" class:"hidden" doc:"only in a history: the whole object after the change, without secrets. Left out for deletions, content, mailboxes, channels and keys, and for roles that mask contact details"`
 	Article  *Article      `json:"article,omitempty" doc:"only in article_history: the article after the change, without its example questions. Left out for deletions"`
+
+	Into *MergedConversation `json:"into,omitempty" doc:"the target of a merge that was made or undone"`
 }
 
 // AuditWho is who did something.

@@ -199,6 +199,13 @@ var Codes = []Code{
 	{"contact_merged", http.StatusConflict, Fix, "One of the records has been merged already. Merge the other one into it, or undo that merge first."},
 	{"contact_verified", http.StatusConflict, Fix, "The website has confirmed who this customer is. Merge the other record into this one. Two confirmed customers cannot be merged."},
 	{"merge_over", http.StatusConflict, Stop, "A merge can be undone for 30 days."},
+	{"different_customers", http.StatusConflict, Fix, "The conversations belong to different customers. Merge their records first."},
+	{"conversation_merged", http.StatusConflict, Stop, "One of the conversations has been merged into another one. Undo that merge first."},
+	{"merge_in_progress", http.StatusConflict, Stop, "One of the conversations is being merged at this moment."},
+	{"conversation_muted", http.StatusConflict, Fix, "A muted conversation cannot be merged. Unmute it first."},
+	{"too_many_merged", http.StatusConflict, Stop, "At most 50 conversations can be merged into one."},
+	{"not_merged", http.StatusConflict, Stop, "The conversation is not merged into another one."},
+	{"target_closed", http.StatusConflict, Stop, "The target of the merge is closed."},
 
 	// E-mail.
 	{"mail_off", http.StatusConflict, Stop, "This inbox sends no e-mail. An administrator can set up its e-mail account."},

@@ -153,6 +153,9 @@ func (w *writer) body(body any, set []byte) {
 			w.value(`,"side":`, m.Side)
 		}
 		w.optional(`,"original_text":`, m.OriginalText)
+		if m.MergedFrom != 0 {
+			w.uint(`,"merged_from":`, m.MergedFrom)
+		}
 		if len(m.Additions) > 0 {
 			w.value(`,"additions":`, m.Additions)
 		}

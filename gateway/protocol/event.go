@@ -54,6 +54,8 @@ var Events = []Kind{
 	{"joined", PublicJoined{}, "An agent takes part beside the owner."},
 	{"left", LeftBody{}, "That agent no longer takes part."},
 	{"transferred", TransferredBody{}, "The conversation was moved to another queue."},
+	{"merged", MergedBody{}, "In both conversations: `conv` was merged into `into`. In the first one, `closed` follows."},
+	{"unmerged", MergedBody{}, "In both conversations: the merge was undone. In `conv`, `reopened` follows."},
 	{"banned", BannedBody{}, "The customer was banned, or with `lifted` the ban has ended."},
 	{"kind_set", PublicKindSet{}, "The conversation has become a ticket, which is answered by e-mail, or a live one again."},
 	{"mail_planned", UntilBody{}, "Unread replies will be sent by e-mail at `until`. Without it they will not."},
@@ -123,6 +125,8 @@ type MessageBody struct {
 	Side   *Side       `json:"side,omitempty" doc:"of a note that belongs to a side conversation"`
 
 	OriginalText string `json:"original_text,omitempty" class:"text" doc:"what the agent has written, if text is its translation"`
+
+	MergedFrom uint64 `json:"merged_from,omitempty" doc:"number of the merged conversation to which the customer has sent it. It is a note if that has another contact, inbox or messaging channel"`
 
 	Additions []Addition `json:"additions,omitempty" doc:"the parts of text that the customer's channel has added, in their order"`
 }

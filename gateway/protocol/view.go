@@ -110,6 +110,10 @@ type Row struct {
 	Participants []Named      `json:"participants,omitempty" doc:"agents who take part beside the owner"`
 	Invited      []Invitation `json:"invited,omitempty" doc:"agents who have not answered yet"`
 	Transfers    int          `json:"transfers,omitempty" doc:"how often it was transferred since the customer last came, at most 16"`
+
+	MergedInto       string               `json:"merged_into,omitempty" class:"plain" doc:"the conversation into which it was merged"`
+	MergedIntoNumber uint64               `json:"merged_into_number,omitempty"`
+	Merged           []MergedConversation `json:"merged,omitempty" doc:"the conversations that were merged directly into it, oldest first"`
 }
 
 // Linked is a linked conversation.

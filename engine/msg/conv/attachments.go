@@ -18,11 +18,15 @@ func (x *Event) AttachmentHashes() [][]byte {
 func (x *Event) RemovedHashes() [][]byte { return x.GetMessageDeleted().GetFiles() }
 
 // EarlierAttachments are the attachments that the first message of a conversation takes over from the one before, whose
-// customer wrote on after its end, or that a message of a messaging channel has in another conversation. Their files must be copied before an event names them.
+// customer wrote on after its end, or that a message of a messaging channel or of a merged
+// conversation has in another one. Their files must be copied before an event names them.
 func (x *Command) EarlierAttachments() (previous []byte, hashes [][]byte) {
 	p, previous := cmp.Or(x.GetStart().GetMessage(), x.GetReceive().GetMessage()), x.GetStart().GetPrevious()
 	if p.GetFrom() != nil {
 		previous = p.StoredWith
+	}
+	if r := x.GetRelay(); len(r.GetFrom().GetPath()) > 0 && !r.Returned {
+		p, previous = r.Message, r.From.Path[len(r.From.Path)-1]
 	}
 	if len(previous) == 0 {
 		return nil, nil

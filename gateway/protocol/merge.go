@@ -1,0 +1,29 @@
+package protocol
+
+// MergeConversations is the body of merge_conversations.
+type MergeConversations struct {
+	Conv string `json:"conv" doc:"the source, which ends"`
+	Into string `json:"into" doc:"the target: another conversation of the same customer that is not closed"`
+}
+
+// MergedConversation names one side of a merge.
+type MergedConversation struct {
+	Conv   string `json:"conv" class:"plain"`
+	Number uint64 `json:"number"`
+}
+
+// MergedBody reports a merge, or that it was undone.
+type MergedBody struct {
+	Conv       string `json:"conv" class:"plain" doc:"the source"`
+	Number     uint64 `json:"number"`
+	Into       string `json:"into" class:"plain" doc:"the target"`
+	IntoNumber uint64 `json:"into_number"`
+}
+
+// MergedHook is MergedBody for webhooks, in which conv is the conversation that has the event.
+type MergedHook struct {
+	Source       string `json:"source" class:"plain"`
+	SourceNumber uint64 `json:"source_number"`
+	Into         string `json:"into" class:"plain" doc:"the target"`
+	IntoNumber   uint64 `json:"into_number"`
+}
