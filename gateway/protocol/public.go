@@ -104,8 +104,11 @@ type PublicReopened struct {
 
 // PublicClosed reports that the conversation was closed.
 type PublicClosed struct {
-	Reason string `json:"reason" class:"plain" public:"true" enum:"agent,customer,timer,abandoned,max_wait,banned,trigger,bot"`
+	Reason string `json:"reason" class:"plain" public:"true" enum:"agent,customer,timer,abandoned,max_wait,banned,trigger,bot,merged"`
 	Survey bool   `json:"survey" public:"true"`
+
+	ContinuesIn string `json:"continues_in,omitempty" class:"plain" public:"true" doc:"of merged: the conversation in which the answer comes, if this customer may read it"`
+	ByEmail     bool   `json:"by_email,omitempty" public:"true" doc:"of merged: the answer comes by e-mail"`
 }
 
 // PublicRated has the customer's rating.
