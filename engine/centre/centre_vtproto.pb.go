@@ -50,6 +50,99 @@ func (m *Inbox) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.ForwardRecipients != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ForwardRecipients))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0x88
+	}
+	if len(m.ForwardDomains) > 0 {
+		for iNdEx := len(m.ForwardDomains) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.ForwardDomains[iNdEx])
+			copy(dAtA[i:], m.ForwardDomains[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.ForwardDomains[iNdEx])))
+			i--
+			dAtA[i] = 0x1
+			i--
+			dAtA[i] = 0x96
+			i--
+			dAtA[i] = 0x82
+		}
+	}
+	if m.RatingIntervalInChat {
+		i--
+		if m.RatingIntervalInChat {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x90
+		i--
+		dAtA[i] = 0x88
+	}
+	if m.RatingIntervalMs != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.RatingIntervalMs))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x90
+		i--
+		dAtA[i] = 0x80
+	}
+	if len(m.RatingText) > 0 {
+		i -= len(m.RatingText)
+		copy(dAtA[i:], m.RatingText)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.RatingText)))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x8f
+		i--
+		dAtA[i] = 0xfa
+	}
+	if m.RatingInMessengers {
+		i--
+		if m.RatingInMessengers {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x8f
+		i--
+		dAtA[i] = 0xf0
+	}
+	if m.RatingDelayMs != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.RatingDelayMs))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x8f
+		i--
+		dAtA[i] = 0xe8
+	}
+	if m.RatingByEmail {
+		i--
+		if m.RatingByEmail {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x8f
+		i--
+		dAtA[i] = 0xe0
+	}
 	if m.RememberOnSite {
 		i--
 		if m.RememberOnSite {
@@ -2711,6 +2804,15 @@ func (m *APIKey) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.PermissionsVersion != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.PermissionsVersion))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0x80
+	}
 	if m.Use != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Use))
 		i--
@@ -3254,6 +3356,34 @@ func (m *Inbox) SizeVT() (n int) {
 	}
 	if m.RememberOnSite {
 		n += 3
+	}
+	if m.RatingByEmail {
+		n += 4
+	}
+	if m.RatingDelayMs != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.RatingDelayMs))
+	}
+	if m.RatingInMessengers {
+		n += 4
+	}
+	l = len(m.RatingText)
+	if l > 0 {
+		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.RatingIntervalMs != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.RatingIntervalMs))
+	}
+	if m.RatingIntervalInChat {
+		n += 4
+	}
+	if len(m.ForwardDomains) > 0 {
+		for _, s := range m.ForwardDomains {
+			l = len(s)
+			n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
+	if m.ForwardRecipients != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.ForwardRecipients))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -4170,6 +4300,9 @@ func (m *APIKey) SizeVT() (n int) {
 	}
 	if m.Use != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.Use))
+	}
+	if m.PermissionsVersion != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.PermissionsVersion))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -5972,6 +6105,187 @@ func (m *Inbox) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.RememberOnSite = bool(v != 0)
+		case 2300:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RatingByEmail", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.RatingByEmail = bool(v != 0)
+		case 2301:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RatingDelayMs", wireType)
+			}
+			m.RatingDelayMs = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.RatingDelayMs |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 2302:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RatingInMessengers", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.RatingInMessengers = bool(v != 0)
+		case 2303:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RatingText", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.RatingText = string(dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
+		case 2304:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RatingIntervalMs", wireType)
+			}
+			m.RatingIntervalMs = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.RatingIntervalMs |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 2305:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RatingIntervalInChat", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.RatingIntervalInChat = bool(v != 0)
+		case 2400:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ForwardDomains", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.ForwardDomains = append(m.ForwardDomains, string(dAtA[iNdEx:postIndex]))
+			iNdEx = postIndex
+		case 2401:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ForwardRecipients", wireType)
+			}
+			m.ForwardRecipients = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.ForwardRecipients |= int32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -11818,6 +12132,25 @@ func (m *APIKey) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.Use |= KeyUse(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 2400:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field PermissionsVersion", wireType)
+			}
+			m.PermissionsVersion = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.PermissionsVersion |= uint32(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

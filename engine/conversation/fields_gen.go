@@ -10,178 +10,196 @@ import (
 
 // fields has the fields of conv.State, where they are documented. They are ordered so that there is no padding.
 type fields struct {
-	seq             uint64
-	pub             uint64
-	number          uint64
-	contact         id.ID
-	inbox           id.ID
-	queue           id.ID
-	name            string
-	email           string
-	topic           string
-	subject         string
-	links           []*conv.Link
-	page            string
-	language        string
-	previous        id.ID
-	imported        *conv.ImportState
-	n               uint64
-	queuedN         uint64
-	rank            *conv.Rank
-	r               id.ID
-	offeredTo       id.ID
-	owner           id.ID
-	lastAgent       id.ID
-	search          search
-	offerUntil      int64
-	waitUntil       int64
-	returnUntil     int64
-	graceUntil      int64
-	graceLimit      int64
-	closeAt         int64
-	comment         string
-	ratedAt         int64
-	startedAt       int64
-	assignedAt      int64
-	endedAt         int64
-	unansweredSince int64
-	last            lastMessage
-	lastAt          int64
-	messages        uint64
-	notHeld         []id.ID
-	key             id.ID
-	resolveAt       int64
-	resolver        id.ID
-	labels          []id.ID
-	attributes      []*centre.Value
-	snoozedUntil    int64
-	snoozeEndedAt   int64
-	messaging       *conv.Messaging
-	bot             *conv.BotState
-	invitations     []*conv.Invitation
-	transfers       []id.ID
-	deleted         []uint64
-	mentioned       []id.ID
-	record          *conv.Record
-	mail            mailLedger
-	copies          []string
-	copied          []string
-	awaiting        []int64
-	reopenedAt      int64
-	replyUntil      int64
-	unattendedN     uint64
-	unreadAt        int64
-	unreadPub       uint64
-	silentUntil     int64
-	deletedAt       int64
-	erasedAt        int64
-	targets         *conv.Targets
-	ruleState       *conv.RuleState
-	style           centre.Style
-	kind            conv.Kind
-	status          conv.Status
-	route           conv.Route
-	activity        conv.Activity
-	reason          conv.CloseReason
-	score           int32
-	channel         conv.Channel
-	returnWaited    bool
-	lost            bool
-	answered        bool
-	survey          bool
-	lastByCustomer  bool
-	muted           bool
-	verified        bool
-	queueByRule     bool
-	reminded        bool
+	seq              uint64
+	pub              uint64
+	number           uint64
+	contact          id.ID
+	inbox            id.ID
+	queue            id.ID
+	name             string
+	email            string
+	topic            string
+	subject          string
+	links            []*conv.Link
+	page             string
+	language         string
+	previous         id.ID
+	mergedInto       id.ID
+	mergedIntoNumber uint64
+	merged           []*conv.MergeSource
+	merging          *conv.Merging
+	relayedBy        []id.ID
+	imported         *conv.ImportState
+	n                uint64
+	queuedN          uint64
+	rank             *conv.Rank
+	r                id.ID
+	offeredTo        id.ID
+	owner            id.ID
+	lastAgent        id.ID
+	search           search
+	offerUntil       int64
+	waitUntil        int64
+	returnUntil      int64
+	graceUntil       int64
+	graceLimit       int64
+	closeAt          int64
+	comment          string
+	ratedAt          int64
+	ratingState      *conv.RatingState
+	startedAt        int64
+	assignedAt       int64
+	endedAt          int64
+	unansweredSince  int64
+	last             lastMessage
+	lastAt           int64
+	messages         uint64
+	notHeld          []id.ID
+	key              id.ID
+	resolveAt        int64
+	resolver         id.ID
+	labels           []id.ID
+	attributes       []*centre.Value
+	snoozedUntil     int64
+	snoozeEndedAt    int64
+	messaging        *conv.Messaging
+	bot              *conv.BotState
+	invitations      []*conv.Invitation
+	transfers        []id.ID
+	deleted          []uint64
+	mentioned        []id.ID
+	record           *conv.Record
+	mail             mailLedger
+	copies           []string
+	copied           []string
+	blindCopied      []string
+	sides            []*conv.SideThread
+	sideTicket       id.ID
+	awaiting         []int64
+	reopenedAt       int64
+	replyUntil       int64
+	unattendedN      uint64
+	unreadAt         int64
+	unreadPub        uint64
+	silentUntil      int64
+	deletedAt        int64
+	erasedAt         int64
+	targets          *conv.Targets
+	ruleState        *conv.RuleState
+	style            centre.Style
+	kind             conv.Kind
+	status           conv.Status
+	route            conv.Route
+	activity         conv.Activity
+	reason           conv.CloseReason
+	score            int32
+	channel          conv.Channel
+	returnWaited     bool
+	lost             bool
+	answered         bool
+	survey           bool
+	lastByCustomer   bool
+	muted            bool
+	verified         bool
+	queueByRule      bool
+	reminded         bool
 }
 
 func (f *fields) toState() *conv.State {
 	return &conv.State{
-		Seq:             f.seq,
-		Pub:             f.pub,
-		Number:          f.number,
-		Contact:         f.contact.Bytes(),
-		Inbox:           f.inbox.Bytes(),
-		Queue:           f.queue.Bytes(),
-		Style:           f.style,
-		Name:            f.name,
-		Email:           f.email,
-		Topic:           f.topic,
-		Kind:            f.kind,
-		Subject:         f.subject,
-		Links:           f.links,
-		Page:            f.page,
-		Language:        f.language,
-		Previous:        f.previous.Bytes(),
-		Imported:        f.imported,
-		Status:          f.status,
-		Route:           f.route,
-		Activity:        f.activity,
-		Reason:          f.reason,
-		N:               f.n,
-		QueuedN:         f.queuedN,
-		Rank:            f.rank,
-		R:               f.r.Bytes(),
-		OfferedTo:       f.offeredTo.Bytes(),
-		Owner:           f.owner.Bytes(),
-		LastAgent:       f.lastAgent.Bytes(),
-		Seek:            f.search.message(),
-		OfferUntil:      f.offerUntil,
-		WaitUntil:       f.waitUntil,
-		ReturnUntil:     f.returnUntil,
-		GraceUntil:      f.graceUntil,
-		GraceLimit:      f.graceLimit,
-		CloseAt:         f.closeAt,
-		ReturnWaited:    f.returnWaited,
-		Lost:            f.lost,
-		Answered:        f.answered,
-		Survey:          f.survey,
-		Score:           f.score,
-		Comment:         f.comment,
-		RatedAt:         f.ratedAt,
-		StartedAt:       f.startedAt,
-		AssignedAt:      f.assignedAt,
-		EndedAt:         f.endedAt,
-		UnansweredSince: f.unansweredSince,
-		Last:            f.last.message(),
-		LastAt:          f.lastAt,
-		LastByCustomer:  f.lastByCustomer,
-		Messages:        f.messages,
-		NotHeld:         id.ListBytes(f.notHeld),
-		Key:             f.key.Bytes(),
-		ResolveAt:       f.resolveAt,
-		Resolver:        f.resolver.Bytes(),
-		Labels:          id.ListBytes(f.labels),
-		Attributes:      f.attributes,
-		SnoozedUntil:    f.snoozedUntil,
-		SnoozeEndedAt:   f.snoozeEndedAt,
-		Channel:         f.channel,
-		Messaging:       f.messaging,
-		Bot:             f.bot,
-		Muted:           f.muted,
-		Invitations:     f.invitations,
-		Transfers:       id.ListBytes(f.transfers),
-		Verified:        f.verified,
-		Deleted:         f.deleted,
-		Mentioned:       id.ListBytes(f.mentioned),
-		Record:          f.record,
-		Mail:            f.mail.message(),
-		Copies:          f.copies,
-		Copied:          f.copied,
-		Awaiting:        f.awaiting,
-		ReopenedAt:      f.reopenedAt,
-		QueueByRule:     f.queueByRule,
-		ReplyUntil:      f.replyUntil,
-		UnattendedN:     f.unattendedN,
-		UnreadAt:        f.unreadAt,
-		UnreadPub:       f.unreadPub,
-		SilentUntil:     f.silentUntil,
-		Reminded:        f.reminded,
-		DeletedAt:       f.deletedAt,
-		ErasedAt:        f.erasedAt,
-		Targets:         f.targets,
-		RuleState:       f.ruleState,
+		Seq:              f.seq,
+		Pub:              f.pub,
+		Number:           f.number,
+		Contact:          f.contact.Bytes(),
+		Inbox:            f.inbox.Bytes(),
+		Queue:            f.queue.Bytes(),
+		Style:            f.style,
+		Name:             f.name,
+		Email:            f.email,
+		Topic:            f.topic,
+		Kind:             f.kind,
+		Subject:          f.subject,
+		Links:            f.links,
+		Page:             f.page,
+		Language:         f.language,
+		Previous:         f.previous.Bytes(),
+		MergedInto:       f.mergedInto.Bytes(),
+		MergedIntoNumber: f.mergedIntoNumber,
+		Merged:           f.merged,
+		Merging:          f.merging,
+		RelayedBy:        id.ListBytes(f.relayedBy),
+		Imported:         f.imported,
+		Status:           f.status,
+		Route:            f.route,
+		Activity:         f.activity,
+		Reason:           f.reason,
+		N:                f.n,
+		QueuedN:          f.queuedN,
+		Rank:             f.rank,
+		R:                f.r.Bytes(),
+		OfferedTo:        f.offeredTo.Bytes(),
+		Owner:            f.owner.Bytes(),
+		LastAgent:        f.lastAgent.Bytes(),
+		Seek:             f.search.message(),
+		OfferUntil:       f.offerUntil,
+		WaitUntil:        f.waitUntil,
+		ReturnUntil:      f.returnUntil,
+		GraceUntil:       f.graceUntil,
+		GraceLimit:       f.graceLimit,
+		CloseAt:          f.closeAt,
+		ReturnWaited:     f.returnWaited,
+		Lost:             f.lost,
+		Answered:         f.answered,
+		Survey:           f.survey,
+		Score:            f.score,
+		Comment:          f.comment,
+		RatedAt:          f.ratedAt,
+		RatingState:      f.ratingState,
+		StartedAt:        f.startedAt,
+		AssignedAt:       f.assignedAt,
+		EndedAt:          f.endedAt,
+		UnansweredSince:  f.unansweredSince,
+		Last:             f.last.message(),
+		LastAt:           f.lastAt,
+		LastByCustomer:   f.lastByCustomer,
+		Messages:         f.messages,
+		NotHeld:          id.ListBytes(f.notHeld),
+		Key:              f.key.Bytes(),
+		ResolveAt:        f.resolveAt,
+		Resolver:         f.resolver.Bytes(),
+		Labels:           id.ListBytes(f.labels),
+		Attributes:       f.attributes,
+		SnoozedUntil:     f.snoozedUntil,
+		SnoozeEndedAt:    f.snoozeEndedAt,
+		Channel:          f.channel,
+		Messaging:        f.messaging,
+		Bot:              f.bot,
+		Muted:            f.muted,
+		Invitations:      f.invitations,
+		Transfers:        id.ListBytes(f.transfers),
+		Verified:         f.verified,
+		Deleted:          f.deleted,
+		Mentioned:        id.ListBytes(f.mentioned),
+		Record:           f.record,
+		Mail:             f.mail.message(),
+		Copies:           f.copies,
+		Copied:           f.copied,
+		BlindCopied:      f.blindCopied,
+		Sides:            f.sides,
+		SideTicket:       f.sideTicket.Bytes(),
+		Awaiting:         f.awaiting,
+		ReopenedAt:       f.reopenedAt,
+		QueueByRule:      f.queueByRule,
+		ReplyUntil:       f.replyUntil,
+		UnattendedN:      f.unattendedN,
+		UnreadAt:         f.unreadAt,
+		UnreadPub:        f.unreadPub,
+		SilentUntil:      f.silentUntil,
+		Reminded:         f.reminded,
+		DeletedAt:        f.deletedAt,
+		ErasedAt:         f.erasedAt,
+		Targets:          f.targets,
+		RuleState:        f.ruleState,
 	}
 }
 
@@ -202,6 +220,11 @@ func (f *fields) fromState(m *conv.State) {
 	f.page = m.Page
 	f.language = m.Language
 	f.previous = id.FromBytes(m.Previous)
+	f.mergedInto = id.FromBytes(m.MergedInto)
+	f.mergedIntoNumber = m.MergedIntoNumber
+	f.merged = m.Merged
+	f.merging = m.Merging
+	f.relayedBy = id.ListFromBytes(m.RelayedBy)
 	f.imported = m.Imported
 	f.status = m.Status
 	f.route = m.Route
@@ -228,6 +251,7 @@ func (f *fields) fromState(m *conv.State) {
 	f.score = m.Score
 	f.comment = m.Comment
 	f.ratedAt = m.RatedAt
+	f.ratingState = m.RatingState
 	f.startedAt = m.StartedAt
 	f.assignedAt = m.AssignedAt
 	f.endedAt = m.EndedAt
@@ -257,6 +281,9 @@ func (f *fields) fromState(m *conv.State) {
 	f.mail = ledgerOf(m.Mail)
 	f.copies = m.Copies
 	f.copied = m.Copied
+	f.blindCopied = m.BlindCopied
+	f.sides = m.Sides
+	f.sideTicket = id.FromBytes(m.SideTicket)
 	f.awaiting = m.Awaiting
 	f.reopenedAt = m.ReopenedAt
 	f.queueByRule = m.QueueByRule
@@ -274,71 +301,79 @@ func (f *fields) fromState(m *conv.State) {
 
 func (f *fields) toView(earlier *conv.View) *conv.View {
 	return &conv.View{
-		Seq:             f.seq,
-		Pub:             f.pub,
-		Number:          f.number,
-		Contact:         sharedID(f.contact, earlier.GetContact()),
-		Inbox:           sharedID(f.inbox, earlier.GetInbox()),
-		Queue:           sharedID(f.queue, earlier.GetQueue()),
-		Style:           f.style,
-		Name:            f.name,
-		Email:           f.email,
-		Topic:           f.topic,
-		Kind:            f.kind,
-		Subject:         f.subject,
-		Links:           f.links,
-		Page:            f.page,
-		Language:        f.language,
-		Previous:        sharedID(f.previous, earlier.GetPrevious()),
-		Imported:        f.imported,
-		Status:          f.status,
-		Route:           f.route,
-		Activity:        f.activity,
-		CloseReason:     f.reason,
-		N:               f.n,
-		Rank:            f.rank,
-		R:               sharedID(f.r, earlier.GetR()),
-		OfferedTo:       sharedID(f.offeredTo, earlier.GetOfferedTo()),
-		Agent:           sharedID(f.owner, earlier.GetAgent()),
-		LastAgent:       sharedID(f.lastAgent, earlier.GetLastAgent()),
-		OfferUntil:      f.offerUntil,
-		ReturnUntil:     f.returnUntil,
-		Answered:        f.answered,
-		Survey:          f.survey,
-		Score:           f.score,
-		Comment:         f.comment,
-		RatedAt:         f.ratedAt,
-		StartedAt:       f.startedAt,
-		AssignedAt:      f.assignedAt,
-		EndedAt:         f.endedAt,
-		UnansweredSince: f.unansweredSince,
-		Last:            f.last.message(),
-		LastAt:          f.lastAt,
-		LastByCustomer:  f.lastByCustomer,
-		Messages:        f.messages,
-		ResolveAt:       f.resolveAt,
-		Labels:          id.ListBytes(f.labels),
-		Attributes:      f.attributes,
-		SnoozedUntil:    f.snoozedUntil,
-		SnoozeEndedAt:   f.snoozeEndedAt,
-		Channel:         f.channel,
-		Messaging:       f.messaging,
-		Bot:             f.bot,
-		Muted:           f.muted,
-		Invitations:     f.invitations,
-		Transfers:       id.ListBytes(f.transfers),
-		Verified:        f.verified,
-		Deleted:         f.deleted,
-		Mentioned:       id.ListBytes(f.mentioned),
-		Record:          f.record,
-		Copies:          f.copies,
-		Copied:          f.copied,
-		Awaiting:        f.awaiting,
-		ReopenedAt:      f.reopenedAt,
-		QueueByRule:     f.queueByRule,
-		DeletedAt:       f.deletedAt,
-		ErasedAt:        f.erasedAt,
-		Targets:         f.targets,
+		Seq:              f.seq,
+		Pub:              f.pub,
+		Number:           f.number,
+		Contact:          sharedID(f.contact, earlier.GetContact()),
+		Inbox:            sharedID(f.inbox, earlier.GetInbox()),
+		Queue:            sharedID(f.queue, earlier.GetQueue()),
+		Style:            f.style,
+		Name:             f.name,
+		Email:            f.email,
+		Topic:            f.topic,
+		Kind:             f.kind,
+		Subject:          f.subject,
+		Links:            f.links,
+		Page:             f.page,
+		Language:         f.language,
+		Previous:         sharedID(f.previous, earlier.GetPrevious()),
+		MergedInto:       sharedID(f.mergedInto, earlier.GetMergedInto()),
+		MergedIntoNumber: f.mergedIntoNumber,
+		Merged:           f.merged,
+		Merging:          f.merging,
+		Imported:         f.imported,
+		Status:           f.status,
+		Route:            f.route,
+		Activity:         f.activity,
+		CloseReason:      f.reason,
+		N:                f.n,
+		Rank:             f.rank,
+		R:                sharedID(f.r, earlier.GetR()),
+		OfferedTo:        sharedID(f.offeredTo, earlier.GetOfferedTo()),
+		Agent:            sharedID(f.owner, earlier.GetAgent()),
+		LastAgent:        sharedID(f.lastAgent, earlier.GetLastAgent()),
+		OfferUntil:       f.offerUntil,
+		ReturnUntil:      f.returnUntil,
+		Answered:         f.answered,
+		Survey:           f.survey,
+		Score:            f.score,
+		Comment:          f.comment,
+		RatedAt:          f.ratedAt,
+		RatingState:      f.ratingState,
+		StartedAt:        f.startedAt,
+		AssignedAt:       f.assignedAt,
+		EndedAt:          f.endedAt,
+		UnansweredSince:  f.unansweredSince,
+		Last:             f.last.message(),
+		LastAt:           f.lastAt,
+		LastByCustomer:   f.lastByCustomer,
+		Messages:         f.messages,
+		ResolveAt:        f.resolveAt,
+		Labels:           id.ListBytes(f.labels),
+		Attributes:       f.attributes,
+		SnoozedUntil:     f.snoozedUntil,
+		SnoozeEndedAt:    f.snoozeEndedAt,
+		Channel:          f.channel,
+		Messaging:        f.messaging,
+		Bot:              f.bot,
+		Muted:            f.muted,
+		Invitations:      f.invitations,
+		Transfers:        id.ListBytes(f.transfers),
+		Verified:         f.verified,
+		Deleted:          f.deleted,
+		Mentioned:        id.ListBytes(f.mentioned),
+		Record:           f.record,
+		Copies:           f.copies,
+		Copied:           f.copied,
+		BlindCopied:      f.blindCopied,
+		Sides:            f.sides,
+		SideTicket:       sharedID(f.sideTicket, earlier.GetSideTicket()),
+		Awaiting:         f.awaiting,
+		ReopenedAt:       f.reopenedAt,
+		QueueByRule:      f.queueByRule,
+		DeletedAt:        f.deletedAt,
+		ErasedAt:         f.erasedAt,
+		Targets:          f.targets,
 	}
 }
 
@@ -359,6 +394,10 @@ func (f *fields) fromView(m *conv.View) {
 	f.page = m.Page
 	f.language = m.Language
 	f.previous = id.FromBytes(m.Previous)
+	f.mergedInto = id.FromBytes(m.MergedInto)
+	f.mergedIntoNumber = m.MergedIntoNumber
+	f.merged = m.Merged
+	f.merging = m.Merging
 	f.imported = m.Imported
 	f.status = m.Status
 	f.route = m.Route
@@ -377,6 +416,7 @@ func (f *fields) fromView(m *conv.View) {
 	f.score = m.Score
 	f.comment = m.Comment
 	f.ratedAt = m.RatedAt
+	f.ratingState = m.RatingState
 	f.startedAt = m.StartedAt
 	f.assignedAt = m.AssignedAt
 	f.endedAt = m.EndedAt
@@ -402,6 +442,9 @@ func (f *fields) fromView(m *conv.View) {
 	f.record = m.Record
 	f.copies = m.Copies
 	f.copied = m.Copied
+	f.blindCopied = m.BlindCopied
+	f.sides = m.Sides
+	f.sideTicket = id.FromBytes(m.SideTicket)
 	f.awaiting = m.Awaiting
 	f.reopenedAt = m.ReopenedAt
 	f.queueByRule = m.QueueByRule

@@ -299,6 +299,7 @@ type Query struct {
 	Commented     bool                   `protobuf:"varint,1420,opt,name=commented,proto3" json:"commented,omitempty"`                     // its rating has a comment
 	Choices       []*Choices             `protobuf:"bytes,1421,rep,name=choices,proto3" json:"choices,omitempty"`                          // meets all of them
 	Durations     bool                   `protobuf:"varint,1422,opt,name=durations,proto3" json:"durations,omitempty"`                     // the rows have their durations
+	Merged        *bool                  `protobuf:"varint,2600,opt,name=merged,proto3,oneof" json:"merged,omitempty"`                     // it is merged into another conversation
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -644,6 +645,13 @@ func (x *Query) GetChoices() []*Choices {
 func (x *Query) GetDurations() bool {
 	if x != nil {
 		return x.Durations
+	}
+	return false
+}
+
+func (x *Query) GetMerged() bool {
+	if x != nil && x.Merged != nil {
+		return *x.Merged
 	}
 	return false
 }
@@ -1141,7 +1149,7 @@ var File_engine_listing_listing_proto protoreflect.FileDescriptor
 
 const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
-	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xbb\v\n" +
+	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xe4\v\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06viewer\x18\x01 \x01(\fR\x06viewer\x12\x16\n" +
 	"\x06queues\x18\x02 \x03(\fR\x06queues\x12\x14\n" +
@@ -1206,10 +1214,12 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"endedSince\x12\x1d\n" +
 	"\tcommented\x18\x8c\v \x01(\bR\tcommented\x122\n" +
 	"\achoices\x18\x8d\v \x03(\v2\x17.parley.listing.ChoicesR\achoices\x12\x1d\n" +
-	"\tdurations\x18\x8e\v \x01(\bR\tdurationsB\a\n" +
+	"\tdurations\x18\x8e\v \x01(\bR\tdurations\x12\x1c\n" +
+	"\x06merged\x18\xa8\x14 \x01(\bH\x03R\x06merged\x88\x01\x01B\a\n" +
 	"\x05_kindB\b\n" +
 	"\x06_endedB\v\n" +
-	"\t_priority\"?\n" +
+	"\t_priorityB\t\n" +
+	"\a_merged\"?\n" +
 	"\aChoices\x12\x16\n" +
 	"\x03key\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x03key\x12\x1c\n" +
 	"\x06values\x18\x02 \x03(\tB\x04\x80\xb5\x18\x01R\x06values\"U\n" +

@@ -51,6 +51,20 @@ func (m *Query) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Merged != nil {
+		i--
+		if *m.Merged {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa2
+		i--
+		dAtA[i] = 0xc0
+	}
 	if m.Durations {
 		i--
 		if m.Durations {
@@ -1111,6 +1125,9 @@ func (m *Query) SizeVT() (n int) {
 	}
 	if m.Durations {
 		n += 3
+	}
+	if m.Merged != nil {
+		n += 4
 	}
 	n += len(m.unknownFields)
 	return n
@@ -2457,6 +2474,27 @@ func (m *Query) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Durations = bool(v != 0)
+		case 2600:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Merged", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			b := bool(v != 0)
+			m.Merged = &b
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

@@ -44,6 +44,8 @@ const (
 	Kind_ENTERED            Kind = 12  // it has come into a queue in which it has not been before, after its start
 	Kind_DEMANDED           Kind = 13  // it has begun to need an agent; queue: where that ended, or where it still waits; value: see demand.go
 	Kind_CONTACTED          Kind = 14  // a customer has begun it; queue: its inbox; value: see repeat.go
+	Kind_RATING_ASKED       Kind = 15  // the customer was asked for a rating; value: see rating.go
+	Kind_MERGED             Kind = 16  // it was merged into another conversation; value: 0, or withdrawn after an undo
 	Kind_BOT_RESOLVED       Kind = 100 // it has ended while a bot had it; agent: the bot; value: conv.CloseReason
 	Kind_BOT_HANDED_OVER    Kind = 101 // agent: the bot; value: conv.Handover
 	Kind_BOT_RATED          Kind = 102 // only a bot has written; agent: the bot; value: the score
@@ -74,6 +76,8 @@ var (
 		12:  "ENTERED",
 		13:  "DEMANDED",
 		14:  "CONTACTED",
+		15:  "RATING_ASKED",
+		16:  "MERGED",
 		100: "BOT_RESOLVED",
 		101: "BOT_HANDED_OVER",
 		102: "BOT_RATED",
@@ -101,6 +105,8 @@ var (
 		"ENTERED":            12,
 		"DEMANDED":           13,
 		"CONTACTED":          14,
+		"RATING_ASKED":       15,
+		"MERGED":             16,
 		"BOT_RESOLVED":       100,
 		"BOT_HANDED_OVER":    101,
 		"BOT_RATED":          102,
@@ -483,12 +489,17 @@ type Progress struct {
 	Channel        conv.Channel           `protobuf:"varint,19,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
 	Priority       int32                  `protobuf:"varint,20,opt,name=priority,proto3" json:"priority,omitempty"`
 	Policy         []byte                 `protobuf:"bytes,21,opt,name=policy,proto3" json:"policy,omitempty"`
-	EarlierQueues  [][]byte               `protobuf:"bytes,22,rep,name=earlier_queues,json=earlierQueues,proto3" json:"earlier_queues,omitempty"` // that it has left, each once
-	Arrivals       []*Measurement         `protobuf:"bytes,23,rep,name=arrivals,proto3" json:"arrivals,omitempty"`                                // STARTED and ENTERED at the time of the last event
-	DemandedAt     int64                  `protobuf:"varint,24,opt,name=demanded_at,json=demandedAt,proto3" json:"demanded_at,omitempty"`         // since when it needs an agent
-	DemandedSeq    uint64                 `protobuf:"varint,25,opt,name=demanded_seq,json=demandedSeq,proto3" json:"demanded_seq,omitempty"`      // of the event at that time; 0 = it needs none
-	ServedIn       [][]byte               `protobuf:"bytes,26,rep,name=served_in,json=servedIn,proto3" json:"served_in,omitempty"`                // queues whose agents have had it since it last became a chat or a ticket
-	Attributes     []*centre.Value        `protobuf:"bytes,27,rep,name=attributes,proto3" json:"attributes,omitempty"`                            // the present ones, sorted by key
+	EarlierQueues  [][]byte               `protobuf:"bytes,22,rep,name=earlier_queues,json=earlierQueues,proto3" json:"earlier_queues,omitempty"`       // that it has left, each once
+	Arrivals       []*Measurement         `protobuf:"bytes,23,rep,name=arrivals,proto3" json:"arrivals,omitempty"`                                      // STARTED and ENTERED at the time of the last event
+	DemandedAt     int64                  `protobuf:"varint,24,opt,name=demanded_at,json=demandedAt,proto3" json:"demanded_at,omitempty"`               // since when it needs an agent
+	DemandedSeq    uint64                 `protobuf:"varint,25,opt,name=demanded_seq,json=demandedSeq,proto3" json:"demanded_seq,omitempty"`            // of the event at that time; 0 = it needs none
+	ServedIn       [][]byte               `protobuf:"bytes,26,rep,name=served_in,json=servedIn,proto3" json:"served_in,omitempty"`                      // queues whose agents have had it since it last became a chat or a ticket
+	Attributes     []*centre.Value        `protobuf:"bytes,27,rep,name=attributes,proto3" json:"attributes,omitempty"`                                  // the present ones, sorted by key
+	RatingRequest  *Measurement           `protobuf:"bytes,2600,opt,name=rating_request,json=ratingRequest,proto3" json:"rating_request,omitempty"`     // the first request that has not failed, until it is answered
+	RatingRequests uint32                 `protobuf:"varint,2601,opt,name=rating_requests,json=ratingRequests,proto3" json:"rating_requests,omitempty"` // the number of requests that have not failed
+	RatingSent     bool                   `protobuf:"varint,2602,opt,name=rating_sent,json=ratingSent,proto3" json:"rating_sent,omitempty"`             // the last request went by e-mail or a messenger, and can still fail
+	Merge          *Measurement           `protobuf:"bytes,2603,opt,name=merge,proto3" json:"merge,omitempty"`                                          // set from a merge into another conversation until it is reopened
+	BeganInWidget  bool                   `protobuf:"varint,2604,opt,name=began_in_widget,json=beganInWidget,proto3" json:"began_in_widget,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -740,6 +751,41 @@ func (x *Progress) GetAttributes() []*centre.Value {
 	return nil
 }
 
+func (x *Progress) GetRatingRequest() *Measurement {
+	if x != nil {
+		return x.RatingRequest
+	}
+	return nil
+}
+
+func (x *Progress) GetRatingRequests() uint32 {
+	if x != nil {
+		return x.RatingRequests
+	}
+	return 0
+}
+
+func (x *Progress) GetRatingSent() bool {
+	if x != nil {
+		return x.RatingSent
+	}
+	return false
+}
+
+func (x *Progress) GetMerge() *Measurement {
+	if x != nil {
+		return x.Merge
+	}
+	return nil
+}
+
+func (x *Progress) GetBeganInWidget() bool {
+	if x != nil {
+		return x.BeganInWidget
+	}
+	return false
+}
+
 // ContactHistory is what is known of a contact to measure its next event.
 type ContactHistory struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -800,8 +846,9 @@ type Start struct {
 	Inbox         []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"`
 	At            int64                  `protobuf:"varint,3,opt,name=at,proto3" json:"at,omitempty"`
 	Seq           uint64                 `protobuf:"varint,4,opt,name=seq,proto3" json:"seq,omitempty"`
-	Value         int64                  `protobuf:"varint,5,opt,name=value,proto3" json:"value,omitempty"`     // as it was measured last
-	Ordinal       uint32                 `protobuf:"varint,6,opt,name=ordinal,proto3" json:"ordinal,omitempty"` // by which an index refers to the conversation
+	Value         int64                  `protobuf:"varint,5,opt,name=value,proto3" json:"value,omitempty"`      // as it was measured last
+	Ordinal       uint32                 `protobuf:"varint,6,opt,name=ordinal,proto3" json:"ordinal,omitempty"`  // by which an index refers to the conversation
+	Merged        bool                   `protobuf:"varint,2600,opt,name=merged,proto3" json:"merged,omitempty"` // the conversation is merged into another one
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -876,6 +923,13 @@ func (x *Start) GetOrdinal() uint32 {
 		return x.Ordinal
 	}
 	return 0
+}
+
+func (x *Start) GetMerged() bool {
+	if x != nil {
+		return x.Merged
+	}
+	return false
 }
 
 // Timeline has the changes of an agent's activity. The agent is away before the first one.
@@ -1707,7 +1761,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x06policy\x18\x0f \x01(\fR\x06policy\x12%\n" +
 	"\x0eearlier_queues\x18\x10 \x03(\fR\rearlierQueues\x12\x1f\n" +
 	"\vimported_at\x18\x11 \x01(\x03R\n" +
-	"importedAt\"\xa0\a\n" +
+	"importedAt\"\x8c\t\n" +
 	"\bProgress\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
@@ -1743,17 +1797,24 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\tserved_in\x18\x1a \x03(\fR\bservedIn\x124\n" +
 	"\n" +
 	"attributes\x18\x1b \x03(\v2\x14.parley.centre.ValueR\n" +
-	"attributes\"P\n" +
+	"attributes\x12B\n" +
+	"\x0erating_request\x18\xa8\x14 \x01(\v2\x1a.parley.report.MeasurementR\rratingRequest\x12(\n" +
+	"\x0frating_requests\x18\xa9\x14 \x01(\rR\x0eratingRequests\x12 \n" +
+	"\vrating_sent\x18\xaa\x14 \x01(\bR\n" +
+	"ratingSent\x121\n" +
+	"\x05merge\x18\xab\x14 \x01(\v2\x1a.parley.report.MeasurementR\x05merge\x12'\n" +
+	"\x0fbegan_in_widget\x18\xac\x14 \x01(\bR\rbeganInWidget\"P\n" +
 	"\x0eContactHistory\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12,\n" +
-	"\x06starts\x18\x02 \x03(\v2\x14.parley.report.StartR\x06starts\"\x93\x01\n" +
+	"\x06starts\x18\x02 \x03(\v2\x14.parley.report.StartR\x06starts\"\xac\x01\n" +
 	"\x05Start\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x0e\n" +
 	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x10\n" +
 	"\x03seq\x18\x04 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05value\x18\x05 \x01(\x03R\x05value\x12\x18\n" +
-	"\aordinal\x18\x06 \x01(\rR\aordinal\"\xa1\x01\n" +
+	"\aordinal\x18\x06 \x01(\rR\aordinal\x12\x17\n" +
+	"\x06merged\x18\xa8\x14 \x01(\bR\x06merged\"\xa1\x01\n" +
 	"\bTimeline\x12\x14\n" +
 	"\x05times\x18\x01 \x03(\x03R\x05times\x127\n" +
 	"\n" +
@@ -1833,7 +1894,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05value\x18\x03 \x01(\x03R\x05value\x12\x1c\n" +
-	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xa1\x03\n" +
+	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xbf\x03\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -1853,6 +1914,9 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\aENTERED\x10\f\x12\f\n" +
 	"\bDEMANDED\x10\r\x12\r\n" +
 	"\tCONTACTED\x10\x0e\x12\x10\n" +
+	"\fRATING_ASKED\x10\x0f\x12\n" +
+	"\n" +
+	"\x06MERGED\x10\x10\x12\x10\n" +
 	"\fBOT_RESOLVED\x10d\x12\x13\n" +
 	"\x0fBOT_HANDED_OVER\x10e\x12\r\n" +
 	"\tBOT_RATED\x10f\x12\x12\n" +
@@ -1931,22 +1995,24 @@ var file_engine_report_report_proto_depIdxs = []int32{
 	17, // 4: parley.report.Progress.channel:type_name -> parley.conv.Channel
 	3,  // 5: parley.report.Progress.arrivals:type_name -> parley.report.Measurement
 	18, // 6: parley.report.Progress.attributes:type_name -> parley.centre.Value
-	6,  // 7: parley.report.ContactHistory.starts:type_name -> parley.report.Start
-	1,  // 8: parley.report.Timeline.activities:type_name -> parley.report.Activity
-	19, // 9: parley.report.Workload.presence:type_name -> parley.agt.Presence
-	7,  // 10: parley.report.Workload.timeline:type_name -> parley.report.Timeline
-	2,  // 11: parley.report.Query.by:type_name -> parley.report.By
-	15, // 12: parley.report.Query.after:type_name -> parley.report.Counted
-	11, // 13: parley.report.Query.past_thresholds:type_name -> parley.report.PastThreshold
-	10, // 14: parley.report.Query.attributes:type_name -> parley.report.AttributeFilter
-	13, // 15: parley.report.Row.histogram:type_name -> parley.report.Bucket
-	12, // 16: parley.report.Answer.rows:type_name -> parley.report.Row
-	15, // 17: parley.report.Answer.conversations:type_name -> parley.report.Counted
-	18, // [18:18] is the sub-list for method output_type
-	18, // [18:18] is the sub-list for method input_type
-	18, // [18:18] is the sub-list for extension type_name
-	18, // [18:18] is the sub-list for extension extendee
-	0,  // [0:18] is the sub-list for field type_name
+	3,  // 7: parley.report.Progress.rating_request:type_name -> parley.report.Measurement
+	3,  // 8: parley.report.Progress.merge:type_name -> parley.report.Measurement
+	6,  // 9: parley.report.ContactHistory.starts:type_name -> parley.report.Start
+	1,  // 10: parley.report.Timeline.activities:type_name -> parley.report.Activity
+	19, // 11: parley.report.Workload.presence:type_name -> parley.agt.Presence
+	7,  // 12: parley.report.Workload.timeline:type_name -> parley.report.Timeline
+	2,  // 13: parley.report.Query.by:type_name -> parley.report.By
+	15, // 14: parley.report.Query.after:type_name -> parley.report.Counted
+	11, // 15: parley.report.Query.past_thresholds:type_name -> parley.report.PastThreshold
+	10, // 16: parley.report.Query.attributes:type_name -> parley.report.AttributeFilter
+	13, // 17: parley.report.Row.histogram:type_name -> parley.report.Bucket
+	12, // 18: parley.report.Answer.rows:type_name -> parley.report.Row
+	15, // 19: parley.report.Answer.conversations:type_name -> parley.report.Counted
+	20, // [20:20] is the sub-list for method output_type
+	20, // [20:20] is the sub-list for method input_type
+	20, // [20:20] is the sub-list for extension type_name
+	20, // [20:20] is the sub-list for extension extendee
+	0,  // [0:20] is the sub-list for field type_name
 }
 
 func init() { file_engine_report_report_proto_init() }

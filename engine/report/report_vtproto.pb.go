@@ -204,6 +204,71 @@ func (m *Progress) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.BeganInWidget {
+		i--
+		if m.BeganInWidget {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa2
+		i--
+		dAtA[i] = 0xe0
+	}
+	if m.Merge != nil {
+		size, err := m.Merge.MarshalToSizedBufferVT(dAtA[:i])
+		if err != nil {
+			return 0, err
+		}
+		i -= size
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa2
+		i--
+		dAtA[i] = 0xda
+	}
+	if m.RatingSent {
+		i--
+		if m.RatingSent {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa2
+		i--
+		dAtA[i] = 0xd0
+	}
+	if m.RatingRequests != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.RatingRequests))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa2
+		i--
+		dAtA[i] = 0xc8
+	}
+	if m.RatingRequest != nil {
+		size, err := m.RatingRequest.MarshalToSizedBufferVT(dAtA[:i])
+		if err != nil {
+			return 0, err
+		}
+		i -= size
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa2
+		i--
+		dAtA[i] = 0xc2
+	}
 	if len(m.RatedBot) > 0 {
 		i -= len(m.RatedBot)
 		copy(dAtA[i:], m.RatedBot)
@@ -554,6 +619,20 @@ func (m *Start) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.Merged {
+		i--
+		if m.Merged {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa2
+		i--
+		dAtA[i] = 0xc0
 	}
 	if m.Ordinal != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Ordinal))
@@ -1621,6 +1700,23 @@ func (m *Progress) SizeVT() (n int) {
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	if m.RatingRequest != nil {
+		l = m.RatingRequest.SizeVT()
+		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.RatingRequests != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.RatingRequests))
+	}
+	if m.RatingSent {
+		n += 4
+	}
+	if m.Merge != nil {
+		l = m.Merge.SizeVT()
+		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.BeganInWidget {
+		n += 4
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -1669,6 +1765,9 @@ func (m *Start) SizeVT() (n int) {
 	}
 	if m.Ordinal != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.Ordinal))
+	}
+	if m.Merged {
+		n += 4
 	}
 	n += len(m.unknownFields)
 	return n
@@ -3316,6 +3415,137 @@ func (m *Progress) UnmarshalVT(dAtA []byte) error {
 				m.RatedBot = []byte{}
 			}
 			iNdEx = postIndex
+		case 2600:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RatingRequest", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			if m.RatingRequest == nil {
+				m.RatingRequest = &Measurement{}
+			}
+			if err := m.RatingRequest.UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+				return err
+			}
+			iNdEx = postIndex
+		case 2601:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RatingRequests", wireType)
+			}
+			m.RatingRequests = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.RatingRequests |= uint32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 2602:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RatingSent", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.RatingSent = bool(v != 0)
+		case 2603:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Merge", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			if m.Merge == nil {
+				m.Merge = &Measurement{}
+			}
+			if err := m.Merge.UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+				return err
+			}
+			iNdEx = postIndex
+		case 2604:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field BeganInWidget", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.BeganInWidget = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -3615,6 +3845,26 @@ func (m *Start) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 2600:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Merged", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Merged = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

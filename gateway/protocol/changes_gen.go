@@ -164,6 +164,15 @@ func (w *writer) diffRow(a, b *Row) {
 	if !reflect.DeepEqual(a.Messaging, b.Messaging) && !w.null(`,"messaging":`, reflect.ValueOf(b.Messaging).IsZero()) {
 		w.value(`,"messaging":`, b.Messaging)
 	}
+	if len(a.Sides)+len(b.Sides) > 0 && !reflect.DeepEqual(a.Sides, b.Sides) && !w.null(`,"sides":`, b.Sides == nil) {
+		w.value(`,"sides":`, b.Sides)
+	}
+	if a.InboxMail != b.InboxMail && !w.null(`,"inbox_mail":`, !b.InboxMail) {
+		w.value(`,"inbox_mail":`, b.InboxMail)
+	}
+	if len(a.ForwardDomains)+len(b.ForwardDomains) > 0 && !reflect.DeepEqual(a.ForwardDomains, b.ForwardDomains) && !w.null(`,"forward_domains":`, b.ForwardDomains == nil) {
+		w.value(`,"forward_domains":`, b.ForwardDomains)
+	}
 	if !sameNamed(a.Bot, b.Bot) && !w.null(`,"bot":`, b.Bot == nil) {
 		w.named(`,"bot":`, b.Bot)
 	}
@@ -193,6 +202,15 @@ func (w *writer) diffRow(a, b *Row) {
 	}
 	if a.Transfers != b.Transfers && !w.null(`,"transfers":`, b.Transfers == 0) {
 		w.value(`,"transfers":`, b.Transfers)
+	}
+	if a.MergedInto != b.MergedInto && !w.null(`,"merged_into":`, b.MergedInto == "") {
+		w.text(`,"merged_into":`, b.MergedInto)
+	}
+	if a.MergedIntoNumber != b.MergedIntoNumber && !w.null(`,"merged_into_number":`, b.MergedIntoNumber == 0) {
+		w.uint(`,"merged_into_number":`, b.MergedIntoNumber)
+	}
+	if len(a.Merged)+len(b.Merged) > 0 && !reflect.DeepEqual(a.Merged, b.Merged) && !w.null(`,"merged":`, b.Merged == nil) {
+		w.value(`,"merged":`, b.Merged)
 	}
 }
 

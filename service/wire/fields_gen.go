@@ -31,4 +31,5 @@ func copyToRow(r *protocol.Row, v *conv.View) {
 	r.Subject = v.Subject
 	r.Copies = v.Copies
 	r.Topic = v.Topic
+	r.MergedIntoNumber = v.MergedIntoNumber
 }

@@ -140,23 +140,25 @@ const (
 	ReleaseWhy_UNASSIGNED    ReleaseWhy = 5
 	ReleaseWhy_MOVED         ReleaseWhy = 6 // to another agent
 	ReleaseWhy_GONE          ReleaseWhy = 7
-	ReleaseWhy_VOID          ReleaseWhy = 8 // the conversation refused the offer
-	ReleaseWhy_PARKED        ReleaseWhy = 9 // pending, on hold or snoozed
+	ReleaseWhy_VOID          ReleaseWhy = 8  // the conversation refused the offer
+	ReleaseWhy_PARKED        ReleaseWhy = 9  // pending, on hold or snoozed
+	ReleaseWhy_MERGED        ReleaseWhy = 10 // into another conversation. Since cluster version 6
 )
 
 // Enum value maps for ReleaseWhy.
 var (
 	ReleaseWhy_name = map[int32]string{
-		0: "RELEASE_UNSET",
-		1: "DECLINED",
-		2: "LAPSED",
-		3: "WITHDRAWN",
-		4: "ENDED",
-		5: "UNASSIGNED",
-		6: "MOVED",
-		7: "GONE",
-		8: "VOID",
-		9: "PARKED",
+		0:  "RELEASE_UNSET",
+		1:  "DECLINED",
+		2:  "LAPSED",
+		3:  "WITHDRAWN",
+		4:  "ENDED",
+		5:  "UNASSIGNED",
+		6:  "MOVED",
+		7:  "GONE",
+		8:  "VOID",
+		9:  "PARKED",
+		10: "MERGED",
 	}
 	ReleaseWhy_value = map[string]int32{
 		"RELEASE_UNSET": 0,
@@ -169,6 +171,7 @@ var (
 		"GONE":          7,
 		"VOID":          8,
 		"PARKED":        9,
+		"MERGED":        10,
 	}
 )
 
@@ -3283,6 +3286,8 @@ type AuditAction struct {
 	//	*AuditAction_Exported
 	//	*AuditAction_Observed
 	//	*AuditAction_TakenOver
+	//	*AuditAction_Forwarded
+	//	*AuditAction_CopiesAdded
 	//	*AuditAction_Deleted
 	//	*AuditAction_Restored
 	//	*AuditAction_Erased
@@ -3291,6 +3296,8 @@ type AuditAction struct {
 	//	*AuditAction_DisplayEnded
 	//	*AuditAction_Resolved
 	//	*AuditAction_Transferred
+	//	*AuditAction_Merged
+	//	*AuditAction_Unmerged
 	//	*AuditAction_Assigned
 	//	*AuditAction_KeyUsed
 	//	*AuditAction_SignInFailed
@@ -3361,6 +3368,24 @@ func (x *AuditAction) GetTakenOver() *AuditAction_Conversation {
 	if x != nil {
 		if x, ok := x.Body.(*AuditAction_TakenOver); ok {
 			return x.TakenOver
+		}
+	}
+	return nil
+}
+
+func (x *AuditAction) GetForwarded() *AuditAction_Conversation {
+	if x != nil {
+		if x, ok := x.Body.(*AuditAction_Forwarded); ok {
+			return x.Forwarded
+		}
+	}
+	return nil
+}
+
+func (x *AuditAction) GetCopiesAdded() *AuditAction_Conversation {
+	if x != nil {
+		if x, ok := x.Body.(*AuditAction_CopiesAdded); ok {
+			return x.CopiesAdded
 		}
 	}
 	return nil
@@ -3438,6 +3463,24 @@ func (x *AuditAction) GetTransferred() *AuditAction_Conversation {
 	return nil
 }
 
+func (x *AuditAction) GetMerged() *AuditAction_Conversation {
+	if x != nil {
+		if x, ok := x.Body.(*AuditAction_Merged); ok {
+			return x.Merged
+		}
+	}
+	return nil
+}
+
+func (x *AuditAction) GetUnmerged() *AuditAction_Conversation {
+	if x != nil {
+		if x, ok := x.Body.(*AuditAction_Unmerged); ok {
+			return x.Unmerged
+		}
+	}
+	return nil
+}
+
 func (x *AuditAction) GetAssigned() *AuditAction_Conversation {
 	if x != nil {
 		if x, ok := x.Body.(*AuditAction_Assigned); ok {
@@ -3508,6 +3551,14 @@ type AuditAction_TakenOver struct {
 	TakenOver *AuditAction_Conversation `protobuf:"bytes,372,opt,name=taken_over,json=takenOver,proto3,oneof"`
 }
 
+type AuditAction_Forwarded struct {
+	Forwarded *AuditAction_Conversation `protobuf:"bytes,2400,opt,name=forwarded,proto3,oneof"` // an e-mail of a side conversation; since cluster version 6, as the next one
+}
+
+type AuditAction_CopiesAdded struct {
+	CopiesAdded *AuditAction_Conversation `protobuf:"bytes,2401,opt,name=copies_added,json=copiesAdded,proto3,oneof"` // a reply with new people in cc, or with bcc
+}
+
 type AuditAction_Deleted struct {
 	Deleted *AuditAction_Conversation `protobuf:"bytes,373,opt,name=deleted,proto3,oneof"` // without an owner, as the next two
 }
@@ -3540,6 +3591,14 @@ type AuditAction_Transferred struct {
 	Transferred *AuditAction_Conversation `protobuf:"bytes,380,opt,name=transferred,proto3,oneof"` // to a queue
 }
 
+type AuditAction_Merged struct {
+	Merged *AuditAction_Conversation `protobuf:"bytes,2500,opt,name=merged,proto3,oneof"` // into the conversation in to; since cluster version 6, as the next one
+}
+
+type AuditAction_Unmerged struct {
+	Unmerged *AuditAction_Conversation `protobuf:"bytes,2501,opt,name=unmerged,proto3,oneof"`
+}
+
 type AuditAction_Assigned struct {
 	Assigned *AuditAction_Conversation `protobuf:"bytes,381,opt,name=assigned,proto3,oneof"` // to another agent
 }
@@ -3570,6 +3629,10 @@ func (*AuditAction_Observed) isAuditAction_Body() {}
 
 func (*AuditAction_TakenOver) isAuditAction_Body() {}
 
+func (*AuditAction_Forwarded) isAuditAction_Body() {}
+
+func (*AuditAction_CopiesAdded) isAuditAction_Body() {}
+
 func (*AuditAction_Deleted) isAuditAction_Body() {}
 
 func (*AuditAction_Restored) isAuditAction_Body() {}
@@ -3585,6 +3648,10 @@ func (*AuditAction_DisplayEnded) isAuditAction_Body() {}
 func (*AuditAction_Resolved) isAuditAction_Body() {}
 
 func (*AuditAction_Transferred) isAuditAction_Body() {}
+
+func (*AuditAction_Merged) isAuditAction_Body() {}
+
+func (*AuditAction_Unmerged) isAuditAction_Body() {}
 
 func (*AuditAction_Assigned) isAuditAction_Body() {}
 
@@ -3913,11 +3980,12 @@ func (x *WrapUp) GetUntil() int64 {
 type Mention struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
-	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"` // of the conversation, as people see it
-	Seq           uint64                 `protobuf:"varint,3,opt,name=seq,proto3" json:"seq,omitempty"`       // of the note
-	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`          // who wrote it
-	At            int64                  `protobuf:"varint,5,opt,name=at,proto3" json:"at,omitempty"`         // not in commands and events
-	Read          bool                   `protobuf:"varint,6,opt,name=read,proto3" json:"read,omitempty"`     // likewise
+	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`   // of the conversation, as people see it
+	Seq           uint64                 `protobuf:"varint,3,opt,name=seq,proto3" json:"seq,omitempty"`         // of the note
+	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`            // who wrote it
+	At            int64                  `protobuf:"varint,5,opt,name=at,proto3" json:"at,omitempty"`           // not in commands and events
+	Read          bool                   `protobuf:"varint,6,opt,name=read,proto3" json:"read,omitempty"`       // likewise
+	Reason        string                 `protobuf:"bytes,2400,opt,name=reason,proto3" json:"reason,omitempty"` // as in the protocol; empty = a note mentions the agent. Since cluster version 6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3992,6 +4060,13 @@ func (x *Mention) GetRead() bool {
 		return x.Read
 	}
 	return false
+}
+
+func (x *Mention) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
 }
 
 // Call is a phone call, or the wrap-up after it.
@@ -4924,9 +4999,11 @@ func (x *AuditAction_FailedSignIns) GetAddress() string {
 type AuditAction_Conversation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"` // as people see it
-	Owner         []byte                 `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"`    // the agent who had it
-	To            []byte                 `protobuf:"bytes,4,opt,name=to,proto3" json:"to,omitempty"`          // transferred: the queue; assigned: the agent
+	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`                        // as people see it
+	Owner         []byte                 `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"`                           // the agent who had it
+	ToNumber      uint64                 `protobuf:"varint,2500,opt,name=to_number,json=toNumber,proto3" json:"to_number,omitempty"` // of the target of a merge
+	To            []byte                 `protobuf:"bytes,4,opt,name=to,proto3" json:"to,omitempty"`                                 // transferred: the queue; assigned: the agent
+	Domains       []string               `protobuf:"bytes,2400,rep,name=domains,proto3" json:"domains,omitempty"`                    // forwarded, copies_added: those of the recipients
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4982,9 +5059,23 @@ func (x *AuditAction_Conversation) GetOwner() []byte {
 	return nil
 }
 
+func (x *AuditAction_Conversation) GetToNumber() uint64 {
+	if x != nil {
+		return x.ToNumber
+	}
+	return 0
+}
+
 func (x *AuditAction_Conversation) GetTo() []byte {
 	if x != nil {
 		return x.To
+	}
+	return nil
+}
+
+func (x *AuditAction_Conversation) GetDomains() []string {
+	if x != nil {
+		return x.Domains
 	}
 	return nil
 }
@@ -5235,12 +5326,14 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fsubscription\x18\x01 \x01(\v2\x1c.parley.agt.PushSubscriptionR\fsubscription\"1\n" +
 	"\x10PushUnsubscribed\x12\x1d\n" +
 	"\n" +
-	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\x9b\v\n" +
+	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\xf4\r\n" +
 	"\vAuditAction\x12#\n" +
 	"\bexported\x18\xf2\x02 \x01(\tB\x04\x80\xb5\x18\x01H\x00R\bexported\x12C\n" +
 	"\bobserved\x18\xf3\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\bobserved\x12F\n" +
 	"\n" +
-	"taken_over\x18\xf4\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\ttakenOver\x12A\n" +
+	"taken_over\x18\xf4\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\ttakenOver\x12E\n" +
+	"\tforwarded\x18\xe0\x12 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\tforwarded\x12J\n" +
+	"\fcopies_added\x18\xe1\x12 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\vcopiesAdded\x12A\n" +
 	"\adeleted\x18\xf5\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\adeleted\x12C\n" +
 	"\brestored\x18\xf6\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\brestored\x12?\n" +
 	"\x06erased\x18\xf7\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\x06erased\x12(\n" +
@@ -5248,7 +5341,9 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fdisplay_made\x18\xf9\x02 \x01(\tB\x04\x80\xb5\x18\x01H\x00R\vdisplayMade\x12,\n" +
 	"\rdisplay_ended\x18\xfa\x02 \x01(\tB\x04\x80\xb5\x18\x01H\x00R\fdisplayEnded\x12C\n" +
 	"\bresolved\x18\xfb\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\bresolved\x12I\n" +
-	"\vtransferred\x18\xfc\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\vtransferred\x12C\n" +
+	"\vtransferred\x18\xfc\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\vtransferred\x12?\n" +
+	"\x06merged\x18\xc4\x13 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\x06merged\x12C\n" +
+	"\bunmerged\x18\xc5\x13 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\bunmerged\x12C\n" +
 	"\bassigned\x18\xfd\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\bassigned\x12\x1c\n" +
 	"\bkey_used\x18\x90\x03 \x01(\bH\x00R\akeyUsed\x12N\n" +
 	"\x0esign_in_failed\x18\xa6\x04 \x01(\v2%.parley.agt.AuditAction.FailedSignInsH\x00R\fsignInFailed\x12P\n" +
@@ -5262,12 +5357,14 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\aattempt\x18\x04 \x01(\fR\aattempt\x1aK\n" +
 	"\rFailedSignIns\x12\x1a\n" +
 	"\battempts\x18\x01 \x01(\rR\battempts\x12\x1e\n" +
-	"\aaddress\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\x1a\\\n" +
+	"\aaddress\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\x1a\x9b\x01\n" +
 	"\fConversation\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x14\n" +
-	"\x05owner\x18\x03 \x01(\fR\x05owner\x12\x0e\n" +
-	"\x02to\x18\x04 \x01(\fR\x02toB\x06\n" +
+	"\x05owner\x18\x03 \x01(\fR\x05owner\x12\x1c\n" +
+	"\tto_number\x18\xc4\x13 \x01(\x04R\btoNumber\x12\x0e\n" +
+	"\x02to\x18\x04 \x01(\fR\x02to\x12\x1f\n" +
+	"\adomains\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x01R\adomainsB\x06\n" +
 	"\x04body\"\xee\x01\n" +
 	"\x10PushSubscription\x12\x1d\n" +
 	"\n" +
@@ -5299,14 +5396,15 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x16\n" +
 	"\x06weight\x18\x03 \x01(\x05R\x06weight\x12\x14\n" +
-	"\x05until\x18\x04 \x01(\x03R\x05until\"\x8b\x01\n" +
+	"\x05until\x18\x04 \x01(\x03R\x05until\"\xaa\x01\n" +
 	"\aMention\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x10\n" +
 	"\x03seq\x18\x03 \x01(\x04R\x03seq\x12\x0e\n" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x0e\n" +
 	"\x02at\x18\x05 \x01(\x03R\x02at\x12\x12\n" +
-	"\x04read\x18\x06 \x01(\bR\x04read\"\x9e\x01\n" +
+	"\x04read\x18\x06 \x01(\bR\x04read\x12\x1d\n" +
+	"\x06reason\x18\xe0\x12 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\"\x9e\x01\n" +
 	"\x04Call\x12\x16\n" +
 	"\x03ids\x18\x01 \x03(\tB\x04\x80\xb5\x18\x01R\x03ids\x12,\n" +
 	"\x06before\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\x06before\x12\x1c\n" +
@@ -5408,7 +5506,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x03Ask\x12\r\n" +
 	"\tASK_UNSET\x10\x00\x12\r\n" +
 	"\tTAKE_OVER\x10\x01\x12\r\n" +
-	"\tTAKE_PART\x10\x02*\x8e\x01\n" +
+	"\tTAKE_PART\x10\x02*\x9a\x01\n" +
 	"\n" +
 	"ReleaseWhy\x12\x11\n" +
 	"\rRELEASE_UNSET\x10\x00\x12\f\n" +
@@ -5423,7 +5521,10 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x04GONE\x10\a\x12\b\n" +
 	"\x04VOID\x10\b\x12\n" +
 	"\n" +
-	"\x06PARKED\x10\tB\x17Z\x15parley/engine/msg/agtb\x06proto3"
+	"\x06PARKED\x10\t\x12\n" +
+	"\n" +
+	"\x06MERGED\x10\n" +
+	"B\x17Z\x15parley/engine/msg/agtb\x06proto3"
 
 var (
 	file_engine_msg_agt_agt_proto_rawDescOnce sync.Once
@@ -5559,35 +5660,39 @@ var file_engine_msg_agt_agt_proto_depIdxs = []int32{
 	43, // 56: parley.agt.PushSubscribed.subscription:type_name -> parley.agt.PushSubscription
 	57, // 57: parley.agt.AuditAction.observed:type_name -> parley.agt.AuditAction.Conversation
 	57, // 58: parley.agt.AuditAction.taken_over:type_name -> parley.agt.AuditAction.Conversation
-	57, // 59: parley.agt.AuditAction.deleted:type_name -> parley.agt.AuditAction.Conversation
-	57, // 60: parley.agt.AuditAction.restored:type_name -> parley.agt.AuditAction.Conversation
-	57, // 61: parley.agt.AuditAction.erased:type_name -> parley.agt.AuditAction.Conversation
-	57, // 62: parley.agt.AuditAction.resolved:type_name -> parley.agt.AuditAction.Conversation
-	57, // 63: parley.agt.AuditAction.transferred:type_name -> parley.agt.AuditAction.Conversation
-	57, // 64: parley.agt.AuditAction.assigned:type_name -> parley.agt.AuditAction.Conversation
-	56, // 65: parley.agt.AuditAction.sign_in_failed:type_name -> parley.agt.AuditAction.FailedSignIns
-	57, // 66: parley.agt.AuditAction.message_deleted:type_name -> parley.agt.AuditAction.Conversation
-	57, // 67: parley.agt.AuditAction.message_redacted:type_name -> parley.agt.AuditAction.Conversation
-	55, // 68: parley.agt.AuditAction.panel_button:type_name -> parley.agt.AuditAction.PanelButton
-	1,  // 69: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
-	0,  // 70: parley.agt.Call.before:type_name -> parley.agt.Presence
-	0,  // 71: parley.agt.View.presence:type_name -> parley.agt.Presence
-	44, // 72: parley.agt.View.reservations:type_name -> parley.agt.Reservation
-	48, // 73: parley.agt.View.done:type_name -> parley.agt.Done
-	51, // 74: parley.agt.View.second_factor:type_name -> parley.agt.SecondFactor
-	50, // 75: parley.agt.View.tokens:type_name -> parley.agt.Token
-	43, // 76: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
-	46, // 77: parley.agt.View.mentions:type_name -> parley.agt.Mention
-	45, // 78: parley.agt.View.wrap_ups:type_name -> parley.agt.WrapUp
-	0,  // 79: parley.agt.Head.presence:type_name -> parley.agt.Presence
-	47, // 80: parley.agt.Head.call:type_name -> parley.agt.Call
-	45, // 81: parley.agt.Head.wrap_ups:type_name -> parley.agt.WrapUp
-	57, // 82: parley.agt.AuditAction.PanelButton.conversation:type_name -> parley.agt.AuditAction.Conversation
-	83, // [83:83] is the sub-list for method output_type
-	83, // [83:83] is the sub-list for method input_type
-	83, // [83:83] is the sub-list for extension type_name
-	83, // [83:83] is the sub-list for extension extendee
-	0,  // [0:83] is the sub-list for field type_name
+	57, // 59: parley.agt.AuditAction.forwarded:type_name -> parley.agt.AuditAction.Conversation
+	57, // 60: parley.agt.AuditAction.copies_added:type_name -> parley.agt.AuditAction.Conversation
+	57, // 61: parley.agt.AuditAction.deleted:type_name -> parley.agt.AuditAction.Conversation
+	57, // 62: parley.agt.AuditAction.restored:type_name -> parley.agt.AuditAction.Conversation
+	57, // 63: parley.agt.AuditAction.erased:type_name -> parley.agt.AuditAction.Conversation
+	57, // 64: parley.agt.AuditAction.resolved:type_name -> parley.agt.AuditAction.Conversation
+	57, // 65: parley.agt.AuditAction.transferred:type_name -> parley.agt.AuditAction.Conversation
+	57, // 66: parley.agt.AuditAction.merged:type_name -> parley.agt.AuditAction.Conversation
+	57, // 67: parley.agt.AuditAction.unmerged:type_name -> parley.agt.AuditAction.Conversation
+	57, // 68: parley.agt.AuditAction.assigned:type_name -> parley.agt.AuditAction.Conversation
+	56, // 69: parley.agt.AuditAction.sign_in_failed:type_name -> parley.agt.AuditAction.FailedSignIns
+	57, // 70: parley.agt.AuditAction.message_deleted:type_name -> parley.agt.AuditAction.Conversation
+	57, // 71: parley.agt.AuditAction.message_redacted:type_name -> parley.agt.AuditAction.Conversation
+	55, // 72: parley.agt.AuditAction.panel_button:type_name -> parley.agt.AuditAction.PanelButton
+	1,  // 73: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
+	0,  // 74: parley.agt.Call.before:type_name -> parley.agt.Presence
+	0,  // 75: parley.agt.View.presence:type_name -> parley.agt.Presence
+	44, // 76: parley.agt.View.reservations:type_name -> parley.agt.Reservation
+	48, // 77: parley.agt.View.done:type_name -> parley.agt.Done
+	51, // 78: parley.agt.View.second_factor:type_name -> parley.agt.SecondFactor
+	50, // 79: parley.agt.View.tokens:type_name -> parley.agt.Token
+	43, // 80: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
+	46, // 81: parley.agt.View.mentions:type_name -> parley.agt.Mention
+	45, // 82: parley.agt.View.wrap_ups:type_name -> parley.agt.WrapUp
+	0,  // 83: parley.agt.Head.presence:type_name -> parley.agt.Presence
+	47, // 84: parley.agt.Head.call:type_name -> parley.agt.Call
+	45, // 85: parley.agt.Head.wrap_ups:type_name -> parley.agt.WrapUp
+	57, // 86: parley.agt.AuditAction.PanelButton.conversation:type_name -> parley.agt.AuditAction.Conversation
+	87, // [87:87] is the sub-list for method output_type
+	87, // [87:87] is the sub-list for method input_type
+	87, // [87:87] is the sub-list for extension type_name
+	87, // [87:87] is the sub-list for extension extendee
+	0,  // [0:87] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_agt_agt_proto_init() }
@@ -5649,6 +5754,8 @@ func file_engine_msg_agt_agt_proto_init() {
 		(*AuditAction_Exported)(nil),
 		(*AuditAction_Observed)(nil),
 		(*AuditAction_TakenOver)(nil),
+		(*AuditAction_Forwarded)(nil),
+		(*AuditAction_CopiesAdded)(nil),
 		(*AuditAction_Deleted)(nil),
 		(*AuditAction_Restored)(nil),
 		(*AuditAction_Erased)(nil),
@@ -5657,6 +5764,8 @@ func file_engine_msg_agt_agt_proto_init() {
 		(*AuditAction_DisplayEnded)(nil),
 		(*AuditAction_Resolved)(nil),
 		(*AuditAction_Transferred)(nil),
+		(*AuditAction_Merged)(nil),
+		(*AuditAction_Unmerged)(nil),
 		(*AuditAction_Assigned)(nil),
 		(*AuditAction_KeyUsed)(nil),
 		(*AuditAction_SignInFailed)(nil),

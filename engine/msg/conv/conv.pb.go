@@ -209,6 +209,7 @@ const (
 	CloseReason_BANNED      CloseReason = 6
 	CloseReason_TICKET      CloseReason = 7
 	CloseReason_MAX_WAIT    CloseReason = 8
+	CloseReason_MERGED      CloseReason = 9 // since cluster version 6
 	CloseReason_BY_BOT      CloseReason = 1010
 )
 
@@ -224,6 +225,7 @@ var (
 		6:    "BANNED",
 		7:    "TICKET",
 		8:    "MAX_WAIT",
+		9:    "MERGED",
 		1010: "BY_BOT",
 	}
 	CloseReason_value = map[string]int32{
@@ -236,6 +238,7 @@ var (
 		"BANNED":      6,
 		"TICKET":      7,
 		"MAX_WAIT":    8,
+		"MERGED":      9,
 		"BY_BOT":      1010,
 	}
 )
@@ -669,22 +672,28 @@ const (
 	MailKind_MAIL_KIND_UNSET MailKind = 0 // of an event about an e-mail that came back or is late
 	MailKind_UNREAD          MailKind = 1 // replies that a customer who has left has not seen (F52)
 	MailKind_TRANSCRIPT      MailKind = 2
-	MailKind_HURRY           MailKind = 520 // of an effect: nothing is sent, but the e-mails that wait are tried at once
+	MailKind_RATING          MailKind = 2300 // asks the customer for a rating. Since cluster version 6
+	MailKind_HURRY           MailKind = 520  // of an effect: nothing is sent, but the e-mails that wait are tried at once
+	MailKind_SIDE            MailKind = 2400 // a message of a side conversation. Since cluster version 6
 )
 
 // Enum value maps for MailKind.
 var (
 	MailKind_name = map[int32]string{
-		0:   "MAIL_KIND_UNSET",
-		1:   "UNREAD",
-		2:   "TRANSCRIPT",
-		520: "HURRY",
+		0:    "MAIL_KIND_UNSET",
+		1:    "UNREAD",
+		2:    "TRANSCRIPT",
+		2300: "RATING",
+		520:  "HURRY",
+		2400: "SIDE",
 	}
 	MailKind_value = map[string]int32{
 		"MAIL_KIND_UNSET": 0,
 		"UNREAD":          1,
 		"TRANSCRIPT":      2,
+		"RATING":          2300,
 		"HURRY":           520,
+		"SIDE":            2400,
 	}
 )
 
@@ -1068,7 +1077,117 @@ func (x Addition_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Addition_Kind.Descriptor instead.
 func (Addition_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30, 0}
+}
+
+type SideThread_State int32
+
+const (
+	SideThread_WAITING  SideThread_State = 0
+	SideThread_ANSWERED SideThread_State = 1
+	SideThread_FAILED   SideThread_State = 2 // the last e-mail has not reached a recipient
+)
+
+// Enum value maps for SideThread_State.
+var (
+	SideThread_State_name = map[int32]string{
+		0: "WAITING",
+		1: "ANSWERED",
+		2: "FAILED",
+	}
+	SideThread_State_value = map[string]int32{
+		"WAITING":  0,
+		"ANSWERED": 1,
+		"FAILED":   2,
+	}
+)
+
+func (x SideThread_State) Enum() *SideThread_State {
+	p := new(SideThread_State)
+	*p = x
+	return p
+}
+
+func (x SideThread_State) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (SideThread_State) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[18].Descriptor()
+}
+
+func (SideThread_State) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[18]
+}
+
+func (x SideThread_State) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use SideThread_State.Descriptor instead.
+func (SideThread_State) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42, 0}
+}
+
+type RatingRequest_State int32
+
+const (
+	RatingRequest_UNSET     RatingRequest_State = 0
+	RatingRequest_PLANNED   RatingRequest_State = 1
+	RatingRequest_CHECKING  RatingRequest_State = 2 // the contact decides whether the customer was asked too recently
+	RatingRequest_ASKED     RatingRequest_State = 3
+	RatingRequest_SKIPPED   RatingRequest_State = 4
+	RatingRequest_CANCELLED RatingRequest_State = 5
+	RatingRequest_FAILED    RatingRequest_State = 6 // after ASKED: the request has not reached the customer
+)
+
+// Enum value maps for RatingRequest_State.
+var (
+	RatingRequest_State_name = map[int32]string{
+		0: "UNSET",
+		1: "PLANNED",
+		2: "CHECKING",
+		3: "ASKED",
+		4: "SKIPPED",
+		5: "CANCELLED",
+		6: "FAILED",
+	}
+	RatingRequest_State_value = map[string]int32{
+		"UNSET":     0,
+		"PLANNED":   1,
+		"CHECKING":  2,
+		"ASKED":     3,
+		"SKIPPED":   4,
+		"CANCELLED": 5,
+		"FAILED":    6,
+	}
+)
+
+func (x RatingRequest_State) Enum() *RatingRequest_State {
+	p := new(RatingRequest_State)
+	*p = x
+	return p
+}
+
+func (x RatingRequest_State) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (RatingRequest_State) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[19].Descriptor()
+}
+
+func (RatingRequest_State) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[19]
+}
+
+func (x RatingRequest_State) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use RatingRequest_State.Descriptor instead.
+func (RatingRequest_State) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113, 0}
 }
 
 type TextRange_Field int32
@@ -1104,11 +1223,11 @@ func (x TextRange_Field) String() string {
 }
 
 func (TextRange_Field) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[18].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[20].Descriptor()
 }
 
 func (TextRange_Field) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[18]
+	return &file_engine_msg_conv_conv_proto_enumTypes[20]
 }
 
 func (x TextRange_Field) Number() protoreflect.EnumNumber {
@@ -1117,7 +1236,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125, 0}
 }
 
 type Attachment struct {
@@ -1519,6 +1638,7 @@ type Command struct {
 	//	*Command_Assign
 	//	*Command_Unassign
 	//	*Command_Rate
+	//	*Command_CancelRating
 	//	*Command_Connected
 	//	*Command_Disconnected
 	//	*Command_OwnerBack
@@ -1542,6 +1662,9 @@ type Command struct {
 	//	*Command_Transcript
 	//	*Command_MailFailed
 	//	*Command_SendMail
+	//	*Command_SidePost
+	//	*Command_SideReply
+	//	*Command_SideTicket
 	//	*Command_Announce
 	//	*Command_Receive
 	//	*Command_ReportDelivery
@@ -1552,6 +1675,13 @@ type Command struct {
 	//	*Command_Delete
 	//	*Command_Restore
 	//	*Command_Live
+	//	*Command_Merge
+	//	*Command_Unmerge
+	//	*Command_AddSource
+	//	*Command_UpdateSource
+	//	*Command_RemoveSource
+	//	*Command_ReleaseSource
+	//	*Command_Relay
 	//	*Command_Erase
 	//	*Command_CustomerAttributes
 	Body          isCommand_Body `protobuf_oneof:"body"`
@@ -1727,6 +1857,15 @@ func (x *Command) GetRate() *Rate {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Rate); ok {
 			return x.Rate
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetCancelRating() *RatingRequest {
+	if x != nil {
+		if x, ok := x.Body.(*Command_CancelRating); ok {
+			return x.CancelRating
 		}
 	}
 	return nil
@@ -1939,6 +2078,33 @@ func (x *Command) GetSendMail() *SendMail {
 	return nil
 }
 
+func (x *Command) GetSidePost() *SidePost {
+	if x != nil {
+		if x, ok := x.Body.(*Command_SidePost); ok {
+			return x.SidePost
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetSideReply() *SideReply {
+	if x != nil {
+		if x, ok := x.Body.(*Command_SideReply); ok {
+			return x.SideReply
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetSideTicket() *SideTicket {
+	if x != nil {
+		if x, ok := x.Body.(*Command_SideTicket); ok {
+			return x.SideTicket
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetAnnounce() *Announce {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Announce); ok {
@@ -2024,6 +2190,69 @@ func (x *Command) GetLive() *Live {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Live); ok {
 			return x.Live
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetMerge() *Merge {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Merge); ok {
+			return x.Merge
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetUnmerge() *Unmerge {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Unmerge); ok {
+			return x.Unmerge
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetAddSource() *AddSource {
+	if x != nil {
+		if x, ok := x.Body.(*Command_AddSource); ok {
+			return x.AddSource
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetUpdateSource() *MergeSource {
+	if x != nil {
+		if x, ok := x.Body.(*Command_UpdateSource); ok {
+			return x.UpdateSource
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetRemoveSource() *MergeSource {
+	if x != nil {
+		if x, ok := x.Body.(*Command_RemoveSource); ok {
+			return x.RemoveSource
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetReleaseSource() *MergeSource {
+	if x != nil {
+		if x, ok := x.Body.(*Command_ReleaseSource); ok {
+			return x.ReleaseSource
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetRelay() *Relay {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Relay); ok {
+			return x.Relay
 		}
 	}
 	return nil
@@ -2115,7 +2344,11 @@ type Command_Unassign struct {
 }
 
 type Command_Rate struct {
-	Rate *Rate `protobuf:"bytes,14,opt,name=rate,proto3,oneof"` // customer (F39)
+	Rate *Rate `protobuf:"bytes,14,opt,name=rate,proto3,oneof"` // customer, program or the cluster (F39)
+}
+
+type Command_CancelRating struct {
+	CancelRating *RatingRequest `protobuf:"bytes,2300,opt,name=cancel_rating,json=cancelRating,proto3,oneof"` // from contact, with the reason
 }
 
 type Command_Connected struct {
@@ -2210,6 +2443,18 @@ type Command_SendMail struct {
 	SendMail *SendMail `protobuf:"bytes,520,opt,name=send_mail,json=sendMail,proto3,oneof"` // agent
 }
 
+type Command_SidePost struct {
+	SidePost *SidePost `protobuf:"bytes,2400,opt,name=side_post,json=sidePost,proto3,oneof"` // agent
+}
+
+type Command_SideReply struct {
+	SideReply *SideReply `protobuf:"bytes,2401,opt,name=side_reply,json=sideReply,proto3,oneof"` // from the intake of e-mails
+}
+
+type Command_SideTicket struct {
+	SideTicket *SideTicket `protobuf:"bytes,2402,opt,name=side_ticket,json=sideTicket,proto3,oneof"` // from the intake of e-mails
+}
+
 type Command_Announce struct {
 	Announce *Announce `protobuf:"bytes,1620,opt,name=announce,proto3,oneof"` // the cluster, for a supervisor or a program (F93)
 }
@@ -2250,6 +2495,34 @@ type Command_Live struct {
 	Live *Live `protobuf:"bytes,410,opt,name=live,proto3,oneof"` // customer
 }
 
+type Command_Merge struct {
+	Merge *Merge `protobuf:"bytes,2500,opt,name=merge,proto3,oneof"` // agent
+}
+
+type Command_Unmerge struct {
+	Unmerge *Unmerge `protobuf:"bytes,2501,opt,name=unmerge,proto3,oneof"` // agent
+}
+
+type Command_AddSource struct {
+	AddSource *AddSource `protobuf:"bytes,2502,opt,name=add_source,json=addSource,proto3,oneof"` // from a conversation that is to be merged into this one
+}
+
+type Command_UpdateSource struct {
+	UpdateSource *MergeSource `protobuf:"bytes,2503,opt,name=update_source,json=updateSource,proto3,oneof"` // from a merged conversation, whose needs have changed
+}
+
+type Command_RemoveSource struct {
+	RemoveSource *MergeSource `protobuf:"bytes,2504,opt,name=remove_source,json=removeSource,proto3,oneof"` // from a merged conversation: the merge is undone or has failed
+}
+
+type Command_ReleaseSource struct {
+	ReleaseSource *MergeSource `protobuf:"bytes,2505,opt,name=release_source,json=releaseSource,proto3,oneof"` // from the target, which has ended without serving this conversation
+}
+
+type Command_Relay struct {
+	Relay *Relay `protobuf:"bytes,2506,opt,name=relay,proto3,oneof"` // from a merged conversation, or back to it
+}
+
 type Command_Erase struct {
 	Erase *Erase `protobuf:"bytes,380,opt,name=erase,proto3,oneof"` // supervisor, contact or the cluster
 }
@@ -2287,6 +2560,8 @@ func (*Command_Assign) isCommand_Body() {}
 func (*Command_Unassign) isCommand_Body() {}
 
 func (*Command_Rate) isCommand_Body() {}
+
+func (*Command_CancelRating) isCommand_Body() {}
 
 func (*Command_Connected) isCommand_Body() {}
 
@@ -2334,6 +2609,12 @@ func (*Command_MailFailed) isCommand_Body() {}
 
 func (*Command_SendMail) isCommand_Body() {}
 
+func (*Command_SidePost) isCommand_Body() {}
+
+func (*Command_SideReply) isCommand_Body() {}
+
+func (*Command_SideTicket) isCommand_Body() {}
+
 func (*Command_Announce) isCommand_Body() {}
 
 func (*Command_Receive) isCommand_Body() {}
@@ -2354,6 +2635,20 @@ func (*Command_Restore) isCommand_Body() {}
 
 func (*Command_Live) isCommand_Body() {}
 
+func (*Command_Merge) isCommand_Body() {}
+
+func (*Command_Unmerge) isCommand_Body() {}
+
+func (*Command_AddSource) isCommand_Body() {}
+
+func (*Command_UpdateSource) isCommand_Body() {}
+
+func (*Command_RemoveSource) isCommand_Body() {}
+
+func (*Command_ReleaseSource) isCommand_Body() {}
+
+func (*Command_Relay) isCommand_Body() {}
+
 func (*Command_Erase) isCommand_Body() {}
 
 func (*Command_CustomerAttributes) isCommand_Body() {}
@@ -2363,8 +2658,9 @@ type Import struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Started       *Started               `protobuf:"bytes,1,opt,name=started,proto3" json:"started,omitempty"` // without a number
 	StartedAt     int64                  `protobuf:"varint,2,opt,name=started_at,json=startedAt,proto3" json:"started_at,omitempty"`
-	Events        []*PastEvent           `protobuf:"bytes,3,rep,name=events,proto3" json:"events,omitempty"` // by position; those that the conversation has are skipped
-	End           *ImportEnd             `protobuf:"bytes,4,opt,name=end,proto3" json:"end,omitempty"`       // absent = more events follow
+	Events        []*PastEvent           `protobuf:"bytes,3,rep,name=events,proto3" json:"events,omitempty"`    // by position; those that the conversation has are skipped
+	End           *ImportEnd             `protobuf:"bytes,4,opt,name=end,proto3" json:"end,omitempty"`          // absent = more events follow
+	Merged        *Merged                `protobuf:"bytes,2500,opt,name=merged,proto3" json:"merged,omitempty"` // without other fields: links two imported conversations. Since cluster version 6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2423,6 +2719,13 @@ func (x *Import) GetEvents() []*PastEvent {
 func (x *Import) GetEnd() *ImportEnd {
 	if x != nil {
 		return x.End
+	}
+	return nil
+}
+
+func (x *Import) GetMerged() *Merged {
+	if x != nil {
+		return x.Merged
 	}
 	return nil
 }
@@ -2759,6 +3062,7 @@ type Start struct {
 	Created            *Creation              `protobuf:"bytes,115,opt,name=created,proto3" json:"created,omitempty"`                                                 // of a ticket: an agent creates it from another conversation
 	Arrived            int64                  `protobuf:"varint,34,opt,name=arrived,proto3" json:"arrived,omitempty"`                                                 // when the customer first asked, and got articles (F11), unix ms; 0 = now
 	LastAgent          []byte                 `protobuf:"bytes,800,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"`                            // of the customer's previous conversation (F64)
+	RatingAskedAt      int64                  `protobuf:"varint,2300,opt,name=rating_asked_at,json=ratingAskedAt,proto3" json:"rating_asked_at,omitempty"`            // when the customer was last asked for a rating; 0 = never
 	Form               []*centre.Value        `protobuf:"bytes,740,rep,name=form,proto3" json:"form,omitempty"`                                                       // as in ValueChange
 	CustomerAttributes []*centre.Value        `protobuf:"bytes,880,rep,name=customer_attributes,json=customerAttributes,proto3" json:"customer_attributes,omitempty"` // as in CustomerAttributes
 	CustomerLabels     [][]byte               `protobuf:"bytes,881,rep,name=customer_labels,json=customerLabels,proto3" json:"customer_labels,omitempty"`             // as in CustomerAttributes
@@ -2957,6 +3261,13 @@ func (x *Start) GetLastAgent() []byte {
 	return nil
 }
 
+func (x *Start) GetRatingAskedAt() int64 {
+	if x != nil {
+		return x.RatingAskedAt
+	}
+	return 0
+}
+
 func (x *Start) GetForm() []*centre.Value {
 	if x != nil {
 		return x.Form
@@ -3124,6 +3435,7 @@ type Creation struct {
 	Assignee      []byte                 `protobuf:"bytes,3,opt,name=assignee,proto3" json:"assignee,omitempty"` // empty = it waits in the queue
 	Origin        *Link                  `protobuf:"bytes,4,opt,name=origin,proto3" json:"origin,omitempty"`
 	CardAccess    CardAccess             `protobuf:"varint,5,opt,name=card_access,json=cardAccess,proto3,enum=parley.conv.CardAccess" json:"card_access,omitempty"`
+	ForSide       bool                   `protobuf:"varint,2400,opt,name=for_side,json=forSide,proto3" json:"for_side,omitempty"` // see SideTicket. It has no agent and no first message
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3193,6 +3505,13 @@ func (x *Creation) GetCardAccess() CardAccess {
 	return CardAccess_CARD_ACCESS_EDIT
 }
 
+func (x *Creation) GetForSide() bool {
+	if x != nil {
+		return x.ForSide
+	}
+	return false
+}
+
 // Link names another conversation with its status.
 type Link struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3200,6 +3519,7 @@ type Link struct {
 	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`
 	Kind          Kind                   `protobuf:"varint,3,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
 	Status        Status                 `protobuf:"varint,4,opt,name=status,proto3,enum=parley.conv.Status" json:"status,omitempty"`
+	ForSide       bool                   `protobuf:"varint,2400,opt,name=for_side,json=forSide,proto3" json:"for_side,omitempty"` // of an event: the ticket continues the side conversations of the other one. Since cluster version 6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3262,6 +3582,661 @@ func (x *Link) GetStatus() Status {
 	return Status_STATUS_UNSET
 }
 
+func (x *Link) GetForSide() bool {
+	if x != nil {
+		return x.ForSide
+	}
+	return false
+}
+
+// Merge ends a conversation, the source, as a duplicate of another one, the target.
+type Merge struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Into          []byte                 `protobuf:"bytes,1,opt,name=into,proto3" json:"into,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Merge) Reset() {
+	*x = Merge{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Merge) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Merge) ProtoMessage() {}
+
+func (x *Merge) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Merge.ProtoReflect.Descriptor instead.
+func (*Merge) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *Merge) GetInto() []byte {
+	if x != nil {
+		return x.Into
+	}
+	return nil
+}
+
+type Unmerge struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Unmerge) Reset() {
+	*x = Unmerge{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Unmerge) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Unmerge) ProtoMessage() {}
+
+func (x *Unmerge) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Unmerge.ProtoReflect.Descriptor instead.
+func (*Unmerge) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
+}
+
+// Merging is one attempt of a source to merge.
+type Merging struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Into          []byte                 `protobuf:"bytes,1,opt,name=into,proto3" json:"into,omitempty"`
+	By            []byte                 `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`              // the agent or the program
+	Attempt       uint64                 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`   // seq of the event merging
+	Resolved      bool                   `protobuf:"varint,4,opt,name=resolved,proto3" json:"resolved,omitempty"` // of the state: the source was resolved when it was merged
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Merging) Reset() {
+	*x = Merging{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Merging) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Merging) ProtoMessage() {}
+
+func (x *Merging) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Merging.ProtoReflect.Descriptor instead.
+func (*Merging) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *Merging) GetInto() []byte {
+	if x != nil {
+		return x.Into
+	}
+	return nil
+}
+
+func (x *Merging) GetBy() []byte {
+	if x != nil {
+		return x.By
+	}
+	return nil
+}
+
+func (x *Merging) GetAttempt() uint64 {
+	if x != nil {
+		return x.Attempt
+	}
+	return 0
+}
+
+func (x *Merging) GetResolved() bool {
+	if x != nil {
+		return x.Resolved
+	}
+	return false
+}
+
+// Audience is who reads a conversation as its customer.
+type Audience struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Contact       []byte                 `protobuf:"bytes,1,opt,name=contact,proto3" json:"contact,omitempty"`
+	Inbox         []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"`
+	Channel       []byte                 `protobuf:"bytes,3,opt,name=channel,proto3" json:"channel,omitempty"` // its messaging channel, if it has one
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Audience) Reset() {
+	*x = Audience{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Audience) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Audience) ProtoMessage() {}
+
+func (x *Audience) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Audience.ProtoReflect.Descriptor instead.
+func (*Audience) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *Audience) GetContact() []byte {
+	if x != nil {
+		return x.Contact
+	}
+	return nil
+}
+
+func (x *Audience) GetInbox() []byte {
+	if x != nil {
+		return x.Inbox
+	}
+	return nil
+}
+
+func (x *Audience) GetChannel() []byte {
+	if x != nil {
+		return x.Channel
+	}
+	return nil
+}
+
+type AddSource struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Source        *MergeSource           `protobuf:"bytes,1,opt,name=source,proto3" json:"source,omitempty"`
+	Audience      *Audience              `protobuf:"bytes,2,opt,name=audience,proto3" json:"audience,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AddSource) Reset() {
+	*x = AddSource{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AddSource) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AddSource) ProtoMessage() {}
+
+func (x *AddSource) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AddSource.ProtoReflect.Descriptor instead.
+func (*AddSource) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *AddSource) GetSource() *MergeSource {
+	if x != nil {
+		return x.Source
+	}
+	return nil
+}
+
+func (x *AddSource) GetAudience() *Audience {
+	if x != nil {
+		return x.Audience
+	}
+	return nil
+}
+
+// MergeSource is a merged conversation, with what its target takes over.
+type MergeSource struct {
+	state              protoimpl.MessageState `protogen:"open.v1"`
+	Conversation       []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Number             uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`
+	Attempt            uint64                 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`                                        // as in Merging; 0 = imported
+	By                 []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`                                                   // of a command: who merges or undoes; empty = the merge has failed
+	Priority           int32                  `protobuf:"varint,5,opt,name=priority,proto3" json:"priority,omitempty"`                                      // as in Rank
+	UnansweredSince    int64                  `protobuf:"varint,6,opt,name=unanswered_since,json=unansweredSince,proto3" json:"unanswered_since,omitempty"` // 0 = it needs no answer, or the target has answered
+	Reply              *Clock                 `protobuf:"bytes,7,opt,name=reply,proto3" json:"reply,omitempty"`                                             // until the target has answered
+	Resolution         *Clock                 `protobuf:"bytes,8,opt,name=resolution,proto3" json:"resolution,omitempty"`                                   // until the target is resolved
+	At                 int64                  `protobuf:"varint,9,opt,name=at,proto3" json:"at,omitempty"`                                                  // of the state, as the next two: when the target took the clocks over
+	OwnPriority        int32                  `protobuf:"varint,10,opt,name=own_priority,json=ownPriority,proto3" json:"own_priority,omitempty"`            // what the target had without any merge
+	OwnUnansweredSince int64                  `protobuf:"varint,11,opt,name=own_unanswered_since,json=ownUnansweredSince,proto3" json:"own_unanswered_since,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
+}
+
+func (x *MergeSource) Reset() {
+	*x = MergeSource{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MergeSource) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MergeSource) ProtoMessage() {}
+
+func (x *MergeSource) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MergeSource.ProtoReflect.Descriptor instead.
+func (*MergeSource) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *MergeSource) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *MergeSource) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *MergeSource) GetAttempt() uint64 {
+	if x != nil {
+		return x.Attempt
+	}
+	return 0
+}
+
+func (x *MergeSource) GetBy() []byte {
+	if x != nil {
+		return x.By
+	}
+	return nil
+}
+
+func (x *MergeSource) GetPriority() int32 {
+	if x != nil {
+		return x.Priority
+	}
+	return 0
+}
+
+func (x *MergeSource) GetUnansweredSince() int64 {
+	if x != nil {
+		return x.UnansweredSince
+	}
+	return 0
+}
+
+func (x *MergeSource) GetReply() *Clock {
+	if x != nil {
+		return x.Reply
+	}
+	return nil
+}
+
+func (x *MergeSource) GetResolution() *Clock {
+	if x != nil {
+		return x.Resolution
+	}
+	return nil
+}
+
+func (x *MergeSource) GetAt() int64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
+func (x *MergeSource) GetOwnPriority() int32 {
+	if x != nil {
+		return x.OwnPriority
+	}
+	return 0
+}
+
+func (x *MergeSource) GetOwnUnansweredSince() int64 {
+	if x != nil {
+		return x.OwnUnansweredSince
+	}
+	return 0
+}
+
+// Merged is a merge or its undoing, in the logs of both conversations.
+type Merged struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the source
+	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`
+	Into          []byte                 `protobuf:"bytes,3,opt,name=into,proto3" json:"into,omitempty"`
+	IntoNumber    uint64                 `protobuf:"varint,4,opt,name=into_number,json=intoNumber,proto3" json:"into_number,omitempty"`
+	Source        *MergeSource           `protobuf:"bytes,5,opt,name=source,proto3" json:"source,omitempty"` // set in the log of the target, and only there
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Merged) Reset() {
+	*x = Merged{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Merged) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Merged) ProtoMessage() {}
+
+func (x *Merged) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Merged.ProtoReflect.Descriptor instead.
+func (*Merged) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *Merged) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *Merged) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *Merged) GetInto() []byte {
+	if x != nil {
+		return x.Into
+	}
+	return nil
+}
+
+func (x *Merged) GetIntoNumber() uint64 {
+	if x != nil {
+		return x.IntoNumber
+	}
+	return 0
+}
+
+func (x *Merged) GetSource() *MergeSource {
+	if x != nil {
+		return x.Source
+	}
+	return nil
+}
+
+// Relay takes a customer's message from a merged conversation to the end of its chain.
+type Relay struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Message       *Post                  `protobuf:"bytes,1,opt,name=message,proto3" json:"message,omitempty"`
+	Key           []byte                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"` // the client's key
+	From          *MergedFrom            `protobuf:"bytes,3,opt,name=from,proto3" json:"from,omitempty"`
+	Audience      *Audience              `protobuf:"bytes,4,opt,name=audience,proto3" json:"audience,omitempty"`  // of that conversation
+	Returned      bool                   `protobuf:"varint,5,opt,name=returned,proto3" json:"returned,omitempty"` // the chain ends in a closed conversation, so the first one begins a follow-up
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Relay) Reset() {
+	*x = Relay{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Relay) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Relay) ProtoMessage() {}
+
+func (x *Relay) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Relay.ProtoReflect.Descriptor instead.
+func (*Relay) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+}
+
+func (x *Relay) GetMessage() *Post {
+	if x != nil {
+		return x.Message
+	}
+	return nil
+}
+
+func (x *Relay) GetKey() []byte {
+	if x != nil {
+		return x.Key
+	}
+	return nil
+}
+
+func (x *Relay) GetFrom() *MergedFrom {
+	if x != nil {
+		return x.From
+	}
+	return nil
+}
+
+func (x *Relay) GetAudience() *Audience {
+	if x != nil {
+		return x.Audience
+	}
+	return nil
+}
+
+func (x *Relay) GetReturned() bool {
+	if x != nil {
+		return x.Returned
+	}
+	return false
+}
+
+// MergedFrom is the way that a message has taken.
+type MergedFrom struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // of the conversation to which the customer has sent it; 0 = it begins a follow-up, or is imported
+	Path          [][]byte               `protobuf:"bytes,2,rep,name=path,proto3" json:"path,omitempty"`      // that conversation, and those that have passed it on
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MergedFrom) Reset() {
+	*x = MergedFrom{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MergedFrom) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MergedFrom) ProtoMessage() {}
+
+func (x *MergedFrom) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MergedFrom.ProtoReflect.Descriptor instead.
+func (*MergedFrom) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+}
+
+func (x *MergedFrom) GetNumber() uint64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *MergedFrom) GetPath() [][]byte {
+	if x != nil {
+		return x.Path
+	}
+	return nil
+}
+
+// MessageCopy names a message of another conversation.
+type MessageCopy struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Seq           uint64                 `protobuf:"varint,2,opt,name=seq,proto3" json:"seq,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MessageCopy) Reset() {
+	*x = MessageCopy{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MessageCopy) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MessageCopy) ProtoMessage() {}
+
+func (x *MessageCopy) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MessageCopy.ProtoReflect.Descriptor instead.
+func (*MessageCopy) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *MessageCopy) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *MessageCopy) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
 // Ticket turns a waiting conversation into a ticket.
 type Ticket struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3278,7 +4253,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3290,7 +4265,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[15]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3303,7 +4278,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Ticket) GetSubject() string {
@@ -3365,7 +4340,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3377,7 +4352,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[16]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3390,7 +4365,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Live) GetSession() []byte {
@@ -3413,7 +4388,7 @@ type SetContact struct {
 
 func (x *SetContact) Reset() {
 	*x = SetContact{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3425,7 +4400,7 @@ func (x *SetContact) String() string {
 func (*SetContact) ProtoMessage() {}
 
 func (x *SetContact) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3438,7 +4413,7 @@ func (x *SetContact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetContact.ProtoReflect.Descriptor instead.
 func (*SetContact) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *SetContact) GetContact() []byte {
@@ -3488,7 +4463,7 @@ type Record struct {
 
 func (x *Record) Reset() {
 	*x = Record{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3500,7 +4475,7 @@ func (x *Record) String() string {
 func (*Record) ProtoMessage() {}
 
 func (x *Record) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3513,7 +4488,7 @@ func (x *Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Record.ProtoReflect.Descriptor instead.
 func (*Record) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Record) GetContact() []byte {
@@ -3538,39 +4513,43 @@ func (x *Record) GetEmail() string {
 }
 
 type Post struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`                                        // 1 to 10,000 code points unless there are attachments
-	Attachments   []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`                          // at most 10
-	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`                                       // visible to agents only (F43)
-	Beside        [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`                                    // to a closed conversation: resolved ones that do not keep a new one from beginning
-	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                                    // the canned response that an agent's text came from
-	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`                               // of a message to the customer: at most 10 buttons (F87)
-	Article       *ArticleCard           `protobuf:"bytes,2200,opt,name=article,proto3" json:"article,omitempty"`                               // of a message to the customer; the conversation adds its link to text
-	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                                   // of a customer's message: the value of the choice that was pressed; text is its label
-	ReplyToSeq    uint64                 `protobuf:"varint,1010,opt,name=reply_to_seq,json=replyToSeq,proto3" json:"reply_to_seq,omitempty"`    // of a bot: the last message that it knows; 0 = no condition
-	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                                        // the channel of a customer's message (channel.Channel.Via); empty = the chat
-	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`                                  // what the e-mail repeats: signature and earlier messages
-	OriginalText  string                 `protobuf:"bytes,1060,opt,name=original_text,json=originalText,proto3" json:"original_text,omitempty"` // of an agent's message: what the agent has written before it was translated
-	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`                                    // why an e-mail begins a conversation of its own: other_sender or forged
-	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`                    // Message-ID of the e-mail, to which the answer refers
-	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                          // of a supervisor's note: the only agent who reads it (F72)
-	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                     // of a customer's message in a messaging channel
-	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`                  // with from: when the customer sent it; 0 = now
-	StoredWith    []byte                 `protobuf:"bytes,1082,opt,name=stored_with,json=storedWith,proto3" json:"stored_with,omitempty"`       // with from: the conversation that has the files, if it is not the one that gets the message
-	Notice        bool                   `protobuf:"varint,1150,opt,name=notice,proto3" json:"notice,omitempty"`                                // with from: it asks for no answer, such as the news of another phone number. It changes no clock, status or list
-	Reaction      bool                   `protobuf:"varint,1151,opt,name=reaction,proto3" json:"reaction,omitempty"`                            // with from: it is a notice unless the conversation is still going on
-	Template      string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                             // of a reply that its channel takes outside the reply window: what the channel sends in place of text
-	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                                  // of an e-mail; an agent's message has only cc
-	Forward       *Forward               `protobuf:"bytes,721,opt,name=forward,proto3" json:"forward,omitempty"`                                // of a customer's e-mail that an agent has forwarded
-	Additions     []*Addition            `protobuf:"bytes,1700,rep,name=additions,proto3" json:"additions,omitempty"`                           // of a customer's message, in the order of the text
-	RefersInto    []byte                 `protobuf:"bytes,1701,opt,name=refers_into,json=refersInto,proto3" json:"refers_into,omitempty"`       // the conversation to which Addition.seq belongs
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state            protoimpl.MessageState `protogen:"open.v1"`
+	Text             string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`                                                    // 1 to 10,000 code points unless there are attachments
+	Attachments      []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`                                      // at most 10
+	Note             bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`                                                   // visible to agents only (F43)
+	Beside           [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`                                                // to a closed conversation: resolved ones that do not keep a new one from beginning
+	Answer           []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                                                // the canned response that an agent's text came from
+	Choices          []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`                                           // of a message to the customer: at most 10 buttons (F87)
+	Article          *ArticleCard           `protobuf:"bytes,2200,opt,name=article,proto3" json:"article,omitempty"`                                           // of a message to the customer; the conversation adds its link to text
+	Value            string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                                               // of a customer's message: the value of the choice that was pressed; text is its label
+	ReplyToSeq       uint64                 `protobuf:"varint,1010,opt,name=reply_to_seq,json=replyToSeq,proto3" json:"reply_to_seq,omitempty"`                // of a bot: the last message that it knows; 0 = no condition
+	MergedFrom       *MergedFrom            `protobuf:"bytes,2500,opt,name=merged_from,json=mergedFrom,proto3" json:"merged_from,omitempty"`                   // as in Posted; only conversations set it
+	Via              string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                                                    // the channel of a customer's message (channel.Channel.Via); empty = the chat
+	Quoted           string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`                                              // what the e-mail repeats: signature and earlier messages
+	OriginalText     string                 `protobuf:"bytes,1060,opt,name=original_text,json=originalText,proto3" json:"original_text,omitempty"`             // of an agent's message: what the agent has written before it was translated
+	Doubt            string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`                                                // why an e-mail begins a conversation of its own: other_sender or forged
+	Automatic        bool                   `protobuf:"varint,2300,opt,name=automatic,proto3" json:"automatic,omitempty"`                                      // a program has written the e-mail, and is its customer
+	DetectedLanguage string                 `protobuf:"bytes,2301,opt,name=detected_language,json=detectedLanguage,proto3" json:"detected_language,omitempty"` // of the text, in a messaging channel that names no language
+	MailId           string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`                                // Message-ID of the e-mail, to which the answer refers
+	To               []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                                      // of a supervisor's note: the only agent who reads it (F72)
+	From             *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                                 // of a customer's message in a messaging channel
+	SentAt           int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`                              // with from: when the customer sent it; 0 = now
+	StoredWith       []byte                 `protobuf:"bytes,1082,opt,name=stored_with,json=storedWith,proto3" json:"stored_with,omitempty"`                   // with from: the conversation that has the files, if it is not the one that gets the message
+	Notice           bool                   `protobuf:"varint,1150,opt,name=notice,proto3" json:"notice,omitempty"`                                            // with from: it asks for no answer, such as the news of another phone number. It changes no clock, status or list
+	Reaction         bool                   `protobuf:"varint,1151,opt,name=reaction,proto3" json:"reaction,omitempty"`                                        // with from: it is a notice unless the conversation is still going on
+	Template         string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                                         // of a reply that its channel takes outside the reply window: what the channel sends in place of text
+	People           *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                                              // of an e-mail; an agent's message has only cc and bcc
+	Forward          *Forward               `protobuf:"bytes,721,opt,name=forward,proto3" json:"forward,omitempty"`                                            // of a customer's e-mail that an agent has forwarded
+	MayAddCopies     bool                   `protobuf:"varint,2400,opt,name=may_add_copies,json=mayAddCopies,proto3" json:"may_add_copies,omitempty"`          // the sender has the permission to put new people in cc and bcc
+	Additions        []*Addition            `protobuf:"bytes,1700,rep,name=additions,proto3" json:"additions,omitempty"`                                       // of a customer's message, in the order of the text
+	RefersInto       []byte                 `protobuf:"bytes,1701,opt,name=refers_into,json=refersInto,proto3" json:"refers_into,omitempty"`                   // the conversation to which Addition.seq belongs
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Post) Reset() {
 	*x = Post{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3582,7 +4561,7 @@ func (x *Post) String() string {
 func (*Post) ProtoMessage() {}
 
 func (x *Post) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3595,7 +4574,7 @@ func (x *Post) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Post.ProtoReflect.Descriptor instead.
 func (*Post) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Post) GetText() string {
@@ -3661,6 +4640,13 @@ func (x *Post) GetReplyToSeq() uint64 {
 	return 0
 }
 
+func (x *Post) GetMergedFrom() *MergedFrom {
+	if x != nil {
+		return x.MergedFrom
+	}
+	return nil
+}
+
 func (x *Post) GetVia() string {
 	if x != nil {
 		return x.Via
@@ -3685,6 +4671,20 @@ func (x *Post) GetOriginalText() string {
 func (x *Post) GetDoubt() string {
 	if x != nil {
 		return x.Doubt
+	}
+	return ""
+}
+
+func (x *Post) GetAutomatic() bool {
+	if x != nil {
+		return x.Automatic
+	}
+	return false
+}
+
+func (x *Post) GetDetectedLanguage() string {
+	if x != nil {
+		return x.DetectedLanguage
 	}
 	return ""
 }
@@ -3759,6 +4759,13 @@ func (x *Post) GetForward() *Forward {
 	return nil
 }
 
+func (x *Post) GetMayAddCopies() bool {
+	if x != nil {
+		return x.MayAddCopies
+	}
+	return false
+}
+
 func (x *Post) GetAdditions() []*Addition {
 	if x != nil {
 		return x.Additions
@@ -3789,7 +4796,7 @@ type Addition struct {
 
 func (x *Addition) Reset() {
 	*x = Addition{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3801,7 +4808,7 @@ func (x *Addition) String() string {
 func (*Addition) ProtoMessage() {}
 
 func (x *Addition) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3814,7 +4821,7 @@ func (x *Addition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Addition.ProtoReflect.Descriptor instead.
 func (*Addition) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Addition) GetKind() Addition_Kind {
@@ -3870,7 +4877,7 @@ type Choice struct {
 
 func (x *Choice) Reset() {
 	*x = Choice{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3882,7 +4889,7 @@ func (x *Choice) String() string {
 func (*Choice) ProtoMessage() {}
 
 func (x *Choice) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3895,7 +4902,7 @@ func (x *Choice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Choice.ProtoReflect.Descriptor instead.
 func (*Choice) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Choice) GetLabel() string {
@@ -3924,7 +4931,7 @@ type ArticleCard struct {
 
 func (x *ArticleCard) Reset() {
 	*x = ArticleCard{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3936,7 +4943,7 @@ func (x *ArticleCard) String() string {
 func (*ArticleCard) ProtoMessage() {}
 
 func (x *ArticleCard) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3949,7 +4956,7 @@ func (x *ArticleCard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticleCard.ProtoReflect.Descriptor instead.
 func (*ArticleCard) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *ArticleCard) GetId() []byte {
@@ -3985,7 +4992,7 @@ type ExternalAddress struct {
 
 func (x *ExternalAddress) Reset() {
 	*x = ExternalAddress{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3997,7 +5004,7 @@ func (x *ExternalAddress) String() string {
 func (*ExternalAddress) ProtoMessage() {}
 
 func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4010,7 +5017,7 @@ func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExternalAddress.ProtoReflect.Descriptor instead.
 func (*ExternalAddress) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *ExternalAddress) GetChannel() []byte {
@@ -4046,7 +5053,7 @@ type Receive struct {
 
 func (x *Receive) Reset() {
 	*x = Receive{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4058,7 +5065,7 @@ func (x *Receive) String() string {
 func (*Receive) ProtoMessage() {}
 
 func (x *Receive) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4071,7 +5078,7 @@ func (x *Receive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receive.ProtoReflect.Descriptor instead.
 func (*Receive) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Receive) GetMessage() *Post {
@@ -4111,6 +5118,7 @@ type Delivery struct {
 	PostedAt      int64                  `protobuf:"varint,1150,opt,name=posted_at,json=postedAt,proto3" json:"posted_at,omitempty"`             // time of the message. It tells the message from the one that had its seq before a backup was restored
 	FirstAttempt  uint32                 `protobuf:"varint,1151,opt,name=first_attempt,json=firstAttempt,proto3" json:"first_attempt,omitempty"` // the arrival of an attempt before this one does not count, because that was incomplete
 	OnlyClaim     bool                   `protobuf:"varint,1152,opt,name=only_claim,json=onlyClaim,proto3" json:"only_claim,omitempty"`          // of an event: nothing but the claim has changed
+	AsksRating    bool                   `protobuf:"varint,2300,opt,name=asks_rating,json=asksRating,proto3" json:"asks_rating,omitempty"`       // as in Posted
 	Keys          [][]byte               `protobuf:"bytes,1700,rep,name=keys,proto3" json:"keys,omitempty"`                                      // of an event: keyed hashes of the reply's ids in the channel, by which a quotation finds it. Since cluster version 5
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4118,7 +5126,7 @@ type Delivery struct {
 
 func (x *Delivery) Reset() {
 	*x = Delivery{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4130,7 +5138,7 @@ func (x *Delivery) String() string {
 func (*Delivery) ProtoMessage() {}
 
 func (x *Delivery) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4143,7 +5151,7 @@ func (x *Delivery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delivery.ProtoReflect.Descriptor instead.
 func (*Delivery) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Delivery) GetSeq() uint64 {
@@ -4230,6 +5238,13 @@ func (x *Delivery) GetOnlyClaim() bool {
 	return false
 }
 
+func (x *Delivery) GetAsksRating() bool {
+	if x != nil {
+		return x.AsksRating
+	}
+	return false
+}
+
 func (x *Delivery) GetKeys() [][]byte {
 	if x != nil {
 		return x.Keys
@@ -4248,7 +5263,7 @@ type DeliveryReport struct {
 
 func (x *DeliveryReport) Reset() {
 	*x = DeliveryReport{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4260,7 +5275,7 @@ func (x *DeliveryReport) String() string {
 func (*DeliveryReport) ProtoMessage() {}
 
 func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4273,7 +5288,7 @@ func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveryReport.ProtoReflect.Descriptor instead.
 func (*DeliveryReport) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *DeliveryReport) GetChannel() []byte {
@@ -4306,7 +5321,7 @@ type Resend struct {
 
 func (x *Resend) Reset() {
 	*x = Resend{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4318,7 +5333,7 @@ func (x *Resend) String() string {
 func (*Resend) ProtoMessage() {}
 
 func (x *Resend) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4331,7 +5346,7 @@ func (x *Resend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resend.ProtoReflect.Descriptor instead.
 func (*Resend) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Resend) GetSeq() uint64 {
@@ -4353,7 +5368,7 @@ type Messaging struct {
 
 func (x *Messaging) Reset() {
 	*x = Messaging{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4365,7 +5380,7 @@ func (x *Messaging) String() string {
 func (*Messaging) ProtoMessage() {}
 
 func (x *Messaging) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4378,7 +5393,7 @@ func (x *Messaging) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Messaging.ProtoReflect.Descriptor instead.
 func (*Messaging) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Messaging) GetCustomer() *ExternalAddress {
@@ -4412,13 +5427,14 @@ type MailPeople struct {
 	Cc            []string               `protobuf:"bytes,5,rep,name=cc,proto3" json:"cc,omitempty"`
 	ReplyTo       string                 `protobuf:"bytes,6,opt,name=reply_to,json=replyTo,proto3" json:"reply_to,omitempty"`
 	Copies        []string               `protobuf:"bytes,7,rep,name=copies,proto3" json:"copies,omitempty"` // who gets a reply to all beside the customer
+	Bcc           []string               `protobuf:"bytes,2400,rep,name=bcc,proto3" json:"bcc,omitempty"`    // of an agent's e-mail. Since cluster version 6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MailPeople) Reset() {
 	*x = MailPeople{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4430,7 +5446,7 @@ func (x *MailPeople) String() string {
 func (*MailPeople) ProtoMessage() {}
 
 func (x *MailPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4443,7 +5459,7 @@ func (x *MailPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPeople.ProtoReflect.Descriptor instead.
 func (*MailPeople) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *MailPeople) GetFrom() string {
@@ -4495,6 +5511,443 @@ func (x *MailPeople) GetCopies() []string {
 	return nil
 }
 
+func (x *MailPeople) GetBcc() []string {
+	if x != nil {
+		return x.Bcc
+	}
+	return nil
+}
+
+// Side makes a note a message of a side conversation: an e-mail thread with a third party. The addresses are in Posted.people.
+type Side struct {
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Id             uint32                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // counts from 1 in each conversation
+	Subject        string                 `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"`
+	Incoming       bool                   `protobuf:"varint,3,opt,name=incoming,proto3" json:"incoming,omitempty"`
+	Automatic      bool                   `protobuf:"varint,4,opt,name=automatic,proto3" json:"automatic,omitempty"`                                   // of an incoming one: a program has written it, such as an out-of-office reply
+	CustomerInCopy bool                   `protobuf:"varint,5,opt,name=customer_in_copy,json=customerInCopy,proto3" json:"customer_in_copy,omitempty"` // of an incoming one: the customer has got the e-mail too, or has written it
+	Messages       []uint64               `protobuf:"varint,6,rep,packed,name=messages,proto3" json:"messages,omitempty"`                              // of an outgoing one: the seqs of the messages that its e-mail quotes, ascending
+	Origin         *SideOrigin            `protobuf:"bytes,7,opt,name=origin,proto3" json:"origin,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *Side) Reset() {
+	*x = Side{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Side) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Side) ProtoMessage() {}
+
+func (x *Side) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Side.ProtoReflect.Descriptor instead.
+func (*Side) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+}
+
+func (x *Side) GetId() uint32 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *Side) GetSubject() string {
+	if x != nil {
+		return x.Subject
+	}
+	return ""
+}
+
+func (x *Side) GetIncoming() bool {
+	if x != nil {
+		return x.Incoming
+	}
+	return false
+}
+
+func (x *Side) GetAutomatic() bool {
+	if x != nil {
+		return x.Automatic
+	}
+	return false
+}
+
+func (x *Side) GetCustomerInCopy() bool {
+	if x != nil {
+		return x.CustomerInCopy
+	}
+	return false
+}
+
+func (x *Side) GetMessages() []uint64 {
+	if x != nil {
+		return x.Messages
+	}
+	return nil
+}
+
+func (x *Side) GetOrigin() *SideOrigin {
+	if x != nil {
+		return x.Origin
+	}
+	return nil
+}
+
+// SideOrigin is where a side conversation began, if it continues in a ticket or in the target of a merge.
+type SideOrigin struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Id            uint32                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SideOrigin) Reset() {
+	*x = SideOrigin{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SideOrigin) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SideOrigin) ProtoMessage() {}
+
+func (x *SideOrigin) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SideOrigin.ProtoReflect.Descriptor instead.
+func (*SideOrigin) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+}
+
+func (x *SideOrigin) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *SideOrigin) GetId() uint32 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+// SideThread is the state of a side conversation.
+type SideThread struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            uint32                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
+	Subject       string                 `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"`
+	To            []string               `protobuf:"bytes,3,rep,name=to,proto3" json:"to,omitempty"` // the recipients of a reply to all, as cc
+	Cc            []string               `protobuf:"bytes,4,rep,name=cc,proto3" json:"cc,omitempty"`
+	State         SideThread_State       `protobuf:"varint,5,opt,name=state,proto3,enum=parley.conv.SideThread_State" json:"state,omitempty"`
+	At            int64                  `protobuf:"varint,6,opt,name=at,proto3" json:"at,omitempty"`     // of the last message that is not automatic
+	Sent          uint64                 `protobuf:"varint,7,opt,name=sent,proto3" json:"sent,omitempty"` // seq of the last outgoing message
+	Origin        *SideOrigin            `protobuf:"bytes,8,opt,name=origin,proto3" json:"origin,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SideThread) Reset() {
+	*x = SideThread{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SideThread) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SideThread) ProtoMessage() {}
+
+func (x *SideThread) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SideThread.ProtoReflect.Descriptor instead.
+func (*SideThread) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+}
+
+func (x *SideThread) GetId() uint32 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *SideThread) GetSubject() string {
+	if x != nil {
+		return x.Subject
+	}
+	return ""
+}
+
+func (x *SideThread) GetTo() []string {
+	if x != nil {
+		return x.To
+	}
+	return nil
+}
+
+func (x *SideThread) GetCc() []string {
+	if x != nil {
+		return x.Cc
+	}
+	return nil
+}
+
+func (x *SideThread) GetState() SideThread_State {
+	if x != nil {
+		return x.State
+	}
+	return SideThread_WAITING
+}
+
+func (x *SideThread) GetAt() int64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
+func (x *SideThread) GetSent() uint64 {
+	if x != nil {
+		return x.Sent
+	}
+	return 0
+}
+
+func (x *SideThread) GetOrigin() *SideOrigin {
+	if x != nil {
+		return x.Origin
+	}
+	return nil
+}
+
+// SidePost sends an e-mail to a third party.
+type SidePost struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Side          uint32                 `protobuf:"varint,1,opt,name=side,proto3" json:"side,omitempty"`                // 0 = it begins a side conversation
+	Subject       string                 `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"`           // empty = that of the side conversation
+	Message       *Post                  `protobuf:"bytes,3,opt,name=message,proto3" json:"message,omitempty"`           // text, attachments, and to, cc and bcc of people
+	Messages      []uint64               `protobuf:"varint,4,rep,packed,name=messages,proto3" json:"messages,omitempty"` // as in Side; the service has checked that the sender may read them
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SidePost) Reset() {
+	*x = SidePost{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SidePost) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SidePost) ProtoMessage() {}
+
+func (x *SidePost) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SidePost.ProtoReflect.Descriptor instead.
+func (*SidePost) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+}
+
+func (x *SidePost) GetSide() uint32 {
+	if x != nil {
+		return x.Side
+	}
+	return 0
+}
+
+func (x *SidePost) GetSubject() string {
+	if x != nil {
+		return x.Subject
+	}
+	return ""
+}
+
+func (x *SidePost) GetMessage() *Post {
+	if x != nil {
+		return x.Message
+	}
+	return nil
+}
+
+func (x *SidePost) GetMessages() []uint64 {
+	if x != nil {
+		return x.Messages
+	}
+	return nil
+}
+
+// SideReply is an e-mail that answers a side conversation.
+type SideReply struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Origin        *SideOrigin            `protobuf:"bytes,1,opt,name=origin,proto3" json:"origin,omitempty"`   // also if it began in this conversation
+	Subject       string                 `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"` // of the side conversation
+	Message       *Post                  `protobuf:"bytes,3,opt,name=message,proto3" json:"message,omitempty"`
+	Automatic     bool                   `protobuf:"varint,4,opt,name=automatic,proto3" json:"automatic,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SideReply) Reset() {
+	*x = SideReply{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SideReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SideReply) ProtoMessage() {}
+
+func (x *SideReply) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SideReply.ProtoReflect.Descriptor instead.
+func (*SideReply) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+}
+
+func (x *SideReply) GetOrigin() *SideOrigin {
+	if x != nil {
+		return x.Origin
+	}
+	return nil
+}
+
+func (x *SideReply) GetSubject() string {
+	if x != nil {
+		return x.Subject
+	}
+	return ""
+}
+
+func (x *SideReply) GetMessage() *Post {
+	if x != nil {
+		return x.Message
+	}
+	return nil
+}
+
+func (x *SideReply) GetAutomatic() bool {
+	if x != nil {
+		return x.Automatic
+	}
+	return false
+}
+
+// SideTicket asks a closed conversation for the ticket in which its side conversations continue. The first request creates it.
+type SideTicket struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Deleted       []byte                 `protobuf:"bytes,1,opt,name=deleted,proto3" json:"deleted,omitempty"` // that ticket, if it was deleted and has to be replaced
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SideTicket) Reset() {
+	*x = SideTicket{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SideTicket) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SideTicket) ProtoMessage() {}
+
+func (x *SideTicket) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SideTicket.ProtoReflect.Descriptor instead.
+func (*SideTicket) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+}
+
+func (x *SideTicket) GetDeleted() []byte {
+	if x != nil {
+		return x.Deleted
+	}
+	return nil
+}
+
 // Forward is what an agent has written above a forwarded e-mail. It becomes a note.
 type Forward struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4506,7 +5959,7 @@ type Forward struct {
 
 func (x *Forward) Reset() {
 	*x = Forward{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4518,7 +5971,7 @@ func (x *Forward) String() string {
 func (*Forward) ProtoMessage() {}
 
 func (x *Forward) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4531,7 +5984,7 @@ func (x *Forward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forward.ProtoReflect.Descriptor instead.
 func (*Forward) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Forward) GetAgent() []byte {
@@ -4562,7 +6015,7 @@ type PostWithActions struct {
 
 func (x *PostWithActions) Reset() {
 	*x = PostWithActions{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4574,7 +6027,7 @@ func (x *PostWithActions) String() string {
 func (*PostWithActions) ProtoMessage() {}
 
 func (x *PostWithActions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4587,7 +6040,7 @@ func (x *PostWithActions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PostWithActions.ProtoReflect.Descriptor instead.
 func (*PostWithActions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *PostWithActions) GetPost() *Post {
@@ -4630,7 +6083,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4642,7 +6095,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4655,7 +6108,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Offer) GetR() []byte {
@@ -4695,7 +6148,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4707,7 +6160,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4720,7 +6173,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Accept) GetR() []byte {
@@ -4740,7 +6193,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4752,7 +6205,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4765,7 +6218,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Decline) GetR() []byte {
@@ -4792,7 +6245,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4804,7 +6257,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4817,7 +6270,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Holds) GetR() []byte {
@@ -4844,7 +6297,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4856,7 +6309,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4869,7 +6322,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -4898,7 +6351,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4910,7 +6363,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4923,7 +6376,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -4963,7 +6416,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4975,7 +6428,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4988,7 +6441,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -5006,7 +6459,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5018,7 +6471,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5031,7 +6484,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 type Resolve struct {
@@ -5044,7 +6497,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5056,7 +6509,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5069,7 +6522,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -5094,7 +6547,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5106,7 +6559,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5119,7 +6572,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 type End struct {
@@ -5130,7 +6583,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5142,7 +6595,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5155,7 +6608,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -5167,7 +6620,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5179,7 +6632,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5192,7 +6645,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 type Restore struct {
@@ -5203,7 +6656,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5215,7 +6668,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5228,7 +6681,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 // Erase is both the command and its event.
@@ -5241,7 +6694,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5253,7 +6706,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5266,7 +6719,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -5286,7 +6739,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5298,7 +6751,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5311,7 +6764,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -5336,7 +6789,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5348,7 +6801,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5361,7 +6814,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 type Transfer struct {
@@ -5376,7 +6829,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5388,7 +6841,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5401,7 +6854,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -5444,7 +6897,7 @@ type HandOver struct {
 
 func (x *HandOver) Reset() {
 	*x = HandOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5456,7 +6909,7 @@ func (x *HandOver) String() string {
 func (*HandOver) ProtoMessage() {}
 
 func (x *HandOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5469,7 +6922,7 @@ func (x *HandOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandOver.ProtoReflect.Descriptor instead.
 func (*HandOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *HandOver) GetSummary() string {
@@ -5503,7 +6956,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5515,7 +6968,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5528,7 +6981,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -5554,7 +7007,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5566,7 +7019,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5579,7 +7032,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -5599,7 +7052,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5611,7 +7064,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5624,7 +7077,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -5650,7 +7103,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5662,7 +7115,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5675,7 +7128,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -5695,7 +7148,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5707,7 +7160,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5720,7 +7173,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -5739,7 +7192,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5751,7 +7204,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5764,7 +7217,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Mute) GetOff() bool {
@@ -5783,7 +7236,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5795,7 +7248,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5808,7 +7261,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Transcript) GetTo() string {
@@ -5826,7 +7279,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5838,7 +7291,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5851,7 +7304,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 type Announce struct {
@@ -5865,7 +7318,7 @@ type Announce struct {
 
 func (x *Announce) Reset() {
 	*x = Announce{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5877,7 +7330,7 @@ func (x *Announce) String() string {
 func (*Announce) ProtoMessage() {}
 
 func (x *Announce) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5890,7 +7343,7 @@ func (x *Announce) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announce.ProtoReflect.Descriptor instead.
 func (*Announce) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Announce) GetText() string {
@@ -5919,13 +7372,15 @@ type MailFailed struct {
 	To            string                 `protobuf:"bytes,1,opt,name=to,proto3" json:"to,omitempty"`
 	Detail        string                 `protobuf:"bytes,2,opt,name=detail,proto3" json:"detail,omitempty"` // what the server said, one line
 	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`  // the e-mail is not sent yet, and this is the next attempt; 0 = it came back
+	Side          uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"` // the side conversation to which the e-mail belongs; 0 = none
+	Seq           uint64                 `protobuf:"varint,2401,opt,name=seq,proto3" json:"seq,omitempty"`   // with side: of the message; 0 = the last one that was sent in it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5937,7 +7392,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5950,7 +7405,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -5974,6 +7429,20 @@ func (x *MailFailed) GetNext() int64 {
 	return 0
 }
 
+func (x *MailFailed) GetSide() uint32 {
+	if x != nil {
+		return x.Side
+	}
+	return 0
+}
+
+func (x *MailFailed) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
 // Mail is an e-mail about the conversation. It is the event that requests it, the effect that sends it, and the event with the result.
 type Mail struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -5989,13 +7458,15 @@ type Mail struct {
 	Detail        string                 `protobuf:"bytes,10,opt,name=detail,proto3" json:"detail,omitempty"`                           // of a failure or the first delay: what the server said
 	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`                             // of a delay: the next attempt, unix ms
 	Again         bool                   `protobuf:"varint,520,opt,name=again,proto3" json:"again,omitempty"`                           // it has the replies of an e-mail that has failed; of a delay: an agent has asked for the next attempt
+	Side          uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"`                            // of SIDE: the id of the side conversation
+	Seq           uint64                 `protobuf:"varint,2401,opt,name=seq,proto3" json:"seq,omitempty"`                              // of SIDE: the message, which has the recipients
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6007,7 +7478,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6020,7 +7491,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -6107,6 +7578,20 @@ func (x *Mail) GetAgain() bool {
 	return false
 }
 
+func (x *Mail) GetSide() uint32 {
+	if x != nil {
+		return x.Side
+	}
+	return 0
+}
+
+func (x *Mail) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
 // Banned is both the command and its event, whose actor is the agent.
 type Banned struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -6120,7 +7605,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6132,7 +7617,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6145,7 +7630,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -6178,15 +7663,17 @@ func (x *Banned) GetReason() string {
 
 type Rate struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Score         int32                  `protobuf:"varint,1,opt,name=score,proto3" json:"score,omitempty"`    // 1 bad, 2 fine, 3 good
-	Comment       string                 `protobuf:"bytes,2,opt,name=comment,proto3" json:"comment,omitempty"` // at most 2,000 code points
+	Score         int32                  `protobuf:"varint,1,opt,name=score,proto3" json:"score,omitempty"`                          // 1 bad, 2 fine, 3 good
+	Comment       string                 `protobuf:"bytes,2,opt,name=comment,proto3" json:"comment,omitempty"`                       // at most 2,000 code points
+	ByLink        bool                   `protobuf:"varint,2300,opt,name=by_link,json=byLink,proto3" json:"by_link,omitempty"`       // from the cluster: the customer has used the link of an e-mail
+	ByButton      bool                   `protobuf:"varint,2301,opt,name=by_button,json=byButton,proto3" json:"by_button,omitempty"` // from the customer of a messaging channel
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6198,7 +7685,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6211,7 +7698,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -6228,6 +7715,20 @@ func (x *Rate) GetComment() string {
 	return ""
 }
 
+func (x *Rate) GetByLink() bool {
+	if x != nil {
+		return x.ByLink
+	}
+	return false
+}
+
+func (x *Rate) GetByButton() bool {
+	if x != nil {
+		return x.ByButton
+	}
+	return false
+}
+
 type Connected struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Session       []byte                 `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"`
@@ -6237,7 +7738,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6249,7 +7750,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6262,7 +7763,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -6282,7 +7783,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6294,7 +7795,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6307,7 +7808,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -6339,13 +7840,16 @@ type Reply struct {
 	Attributes    []string               `protobuf:"bytes,10,rep,name=attributes,proto3" json:"attributes,omitempty"`                 // refused Resolve: keys of those that the queue requires
 	ResolveAt     int64                  `protobuf:"varint,11,opt,name=resolve_at,json=resolveAt,proto3" json:"resolve_at,omitempty"` // Resolve that takes effect later
 	Action        *act.Action            `protobuf:"bytes,12,opt,name=action,proto3" json:"action,omitempty"`                         // refused PostWithActions: the action that is the reason
+	Side          uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"`                          // SidePost, SideReply: the id of the side conversation
+	ByEmail       bool                   `protobuf:"varint,2500,opt,name=by_email,json=byEmail,proto3" json:"by_email,omitempty"`     // AddSource: the target is a ticket
+	Shared        bool                   `protobuf:"varint,2501,opt,name=shared,proto3" json:"shared,omitempty"`                      // AddSource, Relay: the customer of the source can read the target
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6357,7 +7861,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6370,7 +7874,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -6457,6 +7961,27 @@ func (x *Reply) GetAction() *act.Action {
 	return nil
 }
 
+func (x *Reply) GetSide() uint32 {
+	if x != nil {
+		return x.Side
+	}
+	return 0
+}
+
+func (x *Reply) GetByEmail() bool {
+	if x != nil {
+		return x.ByEmail
+	}
+	return false
+}
+
+func (x *Reply) GetShared() bool {
+	if x != nil {
+		return x.Shared
+	}
+	return false
+}
+
 type Event struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Body:
@@ -6477,6 +8002,7 @@ type Event struct {
 	//	*Event_CustomerDisconnected
 	//	*Event_CustomerLeft
 	//	*Event_Rated
+	//	*Event_RatingRequest
 	//	*Event_NotHeld
 	//	*Event_ReturnWaits
 	//	*Event_OwnerLost
@@ -6509,6 +8035,11 @@ type Event struct {
 	//	*Event_Unattended
 	//	*Event_SilenceTimed
 	//	*Event_UnreadChecked
+	//	*Event_Merging
+	//	*Event_MergeFailed
+	//	*Event_Merged
+	//	*Event_Unmerged
+	//	*Event_SourceUpdated
 	//	*Event_Deleted
 	//	*Event_Restored
 	//	*Event_Erased
@@ -6523,7 +8054,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6535,7 +8066,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6548,7 +8079,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -6697,6 +8228,15 @@ func (x *Event) GetRated() *Rated {
 	if x != nil {
 		if x, ok := x.Body.(*Event_Rated); ok {
 			return x.Rated
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetRatingRequest() *RatingRequest {
+	if x != nil {
+		if x, ok := x.Body.(*Event_RatingRequest); ok {
+			return x.RatingRequest
 		}
 	}
 	return nil
@@ -6990,6 +8530,51 @@ func (x *Event) GetUnreadChecked() *UnreadChecked {
 	return nil
 }
 
+func (x *Event) GetMerging() *Merging {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Merging); ok {
+			return x.Merging
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetMergeFailed() *Merging {
+	if x != nil {
+		if x, ok := x.Body.(*Event_MergeFailed); ok {
+			return x.MergeFailed
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetMerged() *Merged {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Merged); ok {
+			return x.Merged
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetUnmerged() *Merged {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Unmerged); ok {
+			return x.Unmerged
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetSourceUpdated() *MergeSource {
+	if x != nil {
+		if x, ok := x.Body.(*Event_SourceUpdated); ok {
+			return x.SourceUpdated
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetDeleted() *Delete {
 	if x != nil {
 		if x, ok := x.Body.(*Event_Deleted); ok {
@@ -7121,6 +8706,10 @@ type Event_Rated struct {
 	Rated *Rated `protobuf:"bytes,16,opt,name=rated,proto3,oneof"` // public
 }
 
+type Event_RatingRequest struct {
+	RatingRequest *RatingRequest `protobuf:"bytes,2300,opt,name=rating_request,json=ratingRequest,proto3,oneof"`
+}
+
 type Event_NotHeld struct {
 	NotHeld *NotHeld `protobuf:"bytes,17,opt,name=not_held,json=notHeld,proto3,oneof"`
 }
@@ -7249,6 +8838,26 @@ type Event_UnreadChecked struct {
 	UnreadChecked *UnreadChecked `protobuf:"bytes,1000,opt,name=unread_checked,json=unreadChecked,proto3,oneof"`
 }
 
+type Event_Merging struct {
+	Merging *Merging `protobuf:"bytes,2500,opt,name=merging,proto3,oneof"` // of a source: it asks the target
+}
+
+type Event_MergeFailed struct {
+	MergeFailed *Merging `protobuf:"bytes,2501,opt,name=merge_failed,json=mergeFailed,proto3,oneof"`
+}
+
+type Event_Merged struct {
+	Merged *Merged `protobuf:"bytes,2502,opt,name=merged,proto3,oneof"` // of both; in the source Closed follows
+}
+
+type Event_Unmerged struct {
+	Unmerged *Merged `protobuf:"bytes,2503,opt,name=unmerged,proto3,oneof"` // of both; in the source Reopened follows, unless it is deleted
+}
+
+type Event_SourceUpdated struct {
+	SourceUpdated *MergeSource `protobuf:"bytes,2504,opt,name=source_updated,json=sourceUpdated,proto3,oneof"` // of a target
+}
+
 type Event_Deleted struct {
 	Deleted *Delete `protobuf:"bytes,280,opt,name=deleted,proto3,oneof"` // nobody sees it but supervisors among the deleted ones
 }
@@ -7308,6 +8917,8 @@ func (*Event_CustomerDisconnected) isEvent_Body() {}
 func (*Event_CustomerLeft) isEvent_Body() {}
 
 func (*Event_Rated) isEvent_Body() {}
+
+func (*Event_RatingRequest) isEvent_Body() {}
 
 func (*Event_NotHeld) isEvent_Body() {}
 
@@ -7373,6 +8984,16 @@ func (*Event_SilenceTimed) isEvent_Body() {}
 
 func (*Event_UnreadChecked) isEvent_Body() {}
 
+func (*Event_Merging) isEvent_Body() {}
+
+func (*Event_MergeFailed) isEvent_Body() {}
+
+func (*Event_Merged) isEvent_Body() {}
+
+func (*Event_Unmerged) isEvent_Body() {}
+
+func (*Event_SourceUpdated) isEvent_Body() {}
+
 func (*Event_Deleted) isEvent_Body() {}
 
 func (*Event_Restored) isEvent_Body() {}
@@ -7401,7 +9022,7 @@ type BotAssigned struct {
 
 func (x *BotAssigned) Reset() {
 	*x = BotAssigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7413,7 +9034,7 @@ func (x *BotAssigned) String() string {
 func (*BotAssigned) ProtoMessage() {}
 
 func (x *BotAssigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7426,7 +9047,7 @@ func (x *BotAssigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotAssigned.ProtoReflect.Descriptor instead.
 func (*BotAssigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *BotAssigned) GetBot() []byte {
@@ -7475,7 +9096,7 @@ type HandedOver struct {
 
 func (x *HandedOver) Reset() {
 	*x = HandedOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7487,7 +9108,7 @@ func (x *HandedOver) String() string {
 func (*HandedOver) ProtoMessage() {}
 
 func (x *HandedOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7500,7 +9121,7 @@ func (x *HandedOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandedOver.ProtoReflect.Descriptor instead.
 func (*HandedOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *HandedOver) GetBot() []byte {
@@ -7542,7 +9163,7 @@ type BotState struct {
 
 func (x *BotState) Reset() {
 	*x = BotState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7554,7 +9175,7 @@ func (x *BotState) String() string {
 func (*BotState) ProtoMessage() {}
 
 func (x *BotState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7567,7 +9188,7 @@ func (x *BotState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotState.ProtoReflect.Descriptor instead.
 func (*BotState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *BotState) GetId() []byte {
@@ -7694,7 +9315,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7706,7 +9327,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7719,7 +9340,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -7752,7 +9373,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7764,7 +9385,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7777,7 +9398,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -7801,7 +9422,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7813,7 +9434,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7826,7 +9447,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -7878,7 +9499,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7890,7 +9511,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7903,7 +9524,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -7954,7 +9575,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7966,7 +9587,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7979,7 +9600,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -8020,7 +9641,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8032,7 +9653,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8045,7 +9666,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -8084,7 +9705,8 @@ type Started struct {
 	Topic          string                 `protobuf:"bytes,30,opt,name=topic,proto3" json:"topic,omitempty"`
 	Priority       int32                  `protobuf:"varint,31,opt,name=priority,proto3" json:"priority,omitempty"`
 	Consent        string                 `protobuf:"bytes,32,opt,name=consent,proto3" json:"consent,omitempty"`
-	AskEmail       bool                   `protobuf:"varint,33,opt,name=ask_email,json=askEmail,proto3" json:"ask_email,omitempty"` // the customer has no e-mail address and is asked for it in the chat (F9)
+	AskEmail       bool                   `protobuf:"varint,33,opt,name=ask_email,json=askEmail,proto3" json:"ask_email,omitempty"`           // the customer has no e-mail address and is asked for it in the chat (F9)
+	RatingState    *RatingState           `protobuf:"bytes,2300,opt,name=rating_state,json=ratingState,proto3" json:"rating_state,omitempty"` // only excluded and customer_asked_at. Since cluster version 6
 	Kind           Kind                   `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
 	Subject        string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"`
 	Origin         *Link                  `protobuf:"bytes,115,opt,name=origin,proto3" json:"origin,omitempty"` // the conversation from which an agent has created the ticket
@@ -8096,7 +9718,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8108,7 +9730,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8121,7 +9743,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Started) GetContact() []byte {
@@ -8271,6 +9893,13 @@ func (x *Started) GetAskEmail() bool {
 	return false
 }
 
+func (x *Started) GetRatingState() *RatingState {
+	if x != nil {
+		return x.RatingState
+	}
+	return nil
+}
+
 func (x *Started) GetKind() Kind {
 	if x != nil {
 		return x.Kind
@@ -8321,7 +9950,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8333,7 +9962,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8346,7 +9975,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -8395,7 +10024,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8407,7 +10036,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8420,7 +10049,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -8447,7 +10076,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8459,7 +10088,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8472,7 +10101,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -8492,7 +10121,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8504,7 +10133,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8517,7 +10146,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -8528,43 +10157,48 @@ func (x *SilenceTimed) GetUntil() int64 {
 }
 
 type Posted struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
-	Attachments   []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`
-	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`
-	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`                          // last line of a state or view only: the agent who wrote it; events have their actor
-	SentBy        []byte                 `protobuf:"bytes,1620,opt,name=sent_by,json=sentBy,proto3" json:"sent_by,omitempty"` // of a bulk reply, whose actor is the system: who has sent it. It changes no state, so it needs no cluster version
-	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                  // the canned response that the text came from; customers never get it
-	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`             // as in Post, since cluster version 4
-	Article       *ArticleCard           `protobuf:"bytes,2200,opt,name=article,proto3" json:"article,omitempty"`             // the last line of text is its link. Since cluster version 6
-	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                 // as in Post, since cluster version 4
-	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                      // as in Post; customers get none of the four
-	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`
-	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`
-	OriginalText  string                 `protobuf:"bytes,1060,opt,name=original_text,json=originalText,proto3" json:"original_text,omitempty"` // as in Post; customers never get it. Since cluster version 4
-	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`
-	Deleted       bool                   `protobuf:"varint,90,opt,name=deleted,proto3" json:"deleted,omitempty"`                             // last line of a state or view only
-	Failed        bool                   `protobuf:"varint,1550,opt,name=failed,proto3" json:"failed,omitempty"`                             // of an imported reply: it did not reach the customer. Since cluster version 5
-	Mailed        bool                   `protobuf:"varint,120,opt,name=mailed,proto3" json:"mailed,omitempty"`                              // sent by e-mail if a customer who has left does not read it
-	ReplyUntil    int64                  `protobuf:"varint,180,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // of a customer: when the time for the agent's reply is over (T20); 0 = unchanged
-	Awaits        bool                   `protobuf:"varint,181,opt,name=awaits,proto3" json:"awaits,omitempty"`                              // of a customer: listed until somebody replies
-	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                       // as in Post, since cluster version 3
-	TeamMembers   [][]byte               `protobuf:"bytes,1280,rep,name=team_members,json=teamMembers,proto3" json:"team_members,omitempty"` // who was in the teams that a note mentions. Since cluster version 4
-	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                  // as in Post, if it is new. Since cluster version 4
-	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`               // as in Post
-	Notice        bool                   `protobuf:"varint,1150,opt,name=notice,proto3" json:"notice,omitempty"`                             // as in Post
-	UnreadAt      int64                  `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // of a reply: when it is reported if the customer has not seen it; 0 = never. Since cluster version 4
-	Template      string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                          // as in Post
-	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                               // since cluster version 4
-	SilentUntil   int64                  `protobuf:"varint,821,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // when the customer is reminded or the conversation is parked (T23); 0 = unchanged. Since cluster version 4
-	Additions     []*Addition            `protobuf:"bytes,1700,rep,name=additions,proto3" json:"additions,omitempty"`                        // as in Post, since cluster version 5. The last line has them without seq and excerpt
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state            protoimpl.MessageState `protogen:"open.v1"`
+	Text             string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
+	Attachments      []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`
+	Note             bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`
+	By               []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`                          // last line of a state or view only: the agent who wrote it; events have their actor
+	SentBy           []byte                 `protobuf:"bytes,1620,opt,name=sent_by,json=sentBy,proto3" json:"sent_by,omitempty"` // of a bulk reply, whose actor is the system: who has sent it. It changes no state, so it needs no cluster version
+	Answer           []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                  // the canned response that the text came from; customers never get it
+	Choices          []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`             // as in Post, since cluster version 4
+	Article          *ArticleCard           `protobuf:"bytes,2200,opt,name=article,proto3" json:"article,omitempty"`             // the last line of text is its link. Since cluster version 6
+	Value            string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                 // as in Post, since cluster version 4
+	Via              string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                      // as in Post; customers get none of the four
+	Quoted           string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`
+	Doubt            string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`
+	OriginalText     string                 `protobuf:"bytes,1060,opt,name=original_text,json=originalText,proto3" json:"original_text,omitempty"` // as in Post; customers never get it. Since cluster version 4
+	MailId           string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`
+	Deleted          bool                   `protobuf:"varint,90,opt,name=deleted,proto3" json:"deleted,omitempty"`                                            // last line of a state or view only
+	Failed           bool                   `protobuf:"varint,1550,opt,name=failed,proto3" json:"failed,omitempty"`                                            // of an imported reply: it did not reach the customer. Since cluster version 5
+	Mailed           bool                   `protobuf:"varint,120,opt,name=mailed,proto3" json:"mailed,omitempty"`                                             // sent by e-mail if a customer who has left does not read it
+	MergedFrom       *MergedFrom            `protobuf:"bytes,2500,opt,name=merged_from,json=mergedFrom,proto3" json:"merged_from,omitempty"`                   // the customer has sent it to a merged conversation. Since cluster version 6
+	CopyOf           *MessageCopy           `protobuf:"bytes,2501,opt,name=copy_of,json=copyOf,proto3" json:"copy_of,omitempty"`                               // of a notice in a merged chat: its customer cannot read the target, which has the message too
+	AsksRating       bool                   `protobuf:"varint,2300,opt,name=asks_rating,json=asksRating,proto3" json:"asks_rating,omitempty"`                  // its choices are the scores of a rating. Since cluster version 6
+	DetectedLanguage string                 `protobuf:"bytes,2301,opt,name=detected_language,json=detectedLanguage,proto3" json:"detected_language,omitempty"` // as in Post, if it is the first. Since cluster version 6
+	ReplyUntil       int64                  `protobuf:"varint,180,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`                   // of a customer: when the time for the agent's reply is over (T20); 0 = unchanged
+	Awaits           bool                   `protobuf:"varint,181,opt,name=awaits,proto3" json:"awaits,omitempty"`                                             // of a customer: listed until somebody replies
+	To               []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                                      // as in Post, since cluster version 3
+	TeamMembers      [][]byte               `protobuf:"bytes,1280,rep,name=team_members,json=teamMembers,proto3" json:"team_members,omitempty"`                // who was in the teams that a note mentions. Since cluster version 4
+	From             *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                                 // as in Post, if it is new. Since cluster version 4
+	SentAt           int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`                              // as in Post
+	Notice           bool                   `protobuf:"varint,1150,opt,name=notice,proto3" json:"notice,omitempty"`                                            // as in Post
+	UnreadAt         int64                  `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`                        // of a reply: when it is reported if the customer has not seen it; 0 = never. Since cluster version 4
+	Template         string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                                         // as in Post
+	People           *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                                              // since cluster version 4
+	Side             *Side                  `protobuf:"bytes,2400,opt,name=side,proto3" json:"side,omitempty"`                                                 // of a note that is an e-mail to or from a third party. Since cluster version 6
+	SilentUntil      int64                  `protobuf:"varint,821,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"`                // when the customer is reminded or the conversation is parked (T23); 0 = unchanged. Since cluster version 4
+	Additions        []*Addition            `protobuf:"bytes,1700,rep,name=additions,proto3" json:"additions,omitempty"`                                       // as in Post, since cluster version 5. The last line has them without seq and excerpt
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8576,7 +10210,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8589,7 +10223,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *Posted) GetText() string {
@@ -8711,6 +10345,34 @@ func (x *Posted) GetMailed() bool {
 	return false
 }
 
+func (x *Posted) GetMergedFrom() *MergedFrom {
+	if x != nil {
+		return x.MergedFrom
+	}
+	return nil
+}
+
+func (x *Posted) GetCopyOf() *MessageCopy {
+	if x != nil {
+		return x.CopyOf
+	}
+	return nil
+}
+
+func (x *Posted) GetAsksRating() bool {
+	if x != nil {
+		return x.AsksRating
+	}
+	return false
+}
+
+func (x *Posted) GetDetectedLanguage() string {
+	if x != nil {
+		return x.DetectedLanguage
+	}
+	return ""
+}
+
 func (x *Posted) GetReplyUntil() int64 {
 	if x != nil {
 		return x.ReplyUntil
@@ -8781,6 +10443,13 @@ func (x *Posted) GetPeople() *MailPeople {
 	return nil
 }
 
+func (x *Posted) GetSide() *Side {
+	if x != nil {
+		return x.Side
+	}
+	return nil
+}
+
 func (x *Posted) GetSilentUntil() int64 {
 	if x != nil {
 		return x.SilentUntil
@@ -8811,7 +10480,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8823,7 +10492,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8836,7 +10505,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -8905,7 +10574,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8917,7 +10586,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8930,7 +10599,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -8959,7 +10628,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8971,7 +10640,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8984,7 +10653,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Offered) GetR() []byte {
@@ -9026,7 +10695,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9038,7 +10707,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9051,7 +10720,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -9091,7 +10760,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9103,7 +10772,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9116,7 +10785,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -9191,7 +10860,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9203,7 +10872,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9216,7 +10885,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -9285,7 +10954,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9297,7 +10966,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9310,7 +10979,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -9340,7 +11009,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9352,7 +11021,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9365,7 +11034,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -9407,6 +11076,8 @@ type Reopened struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	ByCustomer    bool                   `protobuf:"varint,1,opt,name=by_customer,json=byCustomer,proto3" json:"by_customer,omitempty"` // T14
 	SnoozeOver    bool                   `protobuf:"varint,2,opt,name=snooze_over,json=snoozeOver,proto3" json:"snooze_over,omitempty"` // T16; neither = T19
+	SideReply     bool                   `protobuf:"varint,2400,opt,name=side_reply,json=sideReply,proto3" json:"side_reply,omitempty"` // a third party has answered. Since cluster version 6
+	Unmerged      bool                   `protobuf:"varint,2500,opt,name=unmerged,proto3" json:"unmerged,omitempty"`                    // its merge was undone. Since cluster version 6
 	Resolved      bool                   `protobuf:"varint,180,opt,name=resolved,proto3" json:"resolved,omitempty"`                     // it was resolved, and not only parked
 	FollowUp      bool                   `protobuf:"varint,760,opt,name=follow_up,json=followUp,proto3" json:"follow_up,omitempty"`     // with snooze_over: the agent has to act next. Since cluster version 4
 	unknownFields protoimpl.UnknownFields
@@ -9415,7 +11086,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9427,7 +11098,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9440,7 +11111,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -9453,6 +11124,20 @@ func (x *Reopened) GetByCustomer() bool {
 func (x *Reopened) GetSnoozeOver() bool {
 	if x != nil {
 		return x.SnoozeOver
+	}
+	return false
+}
+
+func (x *Reopened) GetSideReply() bool {
+	if x != nil {
+		return x.SideReply
+	}
+	return false
+}
+
+func (x *Reopened) GetUnmerged() bool {
+	if x != nil {
+		return x.Unmerged
 	}
 	return false
 }
@@ -9474,6 +11159,8 @@ func (x *Reopened) GetFollowUp() bool {
 type Closed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Reason        CloseReason            `protobuf:"varint,1,opt,name=reason,proto3,enum=parley.conv.CloseReason" json:"reason,omitempty"`
+	ContinuesIn   []byte                 `protobuf:"bytes,2500,opt,name=continues_in,json=continuesIn,proto3" json:"continues_in,omitempty"` // of MERGED: the target, if the customer can read it
+	ByEmail       bool                   `protobuf:"varint,2501,opt,name=by_email,json=byEmail,proto3" json:"by_email,omitempty"`            // of MERGED: the target is a ticket
 	Survey        bool                   `protobuf:"varint,2,opt,name=survey,proto3" json:"survey,omitempty"`
 	Late          bool                   `protobuf:"varint,620,opt,name=late,proto3" json:"late,omitempty"` // as in Assigned
 	unknownFields protoimpl.UnknownFields
@@ -9482,7 +11169,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9494,7 +11181,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9507,7 +11194,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -9515,6 +11202,20 @@ func (x *Closed) GetReason() CloseReason {
 		return x.Reason
 	}
 	return CloseReason_CLOSE_UNSET
+}
+
+func (x *Closed) GetContinuesIn() []byte {
+	if x != nil {
+		return x.ContinuesIn
+	}
+	return nil
+}
+
+func (x *Closed) GetByEmail() bool {
+	if x != nil {
+		return x.ByEmail
+	}
+	return false
 }
 
 func (x *Closed) GetSurvey() bool {
@@ -9542,7 +11243,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9554,7 +11255,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9567,7 +11268,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -9600,7 +11301,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9612,7 +11313,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9625,7 +11326,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -9646,7 +11347,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9658,7 +11359,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9671,7 +11372,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -9703,7 +11404,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9715,7 +11416,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9728,7 +11429,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 type Rated struct {
@@ -9741,7 +11442,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9753,7 +11454,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9766,7 +11467,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -9783,6 +11484,168 @@ func (x *Rated) GetComment() string {
 	return ""
 }
 
+// RatingRequest is a step in asking the customer for a rating by e-mail or in a messaging channel.
+type RatingRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	State         RatingRequest_State    `protobuf:"varint,1,opt,name=state,proto3,enum=parley.conv.RatingRequest_State" json:"state,omitempty"`
+	Via           string                 `protobuf:"bytes,2,opt,name=via,proto3" json:"via,omitempty"`       // the name of the channel
+	Until         int64                  `protobuf:"varint,3,opt,name=until,proto3" json:"until,omitempty"`  // of PLANNED: when it is due; of ASKED: the end of the time to answer
+	Reason        string                 `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"` // of SKIPPED, CANCELLED and FAILED
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RatingRequest) Reset() {
+	*x = RatingRequest{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RatingRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RatingRequest) ProtoMessage() {}
+
+func (x *RatingRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RatingRequest.ProtoReflect.Descriptor instead.
+func (*RatingRequest) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+}
+
+func (x *RatingRequest) GetState() RatingRequest_State {
+	if x != nil {
+		return x.State
+	}
+	return RatingRequest_UNSET
+}
+
+func (x *RatingRequest) GetVia() string {
+	if x != nil {
+		return x.Via
+	}
+	return ""
+}
+
+func (x *RatingRequest) GetUntil() int64 {
+	if x != nil {
+		return x.Until
+	}
+	return 0
+}
+
+func (x *RatingRequest) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+// RatingState is what a conversation knows about its requests for a rating.
+type RatingState struct {
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Pending         *RatingRequest         `protobuf:"bytes,1,opt,name=pending,proto3" json:"pending,omitempty"`                                           // PLANNED or CHECKING
+	AskedAt         int64                  `protobuf:"varint,2,opt,name=asked_at,json=askedAt,proto3" json:"asked_at,omitempty"`                           // the last request of this conversation
+	CustomerAskedAt int64                  `protobuf:"varint,3,opt,name=customer_asked_at,json=customerAskedAt,proto3" json:"customer_asked_at,omitempty"` // the customer's last request before this conversation began
+	Excluded        string                 `protobuf:"bytes,4,opt,name=excluded,proto3" json:"excluded,omitempty"`                                         // why the sender of its first e-mail is not asked
+	Presses         [][]byte               `protobuf:"bytes,5,rep,name=presses,proto3" json:"presses,omitempty"`                                           // keys of the last presses of a button, because channels repeat them
+	Language        string                 `protobuf:"bytes,6,opt,name=language,proto3" json:"language,omitempty"`                                         // as detected_language of Posted
+	Failed          bool                   `protobuf:"varint,7,opt,name=failed,proto3" json:"failed,omitempty"`                                            // the last request has not reached the customer
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
+}
+
+func (x *RatingState) Reset() {
+	*x = RatingState{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RatingState) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RatingState) ProtoMessage() {}
+
+func (x *RatingState) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RatingState.ProtoReflect.Descriptor instead.
+func (*RatingState) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+}
+
+func (x *RatingState) GetPending() *RatingRequest {
+	if x != nil {
+		return x.Pending
+	}
+	return nil
+}
+
+func (x *RatingState) GetAskedAt() int64 {
+	if x != nil {
+		return x.AskedAt
+	}
+	return 0
+}
+
+func (x *RatingState) GetCustomerAskedAt() int64 {
+	if x != nil {
+		return x.CustomerAskedAt
+	}
+	return 0
+}
+
+func (x *RatingState) GetExcluded() string {
+	if x != nil {
+		return x.Excluded
+	}
+	return ""
+}
+
+func (x *RatingState) GetPresses() [][]byte {
+	if x != nil {
+		return x.Presses
+	}
+	return nil
+}
+
+func (x *RatingState) GetLanguage() string {
+	if x != nil {
+		return x.Language
+	}
+	return ""
+}
+
+func (x *RatingState) GetFailed() bool {
+	if x != nil {
+		return x.Failed
+	}
+	return false
+}
+
 type NotHeld struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	R             []byte                 `protobuf:"bytes,1,opt,name=r,proto3" json:"r,omitempty"`
@@ -9792,7 +11655,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9804,7 +11667,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9817,7 +11680,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -9836,7 +11699,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9848,7 +11711,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9861,7 +11724,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -9880,7 +11743,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9892,7 +11755,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9905,7 +11768,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -9923,7 +11786,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9935,7 +11798,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9948,7 +11811,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 type StatusSet struct {
@@ -9963,7 +11826,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9975,7 +11838,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9988,7 +11851,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -10028,7 +11891,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10040,7 +11903,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10053,7 +11916,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -10074,7 +11937,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10086,7 +11949,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10099,7 +11962,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -10127,7 +11990,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10139,7 +12002,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10152,7 +12015,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Muted) GetOff() bool {
@@ -10185,7 +12048,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10197,7 +12060,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10210,7 +12073,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -10260,13 +12123,14 @@ type Redaction struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Message       *MessageRef            `protobuf:"bytes,1,opt,name=message,proto3" json:"message,omitempty"`
 	Ranges        []*TextRange           `protobuf:"bytes,2,rep,name=ranges,proto3" json:"ranges,omitempty"`
+	AskedBy       []byte                 `protobuf:"bytes,2500,opt,name=asked_by,json=askedBy,proto3" json:"asked_by,omitempty"` // of the cluster: who has masked the same message in a merged conversation or its target
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10278,7 +12142,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10291,7 +12155,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -10308,6 +12172,13 @@ func (x *Redaction) GetRanges() []*TextRange {
 	return nil
 }
 
+func (x *Redaction) GetAskedBy() []byte {
+	if x != nil {
+		return x.AskedBy
+	}
+	return nil
+}
+
 // TextRange is a part of a text of Posted, in code points.
 type TextRange struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -10320,7 +12191,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10332,7 +12203,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10345,7 +12216,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -10379,7 +12250,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10391,7 +12262,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10404,7 +12275,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -10439,7 +12310,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10451,7 +12322,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10464,7 +12335,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -10543,7 +12414,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10555,7 +12426,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10568,7 +12439,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -10616,7 +12487,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10628,7 +12499,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10641,7 +12512,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -10661,7 +12532,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10673,7 +12544,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10686,7 +12557,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *Joined) GetR() []byte {
@@ -10714,7 +12585,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10726,7 +12597,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10739,7 +12610,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *Left) GetR() []byte {
@@ -10772,7 +12643,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10784,7 +12655,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10797,7 +12668,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -10816,7 +12687,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10828,7 +12699,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10841,7 +12712,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -10861,7 +12732,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10873,7 +12744,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10886,7 +12757,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -10926,6 +12797,10 @@ type View struct {
 	Topic             string                 `protobuf:"bytes,110,opt,name=topic,proto3" json:"topic,omitempty"` // chosen before the chat
 	Page              string                 `protobuf:"bytes,18,opt,name=page,proto3" json:"page,omitempty"`
 	Previous          []byte                 `protobuf:"bytes,19,opt,name=previous,proto3" json:"previous,omitempty"`
+	MergedInto        []byte                 `protobuf:"bytes,2500,opt,name=merged_into,json=mergedInto,proto3" json:"merged_into,omitempty"` // as in State, like the next three
+	MergedIntoNumber  uint64                 `protobuf:"varint,2501,opt,name=merged_into_number,json=mergedIntoNumber,proto3" json:"merged_into_number,omitempty"`
+	Merged            []*MergeSource         `protobuf:"bytes,2502,rep,name=merged,proto3" json:"merged,omitempty"`
+	Merging           *Merging               `protobuf:"bytes,2503,opt,name=merging,proto3" json:"merging,omitempty"`
 	Imported          *ImportState           `protobuf:"bytes,1550,opt,name=imported,proto3" json:"imported,omitempty"`
 	Seq               uint64                 `protobuf:"varint,20,opt,name=seq,proto3" json:"seq,omitempty"`
 	Pub               uint64                 `protobuf:"varint,21,opt,name=pub,proto3" json:"pub,omitempty"`
@@ -10942,6 +12817,7 @@ type View struct {
 	Score             int32                  `protobuf:"varint,32,opt,name=score,proto3" json:"score,omitempty"`
 	Comment           string                 `protobuf:"bytes,33,opt,name=comment,proto3" json:"comment,omitempty"`
 	RatedAt           int64                  `protobuf:"varint,112,opt,name=rated_at,json=ratedAt,proto3" json:"rated_at,omitempty"` // first rating; a change keeps it
+	RatingState       *RatingState           `protobuf:"bytes,2300,opt,name=rating_state,json=ratingState,proto3" json:"rating_state,omitempty"`
 	Kind              Kind                   `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
 	Subject           string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"` // of a ticket
 	Links             []*Link                `protobuf:"bytes,115,rep,name=links,proto3" json:"links,omitempty"`     // newest last
@@ -10971,6 +12847,9 @@ type View struct {
 	MailFailedAt      int64                  `protobuf:"varint,520,opt,name=mail_failed_at,json=mailFailedAt,proto3" json:"mail_failed_at,omitempty"` // when an e-mail with replies has failed for good; 0 = none, or they were sent again
 	Copies            []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                                    // as in State
 	Copied            []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`
+	BlindCopied       []string               `protobuf:"bytes,2400,rep,name=blind_copied,json=blindCopied,proto3" json:"blind_copied,omitempty"`
+	Sides             []*SideThread          `protobuf:"bytes,2401,rep,name=sides,proto3" json:"sides,omitempty"`
+	SideTicket        []byte                 `protobuf:"bytes,2402,opt,name=side_ticket,json=sideTicket,proto3" json:"side_ticket,omitempty"`
 	Answered          bool                   `protobuf:"varint,160,opt,name=answered,proto3" json:"answered,omitempty"`                            // a human agent has written publicly
 	Awaiting          []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                     // times of the customer's messages without a reply, oldest first, at most 50
 	ReopenedAt        int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`      // when it was last reopened after it was resolved; 0 = never
@@ -10984,7 +12863,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10996,7 +12875,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11009,7 +12888,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *View) GetId() []byte {
@@ -11152,6 +13031,34 @@ func (x *View) GetPrevious() []byte {
 	return nil
 }
 
+func (x *View) GetMergedInto() []byte {
+	if x != nil {
+		return x.MergedInto
+	}
+	return nil
+}
+
+func (x *View) GetMergedIntoNumber() uint64 {
+	if x != nil {
+		return x.MergedIntoNumber
+	}
+	return 0
+}
+
+func (x *View) GetMerged() []*MergeSource {
+	if x != nil {
+		return x.Merged
+	}
+	return nil
+}
+
+func (x *View) GetMerging() *Merging {
+	if x != nil {
+		return x.Merging
+	}
+	return nil
+}
+
 func (x *View) GetImported() *ImportState {
 	if x != nil {
 		return x.Imported
@@ -11262,6 +13169,13 @@ func (x *View) GetRatedAt() int64 {
 		return x.RatedAt
 	}
 	return 0
+}
+
+func (x *View) GetRatingState() *RatingState {
+	if x != nil {
+		return x.RatingState
+	}
+	return nil
 }
 
 func (x *View) GetKind() Kind {
@@ -11467,6 +13381,27 @@ func (x *View) GetCopied() []string {
 	return nil
 }
 
+func (x *View) GetBlindCopied() []string {
+	if x != nil {
+		return x.BlindCopied
+	}
+	return nil
+}
+
+func (x *View) GetSides() []*SideThread {
+	if x != nil {
+		return x.Sides
+	}
+	return nil
+}
+
+func (x *View) GetSideTicket() []byte {
+	if x != nil {
+		return x.SideTicket
+	}
+	return nil
+}
+
 func (x *View) GetAnswered() bool {
 	if x != nil {
 		return x.Answered
@@ -11520,98 +13455,107 @@ func (x *View) GetTargets() *Targets {
 // service/wire/genfields generates their Go struct, and copies each to the field of View that has the same name. Bytes are identifiers, and
 // times are unix milliseconds, 0 = none.
 type State struct {
-	state           protoimpl.MessageState `protogen:"open.v1"`
-	Seq             uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`
-	Pub             uint64                 `protobuf:"varint,2,opt,name=pub,proto3" json:"pub,omitempty"`
-	Number          uint64                 `protobuf:"varint,3,opt,name=number,proto3" json:"number,omitempty"`
-	Contact         []byte                 `protobuf:"bytes,4,opt,name=contact,proto3" json:"contact,omitempty"`
-	Inbox           []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`
-	Queue           []byte                 `protobuf:"bytes,6,opt,name=queue,proto3" json:"queue,omitempty"`
-	Style           centre.Style           `protobuf:"varint,7,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
-	Name            string                 `protobuf:"bytes,8,opt,name=name,proto3" json:"name,omitempty"`
-	Email           string                 `protobuf:"bytes,9,opt,name=email,proto3" json:"email,omitempty"`
-	Topic           string                 `protobuf:"bytes,110,opt,name=topic,proto3" json:"topic,omitempty"` // chosen before the chat
-	Kind            Kind                   `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
-	Subject         string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"` // of a ticket
-	Links           []*Link                `protobuf:"bytes,115,rep,name=links,proto3" json:"links,omitempty"`     // linked conversations, oldest first
-	Page            string                 `protobuf:"bytes,10,opt,name=page,proto3" json:"page,omitempty"`
-	Language        string                 `protobuf:"bytes,11,opt,name=language,proto3" json:"language,omitempty"`
-	Previous        []byte                 `protobuf:"bytes,12,opt,name=previous,proto3" json:"previous,omitempty"`
-	Imported        *ImportState           `protobuf:"bytes,1550,opt,name=imported,proto3" json:"imported,omitempty"` // none = it began in this centre
-	Status          Status                 `protobuf:"varint,13,opt,name=status,proto3,enum=parley.conv.Status" json:"status,omitempty"`
-	Route           Route                  `protobuf:"varint,14,opt,name=route,proto3,enum=parley.conv.Route" json:"route,omitempty"`
-	Activity        Activity               `protobuf:"varint,15,opt,name=activity,proto3,enum=parley.conv.Activity" json:"activity,omitempty"`
-	Reason          CloseReason            `protobuf:"varint,16,opt,name=reason,proto3,enum=parley.conv.CloseReason" json:"reason,omitempty"`
-	N               uint64                 `protobuf:"varint,17,opt,name=n,proto3" json:"n,omitempty"`                            // highest attempt
-	QueuedN         uint64                 `protobuf:"varint,18,opt,name=queued_n,json=queuedN,proto3" json:"queued_n,omitempty"` // the attempt the queue knows, 0 = none
-	Rank            *Rank                  `protobuf:"bytes,19,opt,name=rank,proto3" json:"rank,omitempty"`                       // never nil in memory; events, views and the queue share it
-	R               []byte                 `protobuf:"bytes,20,opt,name=r,proto3" json:"r,omitempty"`                             // of the offer or the assignment, never both
-	OfferedTo       []byte                 `protobuf:"bytes,21,opt,name=offered_to,json=offeredTo,proto3" json:"offered_to,omitempty"`
-	Owner           []byte                 `protobuf:"bytes,22,opt,name=owner,proto3" json:"owner,omitempty"`
-	LastAgent       []byte                 `protobuf:"bytes,23,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"` // the agent to whom a customer returns (T14)
-	Seek            *Seeking               `protobuf:"bytes,24,opt,name=seek,proto3" json:"seek,omitempty"`
-	OfferUntil      int64                  `protobuf:"varint,25,opt,name=offer_until,json=offerUntil,proto3" json:"offer_until,omitempty"`
-	WaitUntil       int64                  `protobuf:"varint,26,opt,name=wait_until,json=waitUntil,proto3" json:"wait_until,omitempty"`       // longest wait; counts while queued
-	ReturnUntil     int64                  `protobuf:"varint,27,opt,name=return_until,json=returnUntil,proto3" json:"return_until,omitempty"` // a returning customer waits for an owner who is on a break
-	GraceUntil      int64                  `protobuf:"varint,28,opt,name=grace_until,json=graceUntil,proto3" json:"grace_until,omitempty"`    // of the customer
-	GraceLimit      int64                  `protobuf:"varint,51,opt,name=grace_limit,json=graceLimit,proto3" json:"grace_limit,omitempty"`    // of the last CustomerDisconnected
-	CloseAt         int64                  `protobuf:"varint,29,opt,name=close_at,json=closeAt,proto3" json:"close_at,omitempty"`
-	ReturnWaited    bool                   `protobuf:"varint,30,opt,name=return_waited,json=returnWaited,proto3" json:"return_waited,omitempty"` // this return has waited for a break once
-	Lost            bool                   `protobuf:"varint,31,opt,name=lost,proto3" json:"lost,omitempty"`                                     // the owner is lost; the customer's next message takes the conversation from them (T21)
-	Answered        bool                   `protobuf:"varint,32,opt,name=answered,proto3" json:"answered,omitempty"`                             // a human agent has written publicly
-	Survey          bool                   `protobuf:"varint,33,opt,name=survey,proto3" json:"survey,omitempty"`
-	Score           int32                  `protobuf:"varint,34,opt,name=score,proto3" json:"score,omitempty"`
-	Comment         string                 `protobuf:"bytes,35,opt,name=comment,proto3" json:"comment,omitempty"`
-	RatedAt         int64                  `protobuf:"varint,36,opt,name=rated_at,json=ratedAt,proto3" json:"rated_at,omitempty"`
-	StartedAt       int64                  `protobuf:"varint,37,opt,name=started_at,json=startedAt,proto3" json:"started_at,omitempty"`
-	AssignedAt      int64                  `protobuf:"varint,38,opt,name=assigned_at,json=assignedAt,proto3" json:"assigned_at,omitempty"`
-	EndedAt         int64                  `protobuf:"varint,39,opt,name=ended_at,json=endedAt,proto3" json:"ended_at,omitempty"`
-	UnansweredSince int64                  `protobuf:"varint,40,opt,name=unanswered_since,json=unansweredSince,proto3" json:"unanswered_since,omitempty"`
-	Last            *Posted                `protobuf:"bytes,41,opt,name=last,proto3" json:"last,omitempty"` // shortened
-	LastAt          int64                  `protobuf:"varint,42,opt,name=last_at,json=lastAt,proto3" json:"last_at,omitempty"`
-	LastByCustomer  bool                   `protobuf:"varint,43,opt,name=last_by_customer,json=lastByCustomer,proto3" json:"last_by_customer,omitempty"`
-	Messages        uint64                 `protobuf:"varint,44,opt,name=messages,proto3" json:"messages,omitempty"`
-	NotHeld         [][]byte               `protobuf:"bytes,45,rep,name=not_held,json=notHeld,proto3" json:"not_held,omitempty"`                       // reservations refused for ever, newest last
-	Key             []byte                 `protobuf:"bytes,46,opt,name=key,proto3" json:"key,omitempty"`                                              // of the first message
-	ResolveAt       int64                  `protobuf:"varint,47,opt,name=resolve_at,json=resolveAt,proto3" json:"resolve_at,omitempty"`                // an agent has resolved it and can undo this until then
-	Resolver        []byte                 `protobuf:"bytes,48,opt,name=resolver,proto3" json:"resolver,omitempty"`                                    // the agent who resolves it at that time
-	Labels          [][]byte               `protobuf:"bytes,60,rep,name=labels,proto3" json:"labels,omitempty"`                                        // in the order in which they were added
-	Attributes      []*centre.Value        `protobuf:"bytes,61,rep,name=attributes,proto3" json:"attributes,omitempty"`                                // sorted by key
-	SnoozedUntil    int64                  `protobuf:"varint,49,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"`       // 0 = until the customer writes, or not snoozed
-	SnoozeEndedAt   int64                  `protobuf:"varint,760,opt,name=snooze_ended_at,json=snoozeEndedAt,proto3" json:"snooze_ended_at,omitempty"` // when its snooze ended; 0 once an agent has replied, parked or resolved it
-	Channel         Channel                `protobuf:"varint,50,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
-	Messaging       *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"`   // only in a messaging channel
-	Bot             *BotState              `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`               // none = no bot has had it
-	Muted           bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`            // a message of the customer does not reopen it
-	Invitations     []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"` // open ones and agents who take part, oldest first
-	Transfers       [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`     // agents and queues that got it by a transfer since the customer last came, newest last
-	Verified        bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`     // the site has signed who the customer is
-	Deleted         []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"` // seqs of deleted messages
-	Mentioned       [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`     // agents who were mentioned in notes, newest last
-	Record          *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`          // what agents see instead of the contact; none = the contact itself
-	Mail            *MailLedger            `protobuf:"bytes,120,opt,name=mail,proto3" json:"mail,omitempty"`
-	Copies          []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                            // who gets a reply to all beside the customer: the people of the last e-mail
-	Copied          []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`                            // everybody who has been among them, newest last; their replies join the conversation
-	Awaiting        []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                // as in View
-	ReopenedAt      int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"` // after it was resolved
-	QueueByRule     bool                   `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"`
-	ReplyUntil      int64                  `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
-	UnattendedN     uint64                 `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
-	UnreadAt        int64                  `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // as in Posted
-	UnreadPub       uint64                 `protobuf:"varint,1001,opt,name=unread_pub,json=unreadPub,proto3" json:"unread_pub,omitempty"`      // public number of that reply
-	SilentUntil     int64                  `protobuf:"varint,820,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // as in Posted
-	Reminded        bool                   `protobuf:"varint,821,opt,name=reminded,proto3" json:"reminded,omitempty"`                          // the customer was reminded since the last message of an agent
-	DeletedAt       int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
-	ErasedAt        int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`          // 0 = not erased
-	Targets         *Targets               `protobuf:"bytes,880,opt,name=targets,proto3" json:"targets,omitempty"`
-	RuleState       *RuleState             `protobuf:"bytes,881,opt,name=rule_state,json=ruleState,proto3" json:"rule_state,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	state            protoimpl.MessageState `protogen:"open.v1"`
+	Seq              uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`
+	Pub              uint64                 `protobuf:"varint,2,opt,name=pub,proto3" json:"pub,omitempty"`
+	Number           uint64                 `protobuf:"varint,3,opt,name=number,proto3" json:"number,omitempty"`
+	Contact          []byte                 `protobuf:"bytes,4,opt,name=contact,proto3" json:"contact,omitempty"`
+	Inbox            []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`
+	Queue            []byte                 `protobuf:"bytes,6,opt,name=queue,proto3" json:"queue,omitempty"`
+	Style            centre.Style           `protobuf:"varint,7,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
+	Name             string                 `protobuf:"bytes,8,opt,name=name,proto3" json:"name,omitempty"`
+	Email            string                 `protobuf:"bytes,9,opt,name=email,proto3" json:"email,omitempty"`
+	Topic            string                 `protobuf:"bytes,110,opt,name=topic,proto3" json:"topic,omitempty"` // chosen before the chat
+	Kind             Kind                   `protobuf:"varint,113,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
+	Subject          string                 `protobuf:"bytes,114,opt,name=subject,proto3" json:"subject,omitempty"` // of a ticket
+	Links            []*Link                `protobuf:"bytes,115,rep,name=links,proto3" json:"links,omitempty"`     // linked conversations, oldest first
+	Page             string                 `protobuf:"bytes,10,opt,name=page,proto3" json:"page,omitempty"`
+	Language         string                 `protobuf:"bytes,11,opt,name=language,proto3" json:"language,omitempty"`
+	Previous         []byte                 `protobuf:"bytes,12,opt,name=previous,proto3" json:"previous,omitempty"`
+	MergedInto       []byte                 `protobuf:"bytes,2500,opt,name=merged_into,json=mergedInto,proto3" json:"merged_into,omitempty"` // the target of its merge
+	MergedIntoNumber uint64                 `protobuf:"varint,2501,opt,name=merged_into_number,json=mergedIntoNumber,proto3" json:"merged_into_number,omitempty"`
+	Merged           []*MergeSource         `protobuf:"bytes,2502,rep,name=merged,proto3" json:"merged,omitempty"`                        // the conversations that are merged directly into this one, oldest first
+	Merging          *Merging               `protobuf:"bytes,2503,opt,name=merging,proto3" json:"merging,omitempty"`                      // its own merge, from the request until it fails or is undone
+	RelayedBy        [][]byte               `protobuf:"bytes,2504,rep,name=relayed_by,json=relayedBy,proto3" json:"relayed_by,omitempty"` // conversations whose effects have contained its messages
+	Imported         *ImportState           `protobuf:"bytes,1550,opt,name=imported,proto3" json:"imported,omitempty"`                    // none = it began in this centre
+	Status           Status                 `protobuf:"varint,13,opt,name=status,proto3,enum=parley.conv.Status" json:"status,omitempty"`
+	Route            Route                  `protobuf:"varint,14,opt,name=route,proto3,enum=parley.conv.Route" json:"route,omitempty"`
+	Activity         Activity               `protobuf:"varint,15,opt,name=activity,proto3,enum=parley.conv.Activity" json:"activity,omitempty"`
+	Reason           CloseReason            `protobuf:"varint,16,opt,name=reason,proto3,enum=parley.conv.CloseReason" json:"reason,omitempty"`
+	N                uint64                 `protobuf:"varint,17,opt,name=n,proto3" json:"n,omitempty"`                            // highest attempt
+	QueuedN          uint64                 `protobuf:"varint,18,opt,name=queued_n,json=queuedN,proto3" json:"queued_n,omitempty"` // the attempt the queue knows, 0 = none
+	Rank             *Rank                  `protobuf:"bytes,19,opt,name=rank,proto3" json:"rank,omitempty"`                       // never nil in memory; events, views and the queue share it
+	R                []byte                 `protobuf:"bytes,20,opt,name=r,proto3" json:"r,omitempty"`                             // of the offer or the assignment, never both
+	OfferedTo        []byte                 `protobuf:"bytes,21,opt,name=offered_to,json=offeredTo,proto3" json:"offered_to,omitempty"`
+	Owner            []byte                 `protobuf:"bytes,22,opt,name=owner,proto3" json:"owner,omitempty"`
+	LastAgent        []byte                 `protobuf:"bytes,23,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"` // the agent to whom a customer returns (T14)
+	Seek             *Seeking               `protobuf:"bytes,24,opt,name=seek,proto3" json:"seek,omitempty"`
+	OfferUntil       int64                  `protobuf:"varint,25,opt,name=offer_until,json=offerUntil,proto3" json:"offer_until,omitempty"`
+	WaitUntil        int64                  `protobuf:"varint,26,opt,name=wait_until,json=waitUntil,proto3" json:"wait_until,omitempty"`       // longest wait; counts while queued
+	ReturnUntil      int64                  `protobuf:"varint,27,opt,name=return_until,json=returnUntil,proto3" json:"return_until,omitempty"` // a returning customer waits for an owner who is on a break
+	GraceUntil       int64                  `protobuf:"varint,28,opt,name=grace_until,json=graceUntil,proto3" json:"grace_until,omitempty"`    // of the customer
+	GraceLimit       int64                  `protobuf:"varint,51,opt,name=grace_limit,json=graceLimit,proto3" json:"grace_limit,omitempty"`    // of the last CustomerDisconnected
+	CloseAt          int64                  `protobuf:"varint,29,opt,name=close_at,json=closeAt,proto3" json:"close_at,omitempty"`
+	ReturnWaited     bool                   `protobuf:"varint,30,opt,name=return_waited,json=returnWaited,proto3" json:"return_waited,omitempty"` // this return has waited for a break once
+	Lost             bool                   `protobuf:"varint,31,opt,name=lost,proto3" json:"lost,omitempty"`                                     // the owner is lost; the customer's next message takes the conversation from them (T21)
+	Answered         bool                   `protobuf:"varint,32,opt,name=answered,proto3" json:"answered,omitempty"`                             // a human agent has written publicly
+	Survey           bool                   `protobuf:"varint,33,opt,name=survey,proto3" json:"survey,omitempty"`
+	Score            int32                  `protobuf:"varint,34,opt,name=score,proto3" json:"score,omitempty"`
+	Comment          string                 `protobuf:"bytes,35,opt,name=comment,proto3" json:"comment,omitempty"`
+	RatedAt          int64                  `protobuf:"varint,36,opt,name=rated_at,json=ratedAt,proto3" json:"rated_at,omitempty"`
+	RatingState      *RatingState           `protobuf:"bytes,2300,opt,name=rating_state,json=ratingState,proto3" json:"rating_state,omitempty"`
+	StartedAt        int64                  `protobuf:"varint,37,opt,name=started_at,json=startedAt,proto3" json:"started_at,omitempty"`
+	AssignedAt       int64                  `protobuf:"varint,38,opt,name=assigned_at,json=assignedAt,proto3" json:"assigned_at,omitempty"`
+	EndedAt          int64                  `protobuf:"varint,39,opt,name=ended_at,json=endedAt,proto3" json:"ended_at,omitempty"`
+	UnansweredSince  int64                  `protobuf:"varint,40,opt,name=unanswered_since,json=unansweredSince,proto3" json:"unanswered_since,omitempty"`
+	Last             *Posted                `protobuf:"bytes,41,opt,name=last,proto3" json:"last,omitempty"` // shortened
+	LastAt           int64                  `protobuf:"varint,42,opt,name=last_at,json=lastAt,proto3" json:"last_at,omitempty"`
+	LastByCustomer   bool                   `protobuf:"varint,43,opt,name=last_by_customer,json=lastByCustomer,proto3" json:"last_by_customer,omitempty"`
+	Messages         uint64                 `protobuf:"varint,44,opt,name=messages,proto3" json:"messages,omitempty"`
+	NotHeld          [][]byte               `protobuf:"bytes,45,rep,name=not_held,json=notHeld,proto3" json:"not_held,omitempty"`                       // reservations refused for ever, newest last
+	Key              []byte                 `protobuf:"bytes,46,opt,name=key,proto3" json:"key,omitempty"`                                              // of the first message
+	ResolveAt        int64                  `protobuf:"varint,47,opt,name=resolve_at,json=resolveAt,proto3" json:"resolve_at,omitempty"`                // an agent has resolved it and can undo this until then
+	Resolver         []byte                 `protobuf:"bytes,48,opt,name=resolver,proto3" json:"resolver,omitempty"`                                    // the agent who resolves it at that time
+	Labels           [][]byte               `protobuf:"bytes,60,rep,name=labels,proto3" json:"labels,omitempty"`                                        // in the order in which they were added
+	Attributes       []*centre.Value        `protobuf:"bytes,61,rep,name=attributes,proto3" json:"attributes,omitempty"`                                // sorted by key
+	SnoozedUntil     int64                  `protobuf:"varint,49,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"`       // 0 = until the customer writes, or not snoozed
+	SnoozeEndedAt    int64                  `protobuf:"varint,760,opt,name=snooze_ended_at,json=snoozeEndedAt,proto3" json:"snooze_ended_at,omitempty"` // when its snooze ended; 0 once an agent has replied, parked or resolved it
+	Channel          Channel                `protobuf:"varint,50,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
+	Messaging        *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"`   // only in a messaging channel
+	Bot              *BotState              `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`               // none = no bot has had it
+	Muted            bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`            // a message of the customer does not reopen it
+	Invitations      []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"` // open ones and agents who take part, oldest first
+	Transfers        [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`     // agents and queues that got it by a transfer since the customer last came, newest last
+	Verified         bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`     // the site has signed who the customer is
+	Deleted          []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"` // seqs of deleted messages
+	Mentioned        [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`     // agents who were mentioned in notes, newest last
+	Record           *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`          // what agents see instead of the contact; none = the contact itself
+	Mail             *MailLedger            `protobuf:"bytes,120,opt,name=mail,proto3" json:"mail,omitempty"`
+	Copies           []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                               // who gets a reply to all beside the customer: the people of the last e-mail
+	Copied           []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`                               // everybody who has been among them, newest last; their replies join the conversation
+	BlindCopied      []string               `protobuf:"bytes,2400,rep,name=blind_copied,json=blindCopied,proto3" json:"blind_copied,omitempty"` // everybody who has been in bcc of a reply, newest last
+	Sides            []*SideThread          `protobuf:"bytes,2401,rep,name=sides,proto3" json:"sides,omitempty"`                                // side conversations, oldest first
+	SideTicket       []byte                 `protobuf:"bytes,2402,opt,name=side_ticket,json=sideTicket,proto3" json:"side_ticket,omitempty"`    // the ticket in which they continue after the conversation has closed
+	Awaiting         []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                   // as in View
+	ReopenedAt       int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`    // after it was resolved
+	QueueByRule      bool                   `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"`
+	ReplyUntil       int64                  `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
+	UnattendedN      uint64                 `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
+	UnreadAt         int64                  `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // as in Posted
+	UnreadPub        uint64                 `protobuf:"varint,1001,opt,name=unread_pub,json=unreadPub,proto3" json:"unread_pub,omitempty"`      // public number of that reply
+	SilentUntil      int64                  `protobuf:"varint,820,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // as in Posted
+	Reminded         bool                   `protobuf:"varint,821,opt,name=reminded,proto3" json:"reminded,omitempty"`                          // the customer was reminded since the last message of an agent
+	DeletedAt        int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
+	ErasedAt         int64                  `protobuf:"varint,380,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"`          // 0 = not erased
+	Targets          *Targets               `protobuf:"bytes,880,opt,name=targets,proto3" json:"targets,omitempty"`
+	RuleState        *RuleState             `protobuf:"bytes,881,opt,name=rule_state,json=ruleState,proto3" json:"rule_state,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11623,7 +13567,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11636,7 +13580,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -11747,6 +13691,41 @@ func (x *State) GetLanguage() string {
 func (x *State) GetPrevious() []byte {
 	if x != nil {
 		return x.Previous
+	}
+	return nil
+}
+
+func (x *State) GetMergedInto() []byte {
+	if x != nil {
+		return x.MergedInto
+	}
+	return nil
+}
+
+func (x *State) GetMergedIntoNumber() uint64 {
+	if x != nil {
+		return x.MergedIntoNumber
+	}
+	return 0
+}
+
+func (x *State) GetMerged() []*MergeSource {
+	if x != nil {
+		return x.Merged
+	}
+	return nil
+}
+
+func (x *State) GetMerging() *Merging {
+	if x != nil {
+		return x.Merging
+	}
+	return nil
+}
+
+func (x *State) GetRelayedBy() [][]byte {
+	if x != nil {
+		return x.RelayedBy
 	}
 	return nil
 }
@@ -11931,6 +13910,13 @@ func (x *State) GetRatedAt() int64 {
 		return x.RatedAt
 	}
 	return 0
+}
+
+func (x *State) GetRatingState() *RatingState {
+	if x != nil {
+		return x.RatingState
+	}
+	return nil
 }
 
 func (x *State) GetStartedAt() int64 {
@@ -12136,6 +14122,27 @@ func (x *State) GetCopied() []string {
 	return nil
 }
 
+func (x *State) GetBlindCopied() []string {
+	if x != nil {
+		return x.BlindCopied
+	}
+	return nil
+}
+
+func (x *State) GetSides() []*SideThread {
+	if x != nil {
+		return x.Sides
+	}
+	return nil
+}
+
+func (x *State) GetSideTicket() []byte {
+	if x != nil {
+		return x.SideTicket
+	}
+	return nil
+}
+
 func (x *State) GetAwaiting() []int64 {
 	if x != nil {
 		return x.Awaiting
@@ -12248,7 +14255,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12260,7 +14267,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12273,7 +14280,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -12371,7 +14378,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12383,7 +14390,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12396,7 +14403,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -12455,7 +14462,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"last_agent\x18\x05 \x01(\fR\tlastAgent\x12(\n" +
 	"\x10last_agent_until\x18\x06 \x01(\x03R\x0elastAgentUntil\x12\x1d\n" +
 	"\n" +
-	"rank_until\x18\a \x01(\x03R\trankUntil\"\xbd\x15\n" +
+	"rank_until\x18\a \x01(\x03R\trankUntil\"\xbe\x1a\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12.\n" +
 	"\x06import\x18\x8e\f \x01(\v2\x13.parley.conv.ImportH\x00R\x06import\x12'\n" +
@@ -12473,7 +14480,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x03end\x18\v \x01(\v2\x10.parley.conv.EndH\x00R\x03end\x12-\n" +
 	"\x06assign\x18\f \x01(\v2\x13.parley.conv.AssignH\x00R\x06assign\x123\n" +
 	"\bunassign\x18\r \x01(\v2\x15.parley.conv.UnassignH\x00R\bunassign\x12'\n" +
-	"\x04rate\x18\x0e \x01(\v2\x11.parley.conv.RateH\x00R\x04rate\x126\n" +
+	"\x04rate\x18\x0e \x01(\v2\x11.parley.conv.RateH\x00R\x04rate\x12B\n" +
+	"\rcancel_rating\x18\xfc\x11 \x01(\v2\x1a.parley.conv.RatingRequestH\x00R\fcancelRating\x126\n" +
 	"\tconnected\x18\x0f \x01(\v2\x16.parley.conv.ConnectedH\x00R\tconnected\x12?\n" +
 	"\fdisconnected\x18\x10 \x01(\v2\x19.parley.conv.DisconnectedH\x00R\fdisconnected\x127\n" +
 	"\n" +
@@ -12503,7 +14511,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"transcript\x12:\n" +
 	"\vmail_failed\x18y \x01(\v2\x17.parley.conv.MailFailedH\x00R\n" +
 	"mailFailed\x125\n" +
-	"\tsend_mail\x18\x88\x04 \x01(\v2\x15.parley.conv.SendMailH\x00R\bsendMail\x124\n" +
+	"\tsend_mail\x18\x88\x04 \x01(\v2\x15.parley.conv.SendMailH\x00R\bsendMail\x125\n" +
+	"\tside_post\x18\xe0\x12 \x01(\v2\x15.parley.conv.SidePostH\x00R\bsidePost\x128\n" +
+	"\n" +
+	"side_reply\x18\xe1\x12 \x01(\v2\x16.parley.conv.SideReplyH\x00R\tsideReply\x12;\n" +
+	"\vside_ticket\x18\xe2\x12 \x01(\v2\x17.parley.conv.SideTicketH\x00R\n" +
+	"sideTicket\x124\n" +
 	"\bannounce\x18\xd4\f \x01(\v2\x15.parley.conv.AnnounceH\x00R\bannounce\x121\n" +
 	"\areceive\x18\xb8\b \x01(\v2\x14.parley.conv.ReceiveH\x00R\areceive\x12G\n" +
 	"\x0freport_delivery\x18\xb9\b \x01(\v2\x1b.parley.conv.DeliveryReportH\x00R\x0ereportDelivery\x12.\n" +
@@ -12514,16 +14527,25 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06delete\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteH\x00R\x06delete\x121\n" +
 	"\arestore\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreH\x00R\arestore\x12(\n" +
 	"\x04live\x18\x9a\x03 \x01(\v2\x11.parley.conv.LiveH\x00R\x04live\x12+\n" +
+	"\x05merge\x18\xc4\x13 \x01(\v2\x12.parley.conv.MergeH\x00R\x05merge\x121\n" +
+	"\aunmerge\x18\xc5\x13 \x01(\v2\x14.parley.conv.UnmergeH\x00R\aunmerge\x128\n" +
+	"\n" +
+	"add_source\x18\xc6\x13 \x01(\v2\x16.parley.conv.AddSourceH\x00R\taddSource\x12@\n" +
+	"\rupdate_source\x18\xc7\x13 \x01(\v2\x18.parley.conv.MergeSourceH\x00R\fupdateSource\x12@\n" +
+	"\rremove_source\x18\xc8\x13 \x01(\v2\x18.parley.conv.MergeSourceH\x00R\fremoveSource\x12B\n" +
+	"\x0erelease_source\x18\xc9\x13 \x01(\v2\x18.parley.conv.MergeSourceH\x00R\rreleaseSource\x12+\n" +
+	"\x05relay\x18\xca\x13 \x01(\v2\x12.parley.conv.RelayH\x00R\x05relay\x12+\n" +
 	"\x05erase\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x05erase\x12S\n" +
 	"\x13customer_attributes\x18\xf0\x06 \x01(\v2\x1f.parley.conv.CustomerAttributesH\x00R\x12customerAttributes\x12<\n" +
 	"\fexpect_owner\x18\xd8\x04 \x01(\v2\x18.parley.conv.ExpectOwnerR\vexpectOwnerB\x06\n" +
-	"\x04body\"\xb1\x01\n" +
+	"\x04body\"\xdf\x01\n" +
 	"\x06Import\x12.\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedR\astarted\x12\x1d\n" +
 	"\n" +
 	"started_at\x18\x02 \x01(\x03R\tstartedAt\x12.\n" +
 	"\x06events\x18\x03 \x03(\v2\x16.parley.conv.PastEventR\x06events\x12(\n" +
-	"\x03end\x18\x04 \x01(\v2\x16.parley.conv.ImportEndR\x03end\"\x86\x01\n" +
+	"\x03end\x18\x04 \x01(\v2\x16.parley.conv.ImportEndR\x03end\x12,\n" +
+	"\x06merged\x18\xc4\x13 \x01(\v2\x13.parley.conv.MergedR\x06merged\"\x86\x01\n" +
 	"\tPastEvent\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x12\x1a\n" +
 	"\bposition\x18\x02 \x01(\x04R\bposition\x12#\n" +
@@ -12550,7 +14572,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x03pub\x18\x04 \x01(\x04R\x03pub\x12!\n" +
 	"\flast_message\x18\x05 \x01(\x04R\vlastMessage\"#\n" +
 	"\vExpectOwner\x12\x14\n" +
-	"\x05agent\x18\x01 \x01(\fR\x05agent\"\xfd\x06\n" +
+	"\x05agent\x18\x01 \x01(\fR\x05agent\"\xa6\a\n" +
 	"\x05Start\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
@@ -12578,7 +14600,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\acreated\x18s \x01(\v2\x15.parley.conv.CreationR\acreated\x12\x18\n" +
 	"\aarrived\x18\" \x01(\x03R\aarrived\x12\x1e\n" +
 	"\n" +
-	"last_agent\x18\xa0\x06 \x01(\fR\tlastAgent\x12)\n" +
+	"last_agent\x18\xa0\x06 \x01(\fR\tlastAgent\x12'\n" +
+	"\x0frating_asked_at\x18\xfc\x11 \x01(\x03R\rratingAskedAt\x12)\n" +
 	"\x04form\x18\xe4\x05 \x03(\v2\x14.parley.centre.ValueR\x04form\x12F\n" +
 	"\x13customer_attributes\x18\xf0\x06 \x03(\v2\x14.parley.centre.ValueR\x12customerAttributes\x12(\n" +
 	"\x0fcustomer_labels\x18\xf1\x06 \x03(\fR\x0ecustomerLabels\"Z\n" +
@@ -12592,19 +14615,71 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05queue\x18\x04 \x01(\fR\x05queue\x12\x1a\n" +
 	"\bassignee\x18\x05 \x01(\fR\bassignee\x128\n" +
 	"\vcard_access\x18\x06 \x01(\x0e2\x17.parley.conv.CardAccessR\n" +
-	"cardAccess\"\xb7\x01\n" +
+	"cardAccess\"\xd3\x01\n" +
 	"\bCreation\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x1a\n" +
 	"\bassignee\x18\x03 \x01(\fR\bassignee\x12)\n" +
 	"\x06origin\x18\x04 \x01(\v2\x11.parley.conv.LinkR\x06origin\x128\n" +
 	"\vcard_access\x18\x05 \x01(\x0e2\x17.parley.conv.CardAccessR\n" +
-	"cardAccess\"\x96\x01\n" +
+	"cardAccess\x12\x1a\n" +
+	"\bfor_side\x18\xe0\x12 \x01(\bR\aforSide\"\xb2\x01\n" +
 	"\x04Link\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12%\n" +
 	"\x04kind\x18\x03 \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12+\n" +
-	"\x06status\x18\x04 \x01(\x0e2\x13.parley.conv.StatusR\x06status\"\xfe\x01\n" +
+	"\x06status\x18\x04 \x01(\x0e2\x13.parley.conv.StatusR\x06status\x12\x1a\n" +
+	"\bfor_side\x18\xe0\x12 \x01(\bR\aforSide\"\x1b\n" +
+	"\x05Merge\x12\x12\n" +
+	"\x04into\x18\x01 \x01(\fR\x04into\"\t\n" +
+	"\aUnmerge\"c\n" +
+	"\aMerging\x12\x12\n" +
+	"\x04into\x18\x01 \x01(\fR\x04into\x12\x0e\n" +
+	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
+	"\aattempt\x18\x03 \x01(\x04R\aattempt\x12\x1a\n" +
+	"\bresolved\x18\x04 \x01(\bR\bresolved\"T\n" +
+	"\bAudience\x12\x18\n" +
+	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
+	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x18\n" +
+	"\achannel\x18\x03 \x01(\fR\achannel\"p\n" +
+	"\tAddSource\x120\n" +
+	"\x06source\x18\x01 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\x121\n" +
+	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\"\xfd\x02\n" +
+	"\vMergeSource\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
+	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
+	"\aattempt\x18\x03 \x01(\x04R\aattempt\x12\x0e\n" +
+	"\x02by\x18\x04 \x01(\fR\x02by\x12\x1a\n" +
+	"\bpriority\x18\x05 \x01(\x05R\bpriority\x12)\n" +
+	"\x10unanswered_since\x18\x06 \x01(\x03R\x0funansweredSince\x12(\n" +
+	"\x05reply\x18\a \x01(\v2\x12.parley.conv.ClockR\x05reply\x122\n" +
+	"\n" +
+	"resolution\x18\b \x01(\v2\x12.parley.conv.ClockR\n" +
+	"resolution\x12\x0e\n" +
+	"\x02at\x18\t \x01(\x03R\x02at\x12!\n" +
+	"\fown_priority\x18\n" +
+	" \x01(\x05R\vownPriority\x120\n" +
+	"\x14own_unanswered_since\x18\v \x01(\x03R\x12ownUnansweredSince\"\xab\x01\n" +
+	"\x06Merged\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
+	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x12\n" +
+	"\x04into\x18\x03 \x01(\fR\x04into\x12\x1f\n" +
+	"\vinto_number\x18\x04 \x01(\x04R\n" +
+	"intoNumber\x120\n" +
+	"\x06source\x18\x05 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\"\xc2\x01\n" +
+	"\x05Relay\x12+\n" +
+	"\amessage\x18\x01 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x10\n" +
+	"\x03key\x18\x02 \x01(\fR\x03key\x12+\n" +
+	"\x04from\x18\x03 \x01(\v2\x17.parley.conv.MergedFromR\x04from\x121\n" +
+	"\baudience\x18\x04 \x01(\v2\x15.parley.conv.AudienceR\baudience\x12\x1a\n" +
+	"\breturned\x18\x05 \x01(\bR\breturned\"8\n" +
+	"\n" +
+	"MergedFrom\x12\x16\n" +
+	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x12\n" +
+	"\x04path\x18\x02 \x03(\fR\x04path\"C\n" +
+	"\vMessageCopy\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x10\n" +
+	"\x03seq\x18\x02 \x01(\x04R\x03seq\"\xfe\x01\n" +
 	"\x06Ticket\x12\x1e\n" +
 	"\asubject\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12\x1a\n" +
 	"\x05email\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x18\n" +
@@ -12627,7 +14702,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Record\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
-	"\x05email\x18\x03 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"\xf9\x06\n" +
+	"\x05email\x18\x03 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"\xae\b\n" +
 	"\x04Post\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -12638,11 +14713,15 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aarticle\x18\x98\x11 \x01(\v2\x18.parley.conv.ArticleCardR\aarticle\x12\x1b\n" +
 	"\x05value\x18\x91\b \x01(\tB\x04\x80\xb5\x18\x04R\x05value\x12!\n" +
 	"\freply_to_seq\x18\xf2\a \x01(\x04R\n" +
-	"replyToSeq\x12\x17\n" +
+	"replyToSeq\x129\n" +
+	"\vmerged_from\x18\xc4\x13 \x01(\v2\x17.parley.conv.MergedFromR\n" +
+	"mergedFrom\x12\x17\n" +
 	"\x03via\x18\x82\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x03via\x12\x1d\n" +
 	"\x06quoted\x18\x83\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x06quoted\x12*\n" +
 	"\roriginal_text\x18\xa4\b \x01(\tB\x04\x80\xb5\x18\x02R\foriginalText\x12\x1b\n" +
-	"\x05doubt\x18\x84\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x05doubt\x12\x1e\n" +
+	"\x05doubt\x18\x84\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x05doubt\x12\x1d\n" +
+	"\tautomatic\x18\xfc\x11 \x01(\bR\tautomatic\x122\n" +
+	"\x11detected_language\x18\xfd\x11 \x01(\tB\x04\x80\xb5\x18\x01R\x10detectedLanguage\x12\x1e\n" +
 	"\amail_id\x18\x88\x04 \x01(\tB\x04\x80\xb5\x18\x04R\x06mailId\x12\x0f\n" +
 	"\x02to\x18\x86\x03 \x01(\fR\x02to\x121\n" +
 	"\x04from\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\x04from\x12\x18\n" +
@@ -12653,7 +14732,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\breaction\x18\xff\b \x01(\bR\breaction\x12!\n" +
 	"\btemplate\x18\xd6\b \x01(\tB\x04\x80\xb5\x18\x04R\btemplate\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12/\n" +
-	"\aforward\x18\xd1\x05 \x01(\v2\x14.parley.conv.ForwardR\aforward\x124\n" +
+	"\aforward\x18\xd1\x05 \x01(\v2\x14.parley.conv.ForwardR\aforward\x12%\n" +
+	"\x0emay_add_copies\x18\xe0\x12 \x01(\bR\fmayAddCopies\x124\n" +
 	"\tadditions\x18\xa4\r \x03(\v2\x15.parley.conv.AdditionR\tadditions\x12 \n" +
 	"\vrefers_into\x18\xa5\r \x01(\fR\n" +
 	"refersInto\"\xd7\x02\n" +
@@ -12693,7 +14773,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aReceive\x12+\n" +
 	"\amessage\x18\x01 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\fR\x03key\x12\x14\n" +
-	"\x05inbox\x18\x03 \x01(\fR\x05inbox\"\xfe\x02\n" +
+	"\x05inbox\x18\x03 \x01(\fR\x05inbox\"\xa0\x03\n" +
 	"\bDelivery\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\rR\aattempt\x120\n" +
@@ -12709,7 +14789,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\tposted_at\x18\xfe\b \x01(\x03R\bpostedAt\x12$\n" +
 	"\rfirst_attempt\x18\xff\b \x01(\rR\ffirstAttempt\x12\x1e\n" +
 	"\n" +
-	"only_claim\x18\x80\t \x01(\bR\tonlyClaim\x12\x13\n" +
+	"only_claim\x18\x80\t \x01(\bR\tonlyClaim\x12 \n" +
+	"\vasks_rating\x18\xfc\x11 \x01(\bR\n" +
+	"asksRating\x12\x13\n" +
 	"\x04keys\x18\xa4\r \x03(\fR\x04keys\"x\n" +
 	"\x0eDeliveryReport\x12\x18\n" +
 	"\achannel\x18\x01 \x01(\fR\achannel\x121\n" +
@@ -12722,7 +14804,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x11customer_wrote_at\x18\x02 \x01(\x03R\x0fcustomerWroteAt\x125\n" +
 	"\n" +
 	"deliveries\x18\x03 \x03(\v2\x15.parley.conv.DeliveryR\n" +
-	"deliveries\"\xcd\x01\n" +
+	"deliveries\"\xe6\x01\n" +
 	"\n" +
 	"MailPeople\x12\x18\n" +
 	"\x04from\x18\x01 \x01(\tB\x04\x80\xb5\x18\x03R\x04from\x12!\n" +
@@ -12731,7 +14813,48 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02to\x18\x04 \x03(\tB\x04\x80\xb5\x18\x03R\x02to\x12\x14\n" +
 	"\x02cc\x18\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x02cc\x12\x1f\n" +
 	"\breply_to\x18\x06 \x01(\tB\x04\x80\xb5\x18\x03R\areplyTo\x12\x1c\n" +
-	"\x06copies\x18\a \x03(\tB\x04\x80\xb5\x18\x03R\x06copies\"9\n" +
+	"\x06copies\x18\a \x03(\tB\x04\x80\xb5\x18\x03R\x06copies\x12\x17\n" +
+	"\x03bcc\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\x03bcc\"\xe7\x01\n" +
+	"\x04Side\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\rR\x02id\x12\x1e\n" +
+	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12\x1a\n" +
+	"\bincoming\x18\x03 \x01(\bR\bincoming\x12\x1c\n" +
+	"\tautomatic\x18\x04 \x01(\bR\tautomatic\x12(\n" +
+	"\x10customer_in_copy\x18\x05 \x01(\bR\x0ecustomerInCopy\x12\x1a\n" +
+	"\bmessages\x18\x06 \x03(\x04R\bmessages\x12/\n" +
+	"\x06origin\x18\a \x01(\v2\x17.parley.conv.SideOriginR\x06origin\"@\n" +
+	"\n" +
+	"SideOrigin\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\rR\x02id\"\xa2\x02\n" +
+	"\n" +
+	"SideThread\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\rR\x02id\x12\x1e\n" +
+	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12\x14\n" +
+	"\x02to\x18\x03 \x03(\tB\x04\x80\xb5\x18\x03R\x02to\x12\x14\n" +
+	"\x02cc\x18\x04 \x03(\tB\x04\x80\xb5\x18\x03R\x02cc\x123\n" +
+	"\x05state\x18\x05 \x01(\x0e2\x1d.parley.conv.SideThread.StateR\x05state\x12\x0e\n" +
+	"\x02at\x18\x06 \x01(\x03R\x02at\x12\x12\n" +
+	"\x04sent\x18\a \x01(\x04R\x04sent\x12/\n" +
+	"\x06origin\x18\b \x01(\v2\x17.parley.conv.SideOriginR\x06origin\".\n" +
+	"\x05State\x12\v\n" +
+	"\aWAITING\x10\x00\x12\f\n" +
+	"\bANSWERED\x10\x01\x12\n" +
+	"\n" +
+	"\x06FAILED\x10\x02\"\x87\x01\n" +
+	"\bSidePost\x12\x12\n" +
+	"\x04side\x18\x01 \x01(\rR\x04side\x12\x1e\n" +
+	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12+\n" +
+	"\amessage\x18\x03 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x1a\n" +
+	"\bmessages\x18\x04 \x03(\x04R\bmessages\"\xa7\x01\n" +
+	"\tSideReply\x12/\n" +
+	"\x06origin\x18\x01 \x01(\v2\x17.parley.conv.SideOriginR\x06origin\x12\x1e\n" +
+	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12+\n" +
+	"\amessage\x18\x03 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x1c\n" +
+	"\tautomatic\x18\x04 \x01(\bR\tautomatic\"&\n" +
+	"\n" +
+	"SideTicket\x12\x18\n" +
+	"\adeleted\x18\x01 \x01(\fR\adeleted\"9\n" +
 	"\aForward\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x18\n" +
 	"\x04text\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\"\xc6\x01\n" +
@@ -12811,12 +14934,14 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bAnnounce\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
-	"\aattempt\x18\x03 \x01(\fR\aattempt\"U\n" +
+	"\aattempt\x18\x03 \x01(\fR\aattempt\"}\n" +
 	"\n" +
 	"MailFailed\x12\x14\n" +
 	"\x02to\x18\x01 \x01(\tB\x04\x80\xb5\x18\x03R\x02to\x12\x1c\n" +
 	"\x06detail\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x06detail\x12\x13\n" +
-	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\"\xce\x02\n" +
+	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\x12\x13\n" +
+	"\x04side\x18\xe0\x12 \x01(\rR\x04side\x12\x11\n" +
+	"\x03seq\x18\xe1\x12 \x01(\x04R\x03seq\"\xf6\x02\n" +
 	"\x04Mail\x12)\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x15.parley.conv.MailKindR\x04kind\x12,\n" +
 	"\x05state\x18\x02 \x01(\x0e2\x16.parley.conv.MailStateR\x05state\x12\x14\n" +
@@ -12831,20 +14956,24 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06detail\x18\n" +
 	" \x01(\tB\x04\x80\xb5\x18\x02R\x06detail\x12\x13\n" +
 	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\x12\x15\n" +
-	"\x05again\x18\x88\x04 \x01(\bR\x05again\"j\n" +
+	"\x05again\x18\x88\x04 \x01(\bR\x05again\x12\x13\n" +
+	"\x04side\x18\xe0\x12 \x01(\rR\x04side\x12\x11\n" +
+	"\x03seq\x18\xe1\x12 \x01(\x04R\x03seq\"j\n" +
 	"\x06Banned\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x16\n" +
 	"\x06lifted\x18\x02 \x01(\bR\x06lifted\x12\x14\n" +
 	"\x05until\x18\x03 \x01(\x03R\x05until\x12\x1c\n" +
-	"\x06reason\x18\x04 \x01(\tB\x04\x80\xb5\x18\x02R\x06reason\"<\n" +
+	"\x06reason\x18\x04 \x01(\tB\x04\x80\xb5\x18\x02R\x06reason\"t\n" +
 	"\x04Rate\x12\x14\n" +
 	"\x05score\x18\x01 \x01(\x05R\x05score\x12\x1e\n" +
-	"\acomment\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\acomment\"%\n" +
+	"\acomment\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\acomment\x12\x18\n" +
+	"\aby_link\x18\xfc\x11 \x01(\bR\x06byLink\x12\x1c\n" +
+	"\tby_button\x18\xfd\x11 \x01(\bR\bbyButton\"%\n" +
 	"\tConnected\x12\x18\n" +
 	"\asession\x18\x01 \x01(\fR\asession\"A\n" +
 	"\fDisconnected\x12\x18\n" +
 	"\asession\x18\x01 \x01(\fR\asession\x12\x17\n" +
-	"\agone_ms\x18\x02 \x01(\x03R\x06goneMs\"\xbc\x02\n" +
+	"\agone_ms\x18\x02 \x01(\x03R\x06goneMs\"\x86\x03\n" +
 	"\x05Reply\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x0e\n" +
@@ -12861,7 +14990,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"attributes\x12\x1d\n" +
 	"\n" +
 	"resolve_at\x18\v \x01(\x03R\tresolveAt\x12*\n" +
-	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\xb4\x19\n" +
+	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\x12\x13\n" +
+	"\x04side\x18\xe0\x12 \x01(\rR\x04side\x12\x1a\n" +
+	"\bby_email\x18\xc4\x13 \x01(\bR\abyEmail\x12\x17\n" +
+	"\x06shared\x18\xc5\x13 \x01(\bR\x06shared\"\x91\x1c\n" +
 	"\x05Event\x120\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedH\x00R\astarted\x12-\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedH\x00R\x06posted\x12-\n" +
@@ -12883,7 +15015,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x12customer_connected\x18\r \x01(\v2\x1e.parley.conv.CustomerConnectedH\x00R\x11customerConnected\x12X\n" +
 	"\x15customer_disconnected\x18\x0e \x01(\v2!.parley.conv.CustomerDisconnectedH\x00R\x14customerDisconnected\x12@\n" +
 	"\rcustomer_left\x18\x0f \x01(\v2\x19.parley.conv.CustomerLeftH\x00R\fcustomerLeft\x12*\n" +
-	"\x05rated\x18\x10 \x01(\v2\x12.parley.conv.RatedH\x00R\x05rated\x121\n" +
+	"\x05rated\x18\x10 \x01(\v2\x12.parley.conv.RatedH\x00R\x05rated\x12D\n" +
+	"\x0erating_request\x18\xfc\x11 \x01(\v2\x1a.parley.conv.RatingRequestH\x00R\rratingRequest\x121\n" +
 	"\bnot_held\x18\x11 \x01(\v2\x14.parley.conv.NotHeldH\x00R\anotHeld\x12=\n" +
 	"\freturn_waits\x18\x12 \x01(\v2\x18.parley.conv.ReturnWaitsH\x00R\vreturnWaits\x127\n" +
 	"\n" +
@@ -12922,7 +15055,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"unattended\x18\xb4\x01 \x01(\v2\x17.parley.conv.UnattendedH\x00R\n" +
 	"unattended\x12A\n" +
 	"\rsilence_timed\x18\xb4\x06 \x01(\v2\x19.parley.conv.SilenceTimedH\x00R\fsilenceTimed\x12D\n" +
-	"\x0eunread_checked\x18\xe8\a \x01(\v2\x1a.parley.conv.UnreadCheckedH\x00R\runreadChecked\x120\n" +
+	"\x0eunread_checked\x18\xe8\a \x01(\v2\x1a.parley.conv.UnreadCheckedH\x00R\runreadChecked\x121\n" +
+	"\amerging\x18\xc4\x13 \x01(\v2\x14.parley.conv.MergingH\x00R\amerging\x12:\n" +
+	"\fmerge_failed\x18\xc5\x13 \x01(\v2\x14.parley.conv.MergingH\x00R\vmergeFailed\x12.\n" +
+	"\x06merged\x18\xc6\x13 \x01(\v2\x13.parley.conv.MergedH\x00R\x06merged\x122\n" +
+	"\bunmerged\x18\xc7\x13 \x01(\v2\x13.parley.conv.MergedH\x00R\bunmerged\x12B\n" +
+	"\x0esource_updated\x18\xc8\x13 \x01(\v2\x18.parley.conv.MergeSourceH\x00R\rsourceUpdated\x120\n" +
 	"\adeleted\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteH\x00R\adeleted\x123\n" +
 	"\brestored\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreH\x00R\brestored\x12-\n" +
 	"\x06erased\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x06erased\x12Z\n" +
@@ -12996,7 +15134,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"TargetsSet\x12.\n" +
 	"\atargets\x18\x01 \x01(\v2\x14.parley.conv.TargetsR\atargets\x12,\n" +
-	"\aresults\x18\x02 \x03(\v2\x12.parley.conv.ClockR\aresults\"\xd9\x06\n" +
+	"\aresults\x18\x02 \x03(\v2\x12.parley.conv.ClockR\aresults\"\x97\a\n" +
 	"\aStarted\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
@@ -13019,7 +15157,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05topic\x18\x1e \x01(\tB\x04\x80\xb5\x18\x01R\x05topic\x12\x1a\n" +
 	"\bpriority\x18\x1f \x01(\x05R\bpriority\x12\x1e\n" +
 	"\aconsent\x18  \x01(\tB\x04\x80\xb5\x18\x04R\aconsent\x12\x1b\n" +
-	"\task_email\x18! \x01(\bR\baskEmail\x12%\n" +
+	"\task_email\x18! \x01(\bR\baskEmail\x12<\n" +
+	"\frating_state\x18\xfc\x11 \x01(\v2\x18.parley.conv.RatingStateR\vratingState\x12%\n" +
 	"\x04kind\x18q \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12\x1e\n" +
 	"\asubject\x18r \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12)\n" +
 	"\x06origin\x18s \x01(\v2\x11.parley.conv.LinkR\x06origin\x12.\n" +
@@ -13038,7 +15177,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xc4\a\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xb1\t\n" +
 	"\x06Posted\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -13056,7 +15195,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\amail_id\x18\x88\x04 \x01(\tB\x04\x80\xb5\x18\x04R\x06mailId\x12\x18\n" +
 	"\adeleted\x18Z \x01(\bR\adeleted\x12\x17\n" +
 	"\x06failed\x18\x8e\f \x01(\bR\x06failed\x12\x16\n" +
-	"\x06mailed\x18x \x01(\bR\x06mailed\x12 \n" +
+	"\x06mailed\x18x \x01(\bR\x06mailed\x129\n" +
+	"\vmerged_from\x18\xc4\x13 \x01(\v2\x17.parley.conv.MergedFromR\n" +
+	"mergedFrom\x122\n" +
+	"\acopy_of\x18\xc5\x13 \x01(\v2\x18.parley.conv.MessageCopyR\x06copyOf\x12 \n" +
+	"\vasks_rating\x18\xfc\x11 \x01(\bR\n" +
+	"asksRating\x122\n" +
+	"\x11detected_language\x18\xfd\x11 \x01(\tB\x04\x80\xb5\x18\x01R\x10detectedLanguage\x12 \n" +
 	"\vreply_until\x18\xb4\x01 \x01(\x03R\n" +
 	"replyUntil\x12\x17\n" +
 	"\x06awaits\x18\xb5\x01 \x01(\bR\x06awaits\x12\x0f\n" +
@@ -13068,7 +15213,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06notice\x18\xfe\b \x01(\bR\x06notice\x12\x1c\n" +
 	"\tunread_at\x18\xe8\a \x01(\x03R\bunreadAt\x12!\n" +
 	"\btemplate\x18\xd6\b \x01(\tB\x04\x80\xb5\x18\x04R\btemplate\x120\n" +
-	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12\"\n" +
+	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12&\n" +
+	"\x04side\x18\xe0\x12 \x01(\v2\x11.parley.conv.SideR\x04side\x12\"\n" +
 	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\x124\n" +
 	"\tadditions\x18\xa4\r \x03(\v2\x15.parley.conv.AdditionR\tadditions\"\x84\x02\n" +
 	"\x06Queued\x12\f\n" +
@@ -13121,16 +15267,21 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06survey\x18\x02 \x01(\bR\x06survey\x12\x19\n" +
 	"\bclose_at\x18\x03 \x01(\x03R\acloseAt\x12\f\n" +
 	"\x01r\x18\x04 \x01(\fR\x01r\x12\x13\n" +
-	"\x04late\x18\xec\x04 \x01(\bR\x04late\"\x87\x01\n" +
+	"\x04late\x18\xec\x04 \x01(\bR\x04late\"\xc4\x01\n" +
 	"\bReopened\x12\x1f\n" +
 	"\vby_customer\x18\x01 \x01(\bR\n" +
 	"byCustomer\x12\x1f\n" +
 	"\vsnooze_over\x18\x02 \x01(\bR\n" +
-	"snoozeOver\x12\x1b\n" +
+	"snoozeOver\x12\x1e\n" +
+	"\n" +
+	"side_reply\x18\xe0\x12 \x01(\bR\tsideReply\x12\x1b\n" +
+	"\bunmerged\x18\xc4\x13 \x01(\bR\bunmerged\x12\x1b\n" +
 	"\bresolved\x18\xb4\x01 \x01(\bR\bresolved\x12\x1c\n" +
-	"\tfollow_up\x18\xf8\x05 \x01(\bR\bfollowUp\"g\n" +
+	"\tfollow_up\x18\xf8\x05 \x01(\bR\bfollowUp\"\xa7\x01\n" +
 	"\x06Closed\x120\n" +
-	"\x06reason\x18\x01 \x01(\x0e2\x18.parley.conv.CloseReasonR\x06reason\x12\x16\n" +
+	"\x06reason\x18\x01 \x01(\x0e2\x18.parley.conv.CloseReasonR\x06reason\x12\"\n" +
+	"\fcontinues_in\x18\xc4\x13 \x01(\fR\vcontinuesIn\x12\x1a\n" +
+	"\bby_email\x18\xc5\x13 \x01(\bR\abyEmail\x12\x16\n" +
 	"\x06survey\x18\x02 \x01(\bR\x06survey\x12\x13\n" +
 	"\x04late\x18\xec\x04 \x01(\bR\x04late\"Y\n" +
 	"\n" +
@@ -13149,7 +15300,29 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\fCustomerLeft\"=\n" +
 	"\x05Rated\x12\x14\n" +
 	"\x05score\x18\x01 \x01(\x05R\x05score\x12\x1e\n" +
-	"\acomment\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\acomment\"\x17\n" +
+	"\acomment\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\acomment\"\xf5\x01\n" +
+	"\rRatingRequest\x126\n" +
+	"\x05state\x18\x01 \x01(\x0e2 .parley.conv.RatingRequest.StateR\x05state\x12\x16\n" +
+	"\x03via\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x03via\x12\x14\n" +
+	"\x05until\x18\x03 \x01(\x03R\x05until\x12\x1c\n" +
+	"\x06reason\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\"`\n" +
+	"\x05State\x12\t\n" +
+	"\x05UNSET\x10\x00\x12\v\n" +
+	"\aPLANNED\x10\x01\x12\f\n" +
+	"\bCHECKING\x10\x02\x12\t\n" +
+	"\x05ASKED\x10\x03\x12\v\n" +
+	"\aSKIPPED\x10\x04\x12\r\n" +
+	"\tCANCELLED\x10\x05\x12\n" +
+	"\n" +
+	"\x06FAILED\x10\x06\"\x80\x02\n" +
+	"\vRatingState\x124\n" +
+	"\apending\x18\x01 \x01(\v2\x1a.parley.conv.RatingRequestR\apending\x12\x19\n" +
+	"\basked_at\x18\x02 \x01(\x03R\aaskedAt\x12*\n" +
+	"\x11customer_asked_at\x18\x03 \x01(\x03R\x0fcustomerAskedAt\x12 \n" +
+	"\bexcluded\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\bexcluded\x12\x18\n" +
+	"\apresses\x18\x05 \x03(\fR\apresses\x12 \n" +
+	"\blanguage\x18\x06 \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12\x16\n" +
+	"\x06failed\x18\a \x01(\bR\x06failed\"\x17\n" +
 	"\aNotHeld\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\"#\n" +
 	"\vReturnWaits\x12\x14\n" +
@@ -13177,10 +15350,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x0e\n" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x1a\n" +
 	"\x05files\x18\x05 \x03(\fB\x04\x80\xb5\x18\x04R\x05files\x12!\n" +
-	"\fwith_subject\x18\x06 \x01(\bR\vwithSubject\"n\n" +
+	"\fwith_subject\x18\x06 \x01(\bR\vwithSubject\"\x8a\x01\n" +
 	"\tRedaction\x121\n" +
 	"\amessage\x18\x01 \x01(\v2\x17.parley.conv.MessageRefR\amessage\x12.\n" +
-	"\x06ranges\x18\x02 \x03(\v2\x16.parley.conv.TextRangeR\x06ranges\"\x99\x01\n" +
+	"\x06ranges\x18\x02 \x03(\v2\x16.parley.conv.TextRangeR\x06ranges\x12\x1a\n" +
+	"\basked_by\x18\xc4\x13 \x01(\fR\aaskedBy\"\x99\x01\n" +
 	"\tTextRange\x122\n" +
 	"\x05field\x18\x01 \x01(\x0e2\x1c.parley.conv.TextRange.FieldR\x05field\x12\x14\n" +
 	"\x05start\x18\x02 \x01(\rR\x05start\x12\x10\n" +
@@ -13230,7 +15404,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xf7\x12\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xe6\x15\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -13254,7 +15428,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05email\x18\x11 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x1a\n" +
 	"\x05topic\x18n \x01(\tB\x04\x80\xb5\x18\x01R\x05topic\x12\x18\n" +
 	"\x04page\x18\x12 \x01(\tB\x04\x80\xb5\x18\x02R\x04page\x12\x1a\n" +
-	"\bprevious\x18\x13 \x01(\fR\bprevious\x125\n" +
+	"\bprevious\x18\x13 \x01(\fR\bprevious\x12 \n" +
+	"\vmerged_into\x18\xc4\x13 \x01(\fR\n" +
+	"mergedInto\x12-\n" +
+	"\x12merged_into_number\x18\xc5\x13 \x01(\x04R\x10mergedIntoNumber\x121\n" +
+	"\x06merged\x18\xc6\x13 \x03(\v2\x18.parley.conv.MergeSourceR\x06merged\x12/\n" +
+	"\amerging\x18\xc7\x13 \x01(\v2\x14.parley.conv.MergingR\amerging\x125\n" +
 	"\bimported\x18\x8e\f \x01(\v2\x18.parley.conv.ImportStateR\bimported\x12\x10\n" +
 	"\x03seq\x18\x14 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x15 \x01(\x04R\x03pub\x12\x1d\n" +
@@ -13272,7 +15451,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06survey\x18\x1f \x01(\bR\x06survey\x12\x14\n" +
 	"\x05score\x18  \x01(\x05R\x05score\x12\x1e\n" +
 	"\acomment\x18! \x01(\tB\x04\x80\xb5\x18\x02R\acomment\x12\x19\n" +
-	"\brated_at\x18p \x01(\x03R\aratedAt\x12%\n" +
+	"\brated_at\x18p \x01(\x03R\aratedAt\x12<\n" +
+	"\frating_state\x18\xfc\x11 \x01(\v2\x18.parley.conv.RatingStateR\vratingState\x12%\n" +
 	"\x04kind\x18q \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12\x1e\n" +
 	"\asubject\x18r \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12'\n" +
 	"\x05links\x18s \x03(\v2\x11.parley.conv.LinkR\x05links\x12%\n" +
@@ -13305,7 +15485,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\tmail_next\x18\xc8\x01 \x01(\x03R\bmailNext\x12%\n" +
 	"\x0email_failed_at\x18\x88\x04 \x01(\x03R\fmailFailedAt\x12\x1d\n" +
 	"\x06copies\x18\xd0\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x06copies\x12\x1d\n" +
-	"\x06copied\x18\xd1\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x06copied\x12\x1b\n" +
+	"\x06copied\x18\xd1\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x06copied\x12(\n" +
+	"\fblind_copied\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\vblindCopied\x12.\n" +
+	"\x05sides\x18\xe1\x12 \x03(\v2\x17.parley.conv.SideThreadR\x05sides\x12 \n" +
+	"\vside_ticket\x18\xe2\x12 \x01(\fR\n" +
+	"sideTicket\x12\x1b\n" +
 	"\banswered\x18\xa0\x01 \x01(\bR\banswered\x12\x1b\n" +
 	"\bawaiting\x18\xb4\x01 \x03(\x03R\bawaiting\x12 \n" +
 	"\vreopened_at\x18\xb5\x01 \x01(\x03R\n" +
@@ -13314,7 +15498,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xeb\x15\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xfa\x18\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -13332,7 +15516,14 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04page\x18\n" +
 	" \x01(\tB\x04\x80\xb5\x18\x02R\x04page\x12 \n" +
 	"\blanguage\x18\v \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12\x1a\n" +
-	"\bprevious\x18\f \x01(\fR\bprevious\x125\n" +
+	"\bprevious\x18\f \x01(\fR\bprevious\x12 \n" +
+	"\vmerged_into\x18\xc4\x13 \x01(\fR\n" +
+	"mergedInto\x12-\n" +
+	"\x12merged_into_number\x18\xc5\x13 \x01(\x04R\x10mergedIntoNumber\x121\n" +
+	"\x06merged\x18\xc6\x13 \x03(\v2\x18.parley.conv.MergeSourceR\x06merged\x12/\n" +
+	"\amerging\x18\xc7\x13 \x01(\v2\x14.parley.conv.MergingR\amerging\x12\x1e\n" +
+	"\n" +
+	"relayed_by\x18\xc8\x13 \x03(\fR\trelayedBy\x125\n" +
 	"\bimported\x18\x8e\f \x01(\v2\x18.parley.conv.ImportStateR\bimported\x12+\n" +
 	"\x06status\x18\r \x01(\x0e2\x13.parley.conv.StatusR\x06status\x12(\n" +
 	"\x05route\x18\x0e \x01(\x0e2\x12.parley.conv.RouteR\x05route\x121\n" +
@@ -13364,7 +15555,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06survey\x18! \x01(\bR\x06survey\x12\x14\n" +
 	"\x05score\x18\" \x01(\x05R\x05score\x12\x1e\n" +
 	"\acomment\x18# \x01(\tB\x04\x80\xb5\x18\x02R\acomment\x12\x19\n" +
-	"\brated_at\x18$ \x01(\x03R\aratedAt\x12\x1d\n" +
+	"\brated_at\x18$ \x01(\x03R\aratedAt\x12<\n" +
+	"\frating_state\x18\xfc\x11 \x01(\v2\x18.parley.conv.RatingStateR\vratingState\x12\x1d\n" +
 	"\n" +
 	"started_at\x18% \x01(\x03R\tstartedAt\x12\x1f\n" +
 	"\vassigned_at\x18& \x01(\x03R\n" +
@@ -13398,7 +15590,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06record\x18\x8c\x01 \x01(\v2\x13.parley.conv.RecordR\x06record\x12+\n" +
 	"\x04mail\x18x \x01(\v2\x17.parley.conv.MailLedgerR\x04mail\x12\x1d\n" +
 	"\x06copies\x18\xd0\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x06copies\x12\x1d\n" +
-	"\x06copied\x18\xd1\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x06copied\x12\x1b\n" +
+	"\x06copied\x18\xd1\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x06copied\x12(\n" +
+	"\fblind_copied\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\vblindCopied\x12.\n" +
+	"\x05sides\x18\xe1\x12 \x03(\v2\x17.parley.conv.SideThreadR\x05sides\x12 \n" +
+	"\vside_ticket\x18\xe2\x12 \x01(\fR\n" +
+	"sideTicket\x12\x1b\n" +
 	"\bawaiting\x18\xb4\x01 \x03(\x03R\bawaiting\x12 \n" +
 	"\vreopened_at\x18\xb5\x01 \x01(\x03R\n" +
 	"reopenedAt\x12#\n" +
@@ -13455,7 +15651,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"\x06ACTIVE\x10\x00\x12\f\n" +
 	"\bINACTIVE\x10\x01\x12\x11\n" +
-	"\rCUSTOMER_GONE\x10\x02*\x9d\x01\n" +
+	"\rCUSTOMER_GONE\x10\x02*\xa9\x01\n" +
 	"\vCloseReason\x12\x0f\n" +
 	"\vCLOSE_UNSET\x10\x00\x12\f\n" +
 	"\bBY_AGENT\x10\x01\x12\x0f\n" +
@@ -13468,7 +15664,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06BANNED\x10\x06\x12\n" +
 	"\n" +
 	"\x06TICKET\x10\a\x12\f\n" +
-	"\bMAX_WAIT\x10\b\x12\v\n" +
+	"\bMAX_WAIT\x10\b\x12\n" +
+	"\n" +
+	"\x06MERGED\x10\t\x12\v\n" +
 	"\x06BY_BOT\x10\xf2\a*&\n" +
 	"\x04Kind\x12\r\n" +
 	"\tKIND_LIVE\x10\x00\x12\x0f\n" +
@@ -13518,15 +15716,17 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"ON_REQUEST\x10\x00\x12\x12\n" +
 	"\x0eDELETED_BEFORE\x10\x01\x12\x11\n" +
 	"\rWITH_CUSTOMER\x10\x02\x12\r\n" +
-	"\tRETENTION\x10\x03*G\n" +
+	"\tRETENTION\x10\x03*_\n" +
 	"\bMailKind\x12\x13\n" +
 	"\x0fMAIL_KIND_UNSET\x10\x00\x12\n" +
 	"\n" +
 	"\x06UNREAD\x10\x01\x12\x0e\n" +
 	"\n" +
-	"TRANSCRIPT\x10\x02\x12\n" +
+	"TRANSCRIPT\x10\x02\x12\v\n" +
+	"\x06RATING\x10\xfc\x11\x12\n" +
 	"\n" +
-	"\x05HURRY\x10\x88\x04*e\n" +
+	"\x05HURRY\x10\x88\x04\x12\t\n" +
+	"\x04SIDE\x10\xe0\x12*e\n" +
 	"\tMailState\x12\x12\n" +
 	"\x0eMAIL_REQUESTED\x10\x00\x12\r\n" +
 	"\tMAIL_SENT\x10\x01\x12\x0f\n" +
@@ -13573,8 +15773,8 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 	return file_engine_msg_conv_conv_proto_rawDescData
 }
 
-var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 19)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 122)
+var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 21)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 140)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -13594,377 +15794,444 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Result)(0),                  // 15: parley.conv.Result
 	(TicketOrigin)(0),            // 16: parley.conv.TicketOrigin
 	(Addition_Kind)(0),           // 17: parley.conv.Addition.Kind
-	(TextRange_Field)(0),         // 18: parley.conv.TextRange.Field
-	(*Attachment)(nil),           // 19: parley.conv.Attachment
-	(*Original)(nil),             // 20: parley.conv.Original
-	(*Rank)(nil),                 // 21: parley.conv.Rank
-	(*Wait)(nil),                 // 22: parley.conv.Wait
-	(*Command)(nil),              // 23: parley.conv.Command
-	(*Import)(nil),               // 24: parley.conv.Import
-	(*PastEvent)(nil),            // 25: parley.conv.PastEvent
-	(*ImportEnd)(nil),            // 26: parley.conv.ImportEnd
-	(*ImportState)(nil),          // 27: parley.conv.ImportState
-	(*ExpectOwner)(nil),          // 28: parley.conv.ExpectOwner
-	(*Start)(nil),                // 29: parley.conv.Start
-	(*CustomerAttributes)(nil),   // 30: parley.conv.CustomerAttributes
-	(*CreateTicket)(nil),         // 31: parley.conv.CreateTicket
-	(*Creation)(nil),             // 32: parley.conv.Creation
-	(*Link)(nil),                 // 33: parley.conv.Link
-	(*Ticket)(nil),               // 34: parley.conv.Ticket
-	(*Live)(nil),                 // 35: parley.conv.Live
-	(*SetContact)(nil),           // 36: parley.conv.SetContact
-	(*Record)(nil),               // 37: parley.conv.Record
-	(*Post)(nil),                 // 38: parley.conv.Post
-	(*Addition)(nil),             // 39: parley.conv.Addition
-	(*Choice)(nil),               // 40: parley.conv.Choice
-	(*ArticleCard)(nil),          // 41: parley.conv.ArticleCard
-	(*ExternalAddress)(nil),      // 42: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 43: parley.conv.Receive
-	(*Delivery)(nil),             // 44: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 45: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 46: parley.conv.Resend
-	(*Messaging)(nil),            // 47: parley.conv.Messaging
-	(*MailPeople)(nil),           // 48: parley.conv.MailPeople
-	(*Forward)(nil),              // 49: parley.conv.Forward
-	(*PostWithActions)(nil),      // 50: parley.conv.PostWithActions
-	(*Offer)(nil),                // 51: parley.conv.Offer
-	(*Accept)(nil),               // 52: parley.conv.Accept
-	(*Decline)(nil),              // 53: parley.conv.Decline
-	(*Holds)(nil),                // 54: parley.conv.Holds
-	(*Withdraw)(nil),             // 55: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 56: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 57: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 58: parley.conv.Reroute
-	(*Resolve)(nil),              // 59: parley.conv.Resolve
-	(*Reopen)(nil),               // 60: parley.conv.Reopen
-	(*End)(nil),                  // 61: parley.conv.End
-	(*Delete)(nil),               // 62: parley.conv.Delete
-	(*Restore)(nil),              // 63: parley.conv.Restore
-	(*Erase)(nil),                // 64: parley.conv.Erase
-	(*Assign)(nil),               // 65: parley.conv.Assign
-	(*Unassign)(nil),             // 66: parley.conv.Unassign
-	(*Transfer)(nil),             // 67: parley.conv.Transfer
-	(*HandOver)(nil),             // 68: parley.conv.HandOver
-	(*Invite)(nil),               // 69: parley.conv.Invite
-	(*Leave)(nil),                // 70: parley.conv.Leave
-	(*SetStatus)(nil),            // 71: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 72: parley.conv.SetPriority
-	(*Skills)(nil),               // 73: parley.conv.Skills
-	(*Mute)(nil),                 // 74: parley.conv.Mute
-	(*Transcript)(nil),           // 75: parley.conv.Transcript
-	(*SendMail)(nil),             // 76: parley.conv.SendMail
-	(*Announce)(nil),             // 77: parley.conv.Announce
-	(*MailFailed)(nil),           // 78: parley.conv.MailFailed
-	(*Mail)(nil),                 // 79: parley.conv.Mail
-	(*Banned)(nil),               // 80: parley.conv.Banned
-	(*Rate)(nil),                 // 81: parley.conv.Rate
-	(*Connected)(nil),            // 82: parley.conv.Connected
-	(*Disconnected)(nil),         // 83: parley.conv.Disconnected
-	(*Reply)(nil),                // 84: parley.conv.Reply
-	(*Event)(nil),                // 85: parley.conv.Event
-	(*BotAssigned)(nil),          // 86: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 87: parley.conv.HandedOver
-	(*BotState)(nil),             // 88: parley.conv.BotState
-	(*RuleTimer)(nil),            // 89: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 90: parley.conv.RuleActed
-	(*RuleState)(nil),            // 91: parley.conv.RuleState
-	(*Clock)(nil),                // 92: parley.conv.Clock
-	(*Targets)(nil),              // 93: parley.conv.Targets
-	(*TargetsSet)(nil),           // 94: parley.conv.TargetsSet
-	(*Started)(nil),              // 95: parley.conv.Started
-	(*KindSet)(nil),              // 96: parley.conv.KindSet
-	(*Unattended)(nil),           // 97: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 98: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 99: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 100: parley.conv.Posted
-	(*Queued)(nil),               // 101: parley.conv.Queued
-	(*Overflow)(nil),             // 102: parley.conv.Overflow
-	(*Offered)(nil),              // 103: parley.conv.Offered
-	(*OfferEnded)(nil),           // 104: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 105: parley.conv.Assigned
-	(*Seeking)(nil),              // 106: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 107: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 108: parley.conv.Resolved
-	(*Reopened)(nil),             // 109: parley.conv.Reopened
-	(*Closed)(nil),               // 110: parley.conv.Closed
-	(*Unassigned)(nil),           // 111: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 112: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 113: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 114: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 115: parley.conv.Rated
-	(*NotHeld)(nil),              // 116: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 117: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 118: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 119: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 120: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 121: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 122: parley.conv.ActionRefused
-	(*Muted)(nil),                // 123: parley.conv.Muted
-	(*MessageRef)(nil),           // 124: parley.conv.MessageRef
-	(*Redaction)(nil),            // 125: parley.conv.Redaction
-	(*TextRange)(nil),            // 126: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 127: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 128: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 129: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 130: parley.conv.MailPlanned
-	(*Joined)(nil),               // 131: parley.conv.Joined
-	(*Left)(nil),                 // 132: parley.conv.Left
-	(*Transferred)(nil),          // 133: parley.conv.Transferred
-	(*Marks)(nil),                // 134: parley.conv.Marks
-	(*Mark)(nil),                 // 135: parley.conv.Mark
-	(*View)(nil),                 // 136: parley.conv.View
-	(*State)(nil),                // 137: parley.conv.State
-	(*MailLedger)(nil),           // 138: parley.conv.MailLedger
-	(*MailRange)(nil),            // 139: parley.conv.MailRange
-	nil,                          // 140: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 141: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 142: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 143: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 144: parley.event.Actor
-	(*centre.Value)(nil),         // 145: parley.centre.Value
-	(centre.Style)(0),            // 146: parley.centre.Style
-	(*act.Action)(nil),           // 147: parley.act.Action
+	(SideThread_State)(0),        // 18: parley.conv.SideThread.State
+	(RatingRequest_State)(0),     // 19: parley.conv.RatingRequest.State
+	(TextRange_Field)(0),         // 20: parley.conv.TextRange.Field
+	(*Attachment)(nil),           // 21: parley.conv.Attachment
+	(*Original)(nil),             // 22: parley.conv.Original
+	(*Rank)(nil),                 // 23: parley.conv.Rank
+	(*Wait)(nil),                 // 24: parley.conv.Wait
+	(*Command)(nil),              // 25: parley.conv.Command
+	(*Import)(nil),               // 26: parley.conv.Import
+	(*PastEvent)(nil),            // 27: parley.conv.PastEvent
+	(*ImportEnd)(nil),            // 28: parley.conv.ImportEnd
+	(*ImportState)(nil),          // 29: parley.conv.ImportState
+	(*ExpectOwner)(nil),          // 30: parley.conv.ExpectOwner
+	(*Start)(nil),                // 31: parley.conv.Start
+	(*CustomerAttributes)(nil),   // 32: parley.conv.CustomerAttributes
+	(*CreateTicket)(nil),         // 33: parley.conv.CreateTicket
+	(*Creation)(nil),             // 34: parley.conv.Creation
+	(*Link)(nil),                 // 35: parley.conv.Link
+	(*Merge)(nil),                // 36: parley.conv.Merge
+	(*Unmerge)(nil),              // 37: parley.conv.Unmerge
+	(*Merging)(nil),              // 38: parley.conv.Merging
+	(*Audience)(nil),             // 39: parley.conv.Audience
+	(*AddSource)(nil),            // 40: parley.conv.AddSource
+	(*MergeSource)(nil),          // 41: parley.conv.MergeSource
+	(*Merged)(nil),               // 42: parley.conv.Merged
+	(*Relay)(nil),                // 43: parley.conv.Relay
+	(*MergedFrom)(nil),           // 44: parley.conv.MergedFrom
+	(*MessageCopy)(nil),          // 45: parley.conv.MessageCopy
+	(*Ticket)(nil),               // 46: parley.conv.Ticket
+	(*Live)(nil),                 // 47: parley.conv.Live
+	(*SetContact)(nil),           // 48: parley.conv.SetContact
+	(*Record)(nil),               // 49: parley.conv.Record
+	(*Post)(nil),                 // 50: parley.conv.Post
+	(*Addition)(nil),             // 51: parley.conv.Addition
+	(*Choice)(nil),               // 52: parley.conv.Choice
+	(*ArticleCard)(nil),          // 53: parley.conv.ArticleCard
+	(*ExternalAddress)(nil),      // 54: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 55: parley.conv.Receive
+	(*Delivery)(nil),             // 56: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 57: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 58: parley.conv.Resend
+	(*Messaging)(nil),            // 59: parley.conv.Messaging
+	(*MailPeople)(nil),           // 60: parley.conv.MailPeople
+	(*Side)(nil),                 // 61: parley.conv.Side
+	(*SideOrigin)(nil),           // 62: parley.conv.SideOrigin
+	(*SideThread)(nil),           // 63: parley.conv.SideThread
+	(*SidePost)(nil),             // 64: parley.conv.SidePost
+	(*SideReply)(nil),            // 65: parley.conv.SideReply
+	(*SideTicket)(nil),           // 66: parley.conv.SideTicket
+	(*Forward)(nil),              // 67: parley.conv.Forward
+	(*PostWithActions)(nil),      // 68: parley.conv.PostWithActions
+	(*Offer)(nil),                // 69: parley.conv.Offer
+	(*Accept)(nil),               // 70: parley.conv.Accept
+	(*Decline)(nil),              // 71: parley.conv.Decline
+	(*Holds)(nil),                // 72: parley.conv.Holds
+	(*Withdraw)(nil),             // 73: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 74: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 75: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 76: parley.conv.Reroute
+	(*Resolve)(nil),              // 77: parley.conv.Resolve
+	(*Reopen)(nil),               // 78: parley.conv.Reopen
+	(*End)(nil),                  // 79: parley.conv.End
+	(*Delete)(nil),               // 80: parley.conv.Delete
+	(*Restore)(nil),              // 81: parley.conv.Restore
+	(*Erase)(nil),                // 82: parley.conv.Erase
+	(*Assign)(nil),               // 83: parley.conv.Assign
+	(*Unassign)(nil),             // 84: parley.conv.Unassign
+	(*Transfer)(nil),             // 85: parley.conv.Transfer
+	(*HandOver)(nil),             // 86: parley.conv.HandOver
+	(*Invite)(nil),               // 87: parley.conv.Invite
+	(*Leave)(nil),                // 88: parley.conv.Leave
+	(*SetStatus)(nil),            // 89: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 90: parley.conv.SetPriority
+	(*Skills)(nil),               // 91: parley.conv.Skills
+	(*Mute)(nil),                 // 92: parley.conv.Mute
+	(*Transcript)(nil),           // 93: parley.conv.Transcript
+	(*SendMail)(nil),             // 94: parley.conv.SendMail
+	(*Announce)(nil),             // 95: parley.conv.Announce
+	(*MailFailed)(nil),           // 96: parley.conv.MailFailed
+	(*Mail)(nil),                 // 97: parley.conv.Mail
+	(*Banned)(nil),               // 98: parley.conv.Banned
+	(*Rate)(nil),                 // 99: parley.conv.Rate
+	(*Connected)(nil),            // 100: parley.conv.Connected
+	(*Disconnected)(nil),         // 101: parley.conv.Disconnected
+	(*Reply)(nil),                // 102: parley.conv.Reply
+	(*Event)(nil),                // 103: parley.conv.Event
+	(*BotAssigned)(nil),          // 104: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 105: parley.conv.HandedOver
+	(*BotState)(nil),             // 106: parley.conv.BotState
+	(*RuleTimer)(nil),            // 107: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 108: parley.conv.RuleActed
+	(*RuleState)(nil),            // 109: parley.conv.RuleState
+	(*Clock)(nil),                // 110: parley.conv.Clock
+	(*Targets)(nil),              // 111: parley.conv.Targets
+	(*TargetsSet)(nil),           // 112: parley.conv.TargetsSet
+	(*Started)(nil),              // 113: parley.conv.Started
+	(*KindSet)(nil),              // 114: parley.conv.KindSet
+	(*Unattended)(nil),           // 115: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 116: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 117: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 118: parley.conv.Posted
+	(*Queued)(nil),               // 119: parley.conv.Queued
+	(*Overflow)(nil),             // 120: parley.conv.Overflow
+	(*Offered)(nil),              // 121: parley.conv.Offered
+	(*OfferEnded)(nil),           // 122: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 123: parley.conv.Assigned
+	(*Seeking)(nil),              // 124: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 125: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 126: parley.conv.Resolved
+	(*Reopened)(nil),             // 127: parley.conv.Reopened
+	(*Closed)(nil),               // 128: parley.conv.Closed
+	(*Unassigned)(nil),           // 129: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 130: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 131: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 132: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 133: parley.conv.Rated
+	(*RatingRequest)(nil),        // 134: parley.conv.RatingRequest
+	(*RatingState)(nil),          // 135: parley.conv.RatingState
+	(*NotHeld)(nil),              // 136: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 137: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 138: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 139: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 140: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 141: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 142: parley.conv.ActionRefused
+	(*Muted)(nil),                // 143: parley.conv.Muted
+	(*MessageRef)(nil),           // 144: parley.conv.MessageRef
+	(*Redaction)(nil),            // 145: parley.conv.Redaction
+	(*TextRange)(nil),            // 146: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 147: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 148: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 149: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 150: parley.conv.MailPlanned
+	(*Joined)(nil),               // 151: parley.conv.Joined
+	(*Left)(nil),                 // 152: parley.conv.Left
+	(*Transferred)(nil),          // 153: parley.conv.Transferred
+	(*Marks)(nil),                // 154: parley.conv.Marks
+	(*Mark)(nil),                 // 155: parley.conv.Mark
+	(*View)(nil),                 // 156: parley.conv.View
+	(*State)(nil),                // 157: parley.conv.State
+	(*MailLedger)(nil),           // 158: parley.conv.MailLedger
+	(*MailRange)(nil),            // 159: parley.conv.MailRange
+	nil,                          // 160: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 161: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 162: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 163: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 164: parley.event.Actor
+	(*centre.Value)(nil),         // 165: parley.centre.Value
+	(centre.Style)(0),            // 166: parley.centre.Style
+	(*act.Action)(nil),           // 167: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	141, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	22,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
-	29,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
-	24,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
-	38,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	51,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	52,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	53,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	54,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	55,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	56,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	59,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	60,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	61,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	65,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	66,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	81,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	82,  // 17: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	83,  // 18: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	57,  // 19: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	58,  // 20: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	142, // 21: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	143, // 22: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	67,  // 23: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	68,  // 24: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	71,  // 25: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	72,  // 26: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	50,  // 27: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	73,  // 28: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	74,  // 29: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	69,  // 30: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	70,  // 31: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	36,  // 32: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	124, // 33: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	125, // 34: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	80,  // 35: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	34,  // 36: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	75,  // 37: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	78,  // 38: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	76,  // 39: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	77,  // 40: parley.conv.Command.announce:type_name -> parley.conv.Announce
-	43,  // 41: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	45,  // 42: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	46,  // 43: parley.conv.Command.resend:type_name -> parley.conv.Resend
-	20,  // 44: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	33,  // 45: parley.conv.Command.link:type_name -> parley.conv.Link
-	31,  // 46: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	62,  // 47: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	63,  // 48: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	35,  // 49: parley.conv.Command.live:type_name -> parley.conv.Live
-	64,  // 50: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	30,  // 51: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	28,  // 52: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	95,  // 53: parley.conv.Import.started:type_name -> parley.conv.Started
-	25,  // 54: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	26,  // 55: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	144, // 56: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	85,  // 57: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	145, // 58: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	115, // 59: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	141, // 60: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	146, // 61: parley.conv.Start.style:type_name -> parley.centre.Style
-	38,  // 62: parley.conv.Start.message:type_name -> parley.conv.Post
-	145, // 63: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 64: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	32,  // 65: parley.conv.Start.created:type_name -> parley.conv.Creation
-	145, // 66: parley.conv.Start.form:type_name -> parley.centre.Value
-	145, // 67: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	145, // 68: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
-	8,   // 69: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	33,  // 70: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	8,   // 71: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
-	4,   // 72: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 73: parley.conv.Link.status:type_name -> parley.conv.Status
-	38,  // 74: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	145, // 75: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	145, // 76: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	37,  // 77: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	19,  // 78: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	40,  // 79: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	41,  // 80: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
-	42,  // 81: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	48,  // 82: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	49,  // 83: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	39,  // 84: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	17,  // 85: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	38,  // 86: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 87: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	44,  // 88: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	42,  // 89: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	44,  // 90: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	38,  // 91: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	147, // 92: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	122, // 93: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 94: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 95: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	141, // 96: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 97: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 98: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	147, // 99: parley.conv.Reply.action:type_name -> parley.act.Action
-	95,  // 100: parley.conv.Event.started:type_name -> parley.conv.Started
-	100, // 101: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	101, // 102: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	103, // 103: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	104, // 104: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	105, // 105: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	106, // 106: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	107, // 107: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	108, // 108: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	109, // 109: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	110, // 110: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	111, // 111: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	112, // 112: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	113, // 113: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	114, // 114: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	115, // 115: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	116, // 116: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	117, // 117: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	127, // 118: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	118, // 119: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	119, // 120: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	142, // 121: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	143, // 122: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	120, // 123: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	121, // 124: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	122, // 125: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	73,  // 126: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	123, // 127: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	128, // 128: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	129, // 129: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	131, // 130: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	132, // 131: parley.conv.Event.left:type_name -> parley.conv.Left
-	86,  // 132: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	87,  // 133: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	133, // 134: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	36,  // 135: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	124, // 136: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	125, // 137: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	80,  // 138: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	96,  // 139: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	130, // 140: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	79,  // 141: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	44,  // 142: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	20,  // 143: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	33,  // 144: parley.conv.Event.linked:type_name -> parley.conv.Link
-	97,  // 145: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	99,  // 146: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	98,  // 147: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	62,  // 148: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	63,  // 149: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	64,  // 150: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	30,  // 151: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	89,  // 152: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	90,  // 153: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	94,  // 154: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 155: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 156: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	89,  // 157: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	145, // 158: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	14,  // 159: parley.conv.Clock.target:type_name -> parley.conv.Target
-	15,  // 160: parley.conv.Clock.result:type_name -> parley.conv.Result
-	92,  // 161: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	92,  // 162: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	93,  // 163: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	92,  // 164: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	146, // 165: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 166: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	33,  // 167: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 168: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	16,  // 169: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 170: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	146, // 171: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	19,  // 172: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	40,  // 173: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	41,  // 174: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	42,  // 175: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	48,  // 176: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	39,  // 177: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	21,  // 178: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	102, // 179: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 180: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 181: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 182: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 183: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 184: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 185: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 186: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	147, // 187: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	124, // 188: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	126, // 189: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	18,  // 190: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 191: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 192: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	140, // 193: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	146, // 194: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 195: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 196: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 197: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 198: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	27,  // 199: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	100, // 200: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 201: parley.conv.View.kind:type_name -> parley.conv.Kind
-	33,  // 202: parley.conv.View.links:type_name -> parley.conv.Link
-	21,  // 203: parley.conv.View.rank:type_name -> parley.conv.Rank
-	134, // 204: parley.conv.View.marks:type_name -> parley.conv.Marks
-	145, // 205: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 206: parley.conv.View.channel:type_name -> parley.conv.Channel
-	47,  // 207: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	88,  // 208: parley.conv.View.bot:type_name -> parley.conv.BotState
-	128, // 209: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	37,  // 210: parley.conv.View.record:type_name -> parley.conv.Record
-	93,  // 211: parley.conv.View.targets:type_name -> parley.conv.Targets
-	146, // 212: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 213: parley.conv.State.kind:type_name -> parley.conv.Kind
-	33,  // 214: parley.conv.State.links:type_name -> parley.conv.Link
-	27,  // 215: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 216: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 217: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 218: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 219: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	21,  // 220: parley.conv.State.rank:type_name -> parley.conv.Rank
-	106, // 221: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	100, // 222: parley.conv.State.last:type_name -> parley.conv.Posted
-	145, // 223: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 224: parley.conv.State.channel:type_name -> parley.conv.Channel
-	47,  // 225: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	88,  // 226: parley.conv.State.bot:type_name -> parley.conv.BotState
-	128, // 227: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	37,  // 228: parley.conv.State.record:type_name -> parley.conv.Record
-	138, // 229: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	93,  // 230: parley.conv.State.targets:type_name -> parley.conv.Targets
-	91,  // 231: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	139, // 232: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	135, // 233: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	234, // [234:234] is the sub-list for method output_type
-	234, // [234:234] is the sub-list for method input_type
-	234, // [234:234] is the sub-list for extension type_name
-	234, // [234:234] is the sub-list for extension extendee
-	0,   // [0:234] is the sub-list for field type_name
+	161, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	24,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	31,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	26,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
+	50,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
+	69,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	70,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	71,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	72,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	73,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	74,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	77,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	78,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	79,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	83,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	84,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	99,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	134, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
+	100, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	101, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	75,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	76,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	162, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	163, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	85,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	86,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	89,  // 26: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	90,  // 27: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	68,  // 28: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	91,  // 29: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	92,  // 30: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	87,  // 31: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	88,  // 32: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	48,  // 33: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	144, // 34: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	145, // 35: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	98,  // 36: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	46,  // 37: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	93,  // 38: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	96,  // 39: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	94,  // 40: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	64,  // 41: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
+	65,  // 42: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
+	66,  // 43: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
+	95,  // 44: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	55,  // 45: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	57,  // 46: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	58,  // 47: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	22,  // 48: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	35,  // 49: parley.conv.Command.link:type_name -> parley.conv.Link
+	33,  // 50: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	80,  // 51: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	81,  // 52: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	47,  // 53: parley.conv.Command.live:type_name -> parley.conv.Live
+	36,  // 54: parley.conv.Command.merge:type_name -> parley.conv.Merge
+	37,  // 55: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
+	40,  // 56: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
+	41,  // 57: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
+	41,  // 58: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
+	41,  // 59: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
+	43,  // 60: parley.conv.Command.relay:type_name -> parley.conv.Relay
+	82,  // 61: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	32,  // 62: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	30,  // 63: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	113, // 64: parley.conv.Import.started:type_name -> parley.conv.Started
+	27,  // 65: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	28,  // 66: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	42,  // 67: parley.conv.Import.merged:type_name -> parley.conv.Merged
+	164, // 68: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	103, // 69: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	165, // 70: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	133, // 71: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	161, // 72: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	166, // 73: parley.conv.Start.style:type_name -> parley.centre.Style
+	50,  // 74: parley.conv.Start.message:type_name -> parley.conv.Post
+	165, // 75: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 76: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	34,  // 77: parley.conv.Start.created:type_name -> parley.conv.Creation
+	165, // 78: parley.conv.Start.form:type_name -> parley.centre.Value
+	165, // 79: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	165, // 80: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	8,   // 81: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
+	35,  // 82: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	8,   // 83: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
+	4,   // 84: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 85: parley.conv.Link.status:type_name -> parley.conv.Status
+	41,  // 86: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
+	39,  // 87: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
+	110, // 88: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	110, // 89: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	41,  // 90: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
+	50,  // 91: parley.conv.Relay.message:type_name -> parley.conv.Post
+	44,  // 92: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
+	39,  // 93: parley.conv.Relay.audience:type_name -> parley.conv.Audience
+	50,  // 94: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	165, // 95: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	165, // 96: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	49,  // 97: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	21,  // 98: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	52,  // 99: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	53,  // 100: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	44,  // 101: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
+	54,  // 102: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	60,  // 103: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	67,  // 104: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	51,  // 105: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	17,  // 106: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	50,  // 107: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 108: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	56,  // 109: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	54,  // 110: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	56,  // 111: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	62,  // 112: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
+	18,  // 113: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	62,  // 114: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	50,  // 115: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	62,  // 116: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	50,  // 117: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	50,  // 118: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	167, // 119: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	142, // 120: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 121: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 122: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	161, // 123: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 124: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 125: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	167, // 126: parley.conv.Reply.action:type_name -> parley.act.Action
+	113, // 127: parley.conv.Event.started:type_name -> parley.conv.Started
+	118, // 128: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	119, // 129: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	121, // 130: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	122, // 131: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	123, // 132: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	124, // 133: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	125, // 134: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	126, // 135: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	127, // 136: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	128, // 137: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	129, // 138: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	130, // 139: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	131, // 140: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	132, // 141: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	133, // 142: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	134, // 143: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	136, // 144: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	137, // 145: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	147, // 146: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	138, // 147: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	139, // 148: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	162, // 149: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	163, // 150: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	140, // 151: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	141, // 152: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	142, // 153: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	91,  // 154: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	143, // 155: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	148, // 156: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	149, // 157: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	151, // 158: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	152, // 159: parley.conv.Event.left:type_name -> parley.conv.Left
+	104, // 160: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	105, // 161: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	153, // 162: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	48,  // 163: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	144, // 164: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	145, // 165: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	98,  // 166: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	114, // 167: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	150, // 168: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	97,  // 169: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	56,  // 170: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	22,  // 171: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	35,  // 172: parley.conv.Event.linked:type_name -> parley.conv.Link
+	115, // 173: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	117, // 174: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	116, // 175: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	38,  // 176: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	38,  // 177: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	42,  // 178: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	42,  // 179: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	41,  // 180: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	80,  // 181: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	81,  // 182: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	82,  // 183: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	32,  // 184: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	107, // 185: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	108, // 186: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	112, // 187: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 188: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 189: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	107, // 190: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	165, // 191: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	14,  // 192: parley.conv.Clock.target:type_name -> parley.conv.Target
+	15,  // 193: parley.conv.Clock.result:type_name -> parley.conv.Result
+	110, // 194: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	110, // 195: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	111, // 196: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	110, // 197: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	166, // 198: parley.conv.Started.style:type_name -> parley.centre.Style
+	135, // 199: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 200: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	35,  // 201: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 202: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	16,  // 203: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 204: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	166, // 205: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	21,  // 206: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	52,  // 207: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	53,  // 208: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	44,  // 209: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	45,  // 210: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	54,  // 211: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	60,  // 212: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	61,  // 213: parley.conv.Posted.side:type_name -> parley.conv.Side
+	51,  // 214: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	23,  // 215: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	120, // 216: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 217: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 218: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 219: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 220: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 221: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 222: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	19,  // 223: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	134, // 224: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 225: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	167, // 226: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	144, // 227: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	146, // 228: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	20,  // 229: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 230: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 231: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	160, // 232: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	166, // 233: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 234: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 235: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 236: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 237: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	41,  // 238: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	38,  // 239: parley.conv.View.merging:type_name -> parley.conv.Merging
+	29,  // 240: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	118, // 241: parley.conv.View.last:type_name -> parley.conv.Posted
+	135, // 242: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 243: parley.conv.View.kind:type_name -> parley.conv.Kind
+	35,  // 244: parley.conv.View.links:type_name -> parley.conv.Link
+	23,  // 245: parley.conv.View.rank:type_name -> parley.conv.Rank
+	154, // 246: parley.conv.View.marks:type_name -> parley.conv.Marks
+	165, // 247: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 248: parley.conv.View.channel:type_name -> parley.conv.Channel
+	59,  // 249: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	106, // 250: parley.conv.View.bot:type_name -> parley.conv.BotState
+	148, // 251: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	49,  // 252: parley.conv.View.record:type_name -> parley.conv.Record
+	63,  // 253: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	111, // 254: parley.conv.View.targets:type_name -> parley.conv.Targets
+	166, // 255: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 256: parley.conv.State.kind:type_name -> parley.conv.Kind
+	35,  // 257: parley.conv.State.links:type_name -> parley.conv.Link
+	41,  // 258: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	38,  // 259: parley.conv.State.merging:type_name -> parley.conv.Merging
+	29,  // 260: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 261: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 262: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 263: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 264: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	23,  // 265: parley.conv.State.rank:type_name -> parley.conv.Rank
+	124, // 266: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	135, // 267: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	118, // 268: parley.conv.State.last:type_name -> parley.conv.Posted
+	165, // 269: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 270: parley.conv.State.channel:type_name -> parley.conv.Channel
+	59,  // 271: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	106, // 272: parley.conv.State.bot:type_name -> parley.conv.BotState
+	148, // 273: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	49,  // 274: parley.conv.State.record:type_name -> parley.conv.Record
+	158, // 275: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	63,  // 276: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	111, // 277: parley.conv.State.targets:type_name -> parley.conv.Targets
+	109, // 278: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	159, // 279: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	155, // 280: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	281, // [281:281] is the sub-list for method output_type
+	281, // [281:281] is the sub-list for method input_type
+	281, // [281:281] is the sub-list for extension type_name
+	281, // [281:281] is the sub-list for extension extendee
+	0,   // [0:281] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -13988,6 +16255,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Assign)(nil),
 		(*Command_Unassign)(nil),
 		(*Command_Rate)(nil),
+		(*Command_CancelRating)(nil),
 		(*Command_Connected)(nil),
 		(*Command_Disconnected)(nil),
 		(*Command_OwnerBack)(nil),
@@ -14011,6 +16279,9 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Transcript)(nil),
 		(*Command_MailFailed)(nil),
 		(*Command_SendMail)(nil),
+		(*Command_SidePost)(nil),
+		(*Command_SideReply)(nil),
+		(*Command_SideTicket)(nil),
 		(*Command_Announce)(nil),
 		(*Command_Receive)(nil),
 		(*Command_ReportDelivery)(nil),
@@ -14021,10 +16292,17 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Delete)(nil),
 		(*Command_Restore)(nil),
 		(*Command_Live)(nil),
+		(*Command_Merge)(nil),
+		(*Command_Unmerge)(nil),
+		(*Command_AddSource)(nil),
+		(*Command_UpdateSource)(nil),
+		(*Command_RemoveSource)(nil),
+		(*Command_ReleaseSource)(nil),
+		(*Command_Relay)(nil),
 		(*Command_Erase)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[66].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[82].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -14041,6 +16319,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_CustomerDisconnected)(nil),
 		(*Event_CustomerLeft)(nil),
 		(*Event_Rated)(nil),
+		(*Event_RatingRequest)(nil),
 		(*Event_NotHeld)(nil),
 		(*Event_ReturnWaits)(nil),
 		(*Event_OwnerLost)(nil),
@@ -14073,6 +16352,11 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_Unattended)(nil),
 		(*Event_SilenceTimed)(nil),
 		(*Event_UnreadChecked)(nil),
+		(*Event_Merging)(nil),
+		(*Event_MergeFailed)(nil),
+		(*Event_Merged)(nil),
+		(*Event_Unmerged)(nil),
+		(*Event_SourceUpdated)(nil),
 		(*Event_Deleted)(nil),
 		(*Event_Restored)(nil),
 		(*Event_Erased)(nil),
@@ -14086,8 +16370,8 @@ func file_engine_msg_conv_conv_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
-			NumEnums:      19,
-			NumMessages:   122,
+			NumEnums:      21,
+			NumMessages:   140,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

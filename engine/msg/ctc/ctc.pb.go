@@ -30,6 +30,7 @@ type Command struct {
 	//
 	//	*Command_Start
 	//	*Command_Ended
+	//	*Command_Resumed
 	//	*Command_Import
 	//	*Command_Update
 	//	*Command_Put
@@ -41,6 +42,8 @@ type Command struct {
 	//	*Command_TakeOver
 	//	*Command_Receive
 	//	*Command_Banned
+	//	*Command_ClaimRating
+	//	*Command_NoteRating
 	//	*Command_Merge
 	//	*Command_Separate
 	//	*Command_Follow
@@ -102,6 +105,15 @@ func (x *Command) GetEnded() *Ended {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Ended); ok {
 			return x.Ended
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetResumed() *Resumed {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Resumed); ok {
+			return x.Resumed
 		}
 	}
 	return nil
@@ -206,6 +218,24 @@ func (x *Command) GetBanned() *Banned {
 	return nil
 }
 
+func (x *Command) GetClaimRating() *ClaimRating {
+	if x != nil {
+		if x, ok := x.Body.(*Command_ClaimRating); ok {
+			return x.ClaimRating
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetNoteRating() *RatingAsked {
+	if x != nil {
+		if x, ok := x.Body.(*Command_NoteRating); ok {
+			return x.NoteRating
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetMerge() *Merge {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Merge); ok {
@@ -272,6 +302,10 @@ type Command_Ended struct {
 	Ended *Ended `protobuf:"bytes,2,opt,name=ended,proto3,oneof"` // from conversation: closed
 }
 
+type Command_Resumed struct {
+	Resumed *Resumed `protobuf:"bytes,2500,opt,name=resumed,proto3,oneof"` // from conversation: its merge was undone
+}
+
 type Command_Import struct {
 	Import *Import `protobuf:"bytes,1550,opt,name=import,proto3,oneof"` // the cluster
 }
@@ -316,6 +350,14 @@ type Command_Banned struct {
 	Banned *Banned `protobuf:"bytes,70,opt,name=banned,proto3,oneof"` // from bans (T25)
 }
 
+type Command_ClaimRating struct {
+	ClaimRating *ClaimRating `protobuf:"bytes,2300,opt,name=claim_rating,json=claimRating,proto3,oneof"` // from conversation
+}
+
+type Command_NoteRating struct {
+	NoteRating *RatingAsked `protobuf:"bytes,2301,opt,name=note_rating,json=noteRating,proto3,oneof"` // from conversation, or another record of the customer
+}
+
 type Command_Merge struct {
 	Merge *Merge `protobuf:"bytes,140,opt,name=merge,proto3,oneof"` // an agent (F80), or a merged record whose customer has told something new
 }
@@ -344,6 +386,8 @@ func (*Command_Start) isCommand_Body() {}
 
 func (*Command_Ended) isCommand_Body() {}
 
+func (*Command_Resumed) isCommand_Body() {}
+
 func (*Command_Import) isCommand_Body() {}
 
 func (*Command_Update) isCommand_Body() {}
@@ -365,6 +409,10 @@ func (*Command_TakeOver) isCommand_Body() {}
 func (*Command_Receive) isCommand_Body() {}
 
 func (*Command_Banned) isCommand_Body() {}
+
+func (*Command_ClaimRating) isCommand_Body() {}
+
+func (*Command_NoteRating) isCommand_Body() {}
 
 func (*Command_Merge) isCommand_Body() {}
 
@@ -1563,16 +1611,115 @@ func (x *Banned) GetReason() string {
 	return ""
 }
 
+// ClaimRating records a request for a rating. It is refused if another conversation has made one within the interval.
+type ClaimRating struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	IntervalMs    int64                  `protobuf:"varint,1,opt,name=interval_ms,json=intervalMs,proto3" json:"interval_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ClaimRating) Reset() {
+	*x = ClaimRating{}
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ClaimRating) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ClaimRating) ProtoMessage() {}
+
+func (x *ClaimRating) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ClaimRating.ProtoReflect.Descriptor instead.
+func (*ClaimRating) Descriptor() ([]byte, []int) {
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *ClaimRating) GetIntervalMs() int64 {
+	if x != nil {
+		return x.IntervalMs
+	}
+	return 0
+}
+
+// RatingAsked is when the customer was asked for a rating.
+type RatingAsked struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	At            int64                  `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RatingAsked) Reset() {
+	*x = RatingAsked{}
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RatingAsked) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RatingAsked) ProtoMessage() {}
+
+func (x *RatingAsked) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RatingAsked.ProtoReflect.Descriptor instead.
+func (*RatingAsked) Descriptor() ([]byte, []int) {
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *RatingAsked) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *RatingAsked) GetAt() int64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
 type Ended struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Merged        bool                   `protobuf:"varint,2500,opt,name=merged,proto3" json:"merged,omitempty"` // as in Line
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Ended) Reset() {
 	*x = Ended{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1584,7 +1731,7 @@ func (x *Ended) String() string {
 func (*Ended) ProtoMessage() {}
 
 func (x *Ended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1597,10 +1744,62 @@ func (x *Ended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ended.ProtoReflect.Descriptor instead.
 func (*Ended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Ended) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *Ended) GetMerged() bool {
+	if x != nil {
+		return x.Merged
+	}
+	return false
+}
+
+// Resumed is both the command and its event. Since cluster version 6.
+type Resumed struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Resumed) Reset() {
+	*x = Resumed{}
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Resumed) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Resumed) ProtoMessage() {}
+
+func (x *Resumed) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Resumed.ProtoReflect.Descriptor instead.
+func (*Resumed) Descriptor() ([]byte, []int) {
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *Resumed) GetConversation() []byte {
 	if x != nil {
 		return x.Conversation
 	}
@@ -1617,7 +1816,7 @@ type Update struct {
 
 func (x *Update) Reset() {
 	*x = Update{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1629,7 +1828,7 @@ func (x *Update) String() string {
 func (*Update) ProtoMessage() {}
 
 func (x *Update) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1642,7 +1841,7 @@ func (x *Update) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Update.ProtoReflect.Descriptor instead.
 func (*Update) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Update) GetName() string {
@@ -1674,7 +1873,7 @@ type Put struct {
 
 func (x *Put) Reset() {
 	*x = Put{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1686,7 +1885,7 @@ func (x *Put) String() string {
 func (*Put) ProtoMessage() {}
 
 func (x *Put) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1699,7 +1898,7 @@ func (x *Put) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Put.ProtoReflect.Descriptor instead.
 func (*Put) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Put) GetInbox() []byte {
@@ -1753,7 +1952,7 @@ type SameAs struct {
 
 func (x *SameAs) Reset() {
 	*x = SameAs{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1765,7 +1964,7 @@ func (x *SameAs) String() string {
 func (*SameAs) ProtoMessage() {}
 
 func (x *SameAs) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1778,7 +1977,7 @@ func (x *SameAs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SameAs.ProtoReflect.Descriptor instead.
 func (*SameAs) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *SameAs) GetContacts() [][]byte {
@@ -1805,7 +2004,7 @@ type SignIn struct {
 
 func (x *SignIn) Reset() {
 	*x = SignIn{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1817,7 +2016,7 @@ func (x *SignIn) String() string {
 func (*SignIn) ProtoMessage() {}
 
 func (x *SignIn) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1830,7 +2029,7 @@ func (x *SignIn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignIn.ProtoReflect.Descriptor instead.
 func (*SignIn) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *SignIn) GetBrowser() []byte {
@@ -1905,7 +2104,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1917,7 +2116,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1930,7 +2129,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Join) GetInto() []byte {
@@ -1956,7 +2155,7 @@ type TakeOver struct {
 
 func (x *TakeOver) Reset() {
 	*x = TakeOver{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1968,7 +2167,7 @@ func (x *TakeOver) String() string {
 func (*TakeOver) ProtoMessage() {}
 
 func (x *TakeOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1981,7 +2180,7 @@ func (x *TakeOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TakeOver.ProtoReflect.Descriptor instead.
 func (*TakeOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *TakeOver) GetFrom() []byte {
@@ -2052,7 +2251,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2064,7 +2263,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2077,7 +2276,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Reply) GetConversation() []byte {
@@ -2157,6 +2356,7 @@ type Event struct {
 	//	*Event_Starting
 	//	*Event_StartRefused
 	//	*Event_ConversationEnded
+	//	*Event_Resumed
 	//	*Event_Updated
 	//	*Event_MaybeSame
 	//	*Event_Labelled
@@ -2167,6 +2367,7 @@ type Event struct {
 	//	*Event_Merged
 	//	*Event_Separated
 	//	*Event_Followed
+	//	*Event_RatingAsked
 	//	*Event_Erased
 	//	*Event_Forgotten
 	//	*Event_Received
@@ -2178,7 +2379,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2190,7 +2391,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2203,7 +2404,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -2235,6 +2436,15 @@ func (x *Event) GetConversationEnded() *ConversationEnded {
 	if x != nil {
 		if x, ok := x.Body.(*Event_ConversationEnded); ok {
 			return x.ConversationEnded
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetResumed() *Resumed {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Resumed); ok {
+			return x.Resumed
 		}
 	}
 	return nil
@@ -2330,6 +2540,15 @@ func (x *Event) GetFollowed() *Follow {
 	return nil
 }
 
+func (x *Event) GetRatingAsked() *RatingAsked {
+	if x != nil {
+		if x, ok := x.Body.(*Event_RatingAsked); ok {
+			return x.RatingAsked
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetErased() *Erase {
 	if x != nil {
 		if x, ok := x.Body.(*Event_Erased); ok {
@@ -2382,6 +2601,10 @@ type Event_ConversationEnded struct {
 	ConversationEnded *ConversationEnded `protobuf:"bytes,3,opt,name=conversation_ended,json=conversationEnded,proto3,oneof"`
 }
 
+type Event_Resumed struct {
+	Resumed *Resumed `protobuf:"bytes,2500,opt,name=resumed,proto3,oneof"`
+}
+
 type Event_Updated struct {
 	Updated *Updated `protobuf:"bytes,4,opt,name=updated,proto3,oneof"`
 }
@@ -2422,6 +2645,10 @@ type Event_Followed struct {
 	Followed *Follow `protobuf:"bytes,142,opt,name=followed,proto3,oneof"`
 }
 
+type Event_RatingAsked struct {
+	RatingAsked *RatingAsked `protobuf:"bytes,2300,opt,name=rating_asked,json=ratingAsked,proto3,oneof"`
+}
+
 type Event_Erased struct {
 	Erased *Erase `protobuf:"bytes,180,opt,name=erased,proto3,oneof"` // the text of all earlier events is erased
 }
@@ -2444,6 +2671,8 @@ func (*Event_StartRefused) isEvent_Body() {}
 
 func (*Event_ConversationEnded) isEvent_Body() {}
 
+func (*Event_Resumed) isEvent_Body() {}
+
 func (*Event_Updated) isEvent_Body() {}
 
 func (*Event_MaybeSame) isEvent_Body() {}
@@ -2463,6 +2692,8 @@ func (*Event_Merged) isEvent_Body() {}
 func (*Event_Separated) isEvent_Body() {}
 
 func (*Event_Followed) isEvent_Body() {}
+
+func (*Event_RatingAsked) isEvent_Body() {}
 
 func (*Event_Erased) isEvent_Body() {}
 
@@ -2486,7 +2717,7 @@ type SignedIn struct {
 
 func (x *SignedIn) Reset() {
 	*x = SignedIn{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2498,7 +2729,7 @@ func (x *SignedIn) String() string {
 func (*SignedIn) ProtoMessage() {}
 
 func (x *SignedIn) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2511,7 +2742,7 @@ func (x *SignedIn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignedIn.ProtoReflect.Descriptor instead.
 func (*SignedIn) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *SignedIn) GetBrowser() *Browser {
@@ -2565,7 +2796,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2577,7 +2808,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2590,7 +2821,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Joined) GetInto() []byte {
@@ -2613,7 +2844,7 @@ type Browser struct {
 
 func (x *Browser) Reset() {
 	*x = Browser{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2625,7 +2856,7 @@ func (x *Browser) String() string {
 func (*Browser) ProtoMessage() {}
 
 func (x *Browser) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2638,7 +2869,7 @@ func (x *Browser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Browser.ProtoReflect.Descriptor instead.
 func (*Browser) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Browser) GetId() []byte {
@@ -2681,13 +2912,14 @@ type Starting struct {
 	Entered       bool                   `protobuf:"varint,8,opt,name=entered,proto3" json:"entered,omitempty"` // as in View. Since cluster version 6
 	Device        []byte                 `protobuf:"bytes,70,opt,name=device,proto3" json:"device,omitempty"`
 	Network       []byte                 `protobuf:"bytes,71,opt,name=network,proto3" json:"network,omitempty"`
+	Internal      bool                   `protobuf:"varint,2400,opt,name=internal,proto3" json:"internal,omitempty"` // a ticket for the answer of a third party, and no contact by the customer. Since cluster version 6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Starting) Reset() {
 	*x = Starting{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2699,7 +2931,7 @@ func (x *Starting) String() string {
 func (*Starting) ProtoMessage() {}
 
 func (x *Starting) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2712,7 +2944,7 @@ func (x *Starting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Starting.ProtoReflect.Descriptor instead.
 func (*Starting) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Starting) GetConversation() []byte {
@@ -2785,6 +3017,13 @@ func (x *Starting) GetNetwork() []byte {
 	return nil
 }
 
+func (x *Starting) GetInternal() bool {
+	if x != nil {
+		return x.Internal
+	}
+	return false
+}
+
 type StartRefused struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
@@ -2795,7 +3034,7 @@ type StartRefused struct {
 
 func (x *StartRefused) Reset() {
 	*x = StartRefused{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2807,7 +3046,7 @@ func (x *StartRefused) String() string {
 func (*StartRefused) ProtoMessage() {}
 
 func (x *StartRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2820,7 +3059,7 @@ func (x *StartRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartRefused.ProtoReflect.Descriptor instead.
 func (*StartRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *StartRefused) GetConversation() []byte {
@@ -2840,13 +3079,14 @@ func (x *StartRefused) GetCode() string {
 type ConversationEnded struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Merged        bool                   `protobuf:"varint,2500,opt,name=merged,proto3" json:"merged,omitempty"` // as in Line
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ConversationEnded) Reset() {
 	*x = ConversationEnded{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2858,7 +3098,7 @@ func (x *ConversationEnded) String() string {
 func (*ConversationEnded) ProtoMessage() {}
 
 func (x *ConversationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2871,7 +3111,7 @@ func (x *ConversationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConversationEnded.ProtoReflect.Descriptor instead.
 func (*ConversationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *ConversationEnded) GetConversation() []byte {
@@ -2879,6 +3119,13 @@ func (x *ConversationEnded) GetConversation() []byte {
 		return x.Conversation
 	}
 	return nil
+}
+
+func (x *ConversationEnded) GetMerged() bool {
+	if x != nil {
+		return x.Merged
+	}
+	return false
 }
 
 type Updated struct {
@@ -2891,7 +3138,7 @@ type Updated struct {
 
 func (x *Updated) Reset() {
 	*x = Updated{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2903,7 +3150,7 @@ func (x *Updated) String() string {
 func (*Updated) ProtoMessage() {}
 
 func (x *Updated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2916,7 +3163,7 @@ func (x *Updated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Updated.ProtoReflect.Descriptor instead.
 func (*Updated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Updated) GetName() string {
@@ -2942,7 +3189,7 @@ type MaybeSame struct {
 
 func (x *MaybeSame) Reset() {
 	*x = MaybeSame{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[32]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2954,7 +3201,7 @@ func (x *MaybeSame) String() string {
 func (*MaybeSame) ProtoMessage() {}
 
 func (x *MaybeSame) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[32]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2967,7 +3214,7 @@ func (x *MaybeSame) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaybeSame.ProtoReflect.Descriptor instead.
 func (*MaybeSame) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *MaybeSame) GetContacts() [][]byte {
@@ -2984,6 +3231,7 @@ type Line struct {
 	Inbox         []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"`
 	At            int64                  `protobuf:"varint,3,opt,name=at,proto3" json:"at,omitempty"`
 	Ended         bool                   `protobuf:"varint,4,opt,name=ended,proto3" json:"ended,omitempty"`
+	Merged        bool                   `protobuf:"varint,2500,opt,name=merged,proto3" json:"merged,omitempty"` // it has ended by a merge, and passes messages on. Since cluster version 6
 	Key           []byte                 `protobuf:"bytes,5,opt,name=key,proto3" json:"key,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2991,7 +3239,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[33]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3003,7 +3251,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[33]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3016,7 +3264,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Line) GetConversation() []byte {
@@ -3043,6 +3291,13 @@ func (x *Line) GetAt() int64 {
 func (x *Line) GetEnded() bool {
 	if x != nil {
 		return x.Ended
+	}
+	return false
+}
+
+func (x *Line) GetMerged() bool {
+	if x != nil {
+		return x.Merged
 	}
 	return false
 }
@@ -3086,7 +3341,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[34]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3098,7 +3353,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[34]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3111,7 +3366,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *View) GetId() []byte {
@@ -3298,14 +3553,15 @@ type State struct {
 	Receiving     []byte                 `protobuf:"bytes,1081,opt,name=receiving,proto3" json:"receiving,omitempty"`               // the conversation that got their last message
 	Addresses     []*Address             `protobuf:"bytes,1550,rep,name=addresses,proto3" json:"addresses,omitempty"`               // that an import has made lead to this card
 	BanImported   bool                   `protobuf:"varint,1551,opt,name=ban_imported,json=banImported,proto3" json:"ban_imported,omitempty"`
-	Entered       bool                   `protobuf:"varint,1900,opt,name=entered,proto3" json:"entered,omitempty"` // as in View
+	Entered       bool                   `protobuf:"varint,1900,opt,name=entered,proto3" json:"entered,omitempty"`                           // as in View
+	RatingAsked   *RatingAsked           `protobuf:"bytes,2300,opt,name=rating_asked,json=ratingAsked,proto3" json:"rating_asked,omitempty"` // the latest
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[35]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3317,7 +3573,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[35]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3330,7 +3586,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *State) GetName() string {
@@ -3480,15 +3736,23 @@ func (x *State) GetEntered() bool {
 	return false
 }
 
+func (x *State) GetRatingAsked() *RatingAsked {
+	if x != nil {
+		return x.RatingAsked
+	}
+	return nil
+}
+
 var File_engine_msg_ctc_ctc_proto protoreflect.FileDescriptor
 
 const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/ctc/ctc.proto\x12\n" +
-	"parley.ctc\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xab\a\n" +
+	"parley.ctc\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xd9\b\n" +
 	"\aCommand\x12)\n" +
 	"\x05start\x18\x01 \x01(\v2\x11.parley.ctc.StartH\x00R\x05start\x12)\n" +
-	"\x05ended\x18\x02 \x01(\v2\x11.parley.ctc.EndedH\x00R\x05ended\x12-\n" +
+	"\x05ended\x18\x02 \x01(\v2\x11.parley.ctc.EndedH\x00R\x05ended\x120\n" +
+	"\aresumed\x18\xc4\x13 \x01(\v2\x13.parley.ctc.ResumedH\x00R\aresumed\x12-\n" +
 	"\x06import\x18\x8e\f \x01(\v2\x12.parley.ctc.ImportH\x00R\x06import\x12,\n" +
 	"\x06update\x18\x03 \x01(\v2\x12.parley.ctc.UpdateH\x00R\x06update\x12$\n" +
 	"\x03put\x18\xa4\r \x01(\v2\x0f.parley.ctc.PutH\x00R\x03put\x12-\n" +
@@ -3499,7 +3763,10 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x04join\x18\x15 \x01(\v2\x10.parley.ctc.JoinH\x00R\x04join\x123\n" +
 	"\ttake_over\x18\x16 \x01(\v2\x14.parley.ctc.TakeOverH\x00R\btakeOver\x120\n" +
 	"\areceive\x18\xb8\b \x01(\v2\x13.parley.ctc.ReceiveH\x00R\areceive\x12,\n" +
-	"\x06banned\x18F \x01(\v2\x12.parley.ctc.BannedH\x00R\x06banned\x12*\n" +
+	"\x06banned\x18F \x01(\v2\x12.parley.ctc.BannedH\x00R\x06banned\x12=\n" +
+	"\fclaim_rating\x18\xfc\x11 \x01(\v2\x17.parley.ctc.ClaimRatingH\x00R\vclaimRating\x12;\n" +
+	"\vnote_rating\x18\xfd\x11 \x01(\v2\x17.parley.ctc.RatingAskedH\x00R\n" +
+	"noteRating\x12*\n" +
 	"\x05merge\x18\x8c\x01 \x01(\v2\x11.parley.ctc.MergeH\x00R\x05merge\x123\n" +
 	"\bseparate\x18\x8d\x01 \x01(\v2\x14.parley.ctc.SeparateH\x00R\bseparate\x12-\n" +
 	"\x06follow\x18\x8e\x01 \x01(\v2\x12.parley.ctc.FollowH\x00R\x06follow\x12@\n" +
@@ -3609,8 +3876,17 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x16\n" +
 	"\x06lifted\x18\x02 \x01(\bR\x06lifted\x12\x14\n" +
 	"\x05until\x18\x03 \x01(\x03R\x05until\x12\x1c\n" +
-	"\x06reason\x18\x04 \x01(\tB\x04\x80\xb5\x18\x02R\x06reason\"+\n" +
+	"\x06reason\x18\x04 \x01(\tB\x04\x80\xb5\x18\x02R\x06reason\".\n" +
+	"\vClaimRating\x12\x1f\n" +
+	"\vinterval_ms\x18\x01 \x01(\x03R\n" +
+	"intervalMs\"A\n" +
+	"\vRatingAsked\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
+	"\x02at\x18\x02 \x01(\x03R\x02at\"D\n" +
 	"\x05Ended\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x17\n" +
+	"\x06merged\x18\xc4\x13 \x01(\bR\x06merged\"-\n" +
+	"\aResumed\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\">\n" +
 	"\x06Update\x12\x18\n" +
 	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
@@ -3659,11 +3935,12 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05email\x18\x15 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x1a\n" +
 	"\bverified\x18\x16 \x01(\bR\bverified\x12\x1e\n" +
 	"\amissing\x18\x1e \x03(\tB\x04\x80\xb5\x18\x01R\amissing\x12\x1e\n" +
-	"\ainvalid\x18\x1f \x03(\tB\x04\x80\xb5\x18\x01R\ainvalid\"\xc1\a\n" +
+	"\ainvalid\x18\x1f \x03(\tB\x04\x80\xb5\x18\x01R\ainvalid\"\xb2\b\n" +
 	"\x05Event\x122\n" +
 	"\bstarting\x18\x01 \x01(\v2\x14.parley.ctc.StartingH\x00R\bstarting\x12?\n" +
 	"\rstart_refused\x18\x02 \x01(\v2\x18.parley.ctc.StartRefusedH\x00R\fstartRefused\x12N\n" +
-	"\x12conversation_ended\x18\x03 \x01(\v2\x1d.parley.ctc.ConversationEndedH\x00R\x11conversationEnded\x12/\n" +
+	"\x12conversation_ended\x18\x03 \x01(\v2\x1d.parley.ctc.ConversationEndedH\x00R\x11conversationEnded\x120\n" +
+	"\aresumed\x18\xc4\x13 \x01(\v2\x13.parley.ctc.ResumedH\x00R\aresumed\x12/\n" +
 	"\aupdated\x18\x04 \x01(\v2\x13.parley.ctc.UpdatedH\x00R\aupdated\x126\n" +
 	"\n" +
 	"maybe_same\x18\x05 \x01(\v2\x15.parley.ctc.MaybeSameH\x00R\tmaybeSame\x128\n" +
@@ -3675,7 +3952,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"taken_over\x18\x16 \x01(\v2\x14.parley.ctc.TakeOverH\x00R\ttakenOver\x12,\n" +
 	"\x06merged\x18\x8c\x01 \x01(\v2\x11.parley.ctc.MergeH\x00R\x06merged\x125\n" +
 	"\tseparated\x18\x8d\x01 \x01(\v2\x14.parley.ctc.SeparateH\x00R\tseparated\x121\n" +
-	"\bfollowed\x18\x8e\x01 \x01(\v2\x12.parley.ctc.FollowH\x00R\bfollowed\x12,\n" +
+	"\bfollowed\x18\x8e\x01 \x01(\v2\x12.parley.ctc.FollowH\x00R\bfollowed\x12=\n" +
+	"\frating_asked\x18\xfc\x11 \x01(\v2\x17.parley.ctc.RatingAskedH\x00R\vratingAsked\x12,\n" +
 	"\x06erased\x18\xb4\x01 \x01(\v2\x11.parley.ctc.EraseH\x00R\x06erased\x123\n" +
 	"\tforgotten\x18\xb5\x01 \x01(\v2\x12.parley.ctc.ForgetH\x00R\tforgotten\x123\n" +
 	"\breceived\x18\xb8\b \x01(\v2\x14.parley.ctc.ReceivedH\x00R\breceived\x129\n" +
@@ -3697,7 +3975,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05token\x18\x02 \x01(\fR\x05token\x12\x1f\n" +
 	"\vtoken_until\x18\x03 \x01(\x03R\n" +
 	"tokenUntil\x12\x14\n" +
-	"\x05until\x18\x04 \x01(\x03R\x05until\"\x92\x02\n" +
+	"\x05until\x18\x04 \x01(\x03R\x05until\"\xaf\x02\n" +
 	"\bStarting\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x10\n" +
@@ -3708,22 +3986,25 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05after\x18\a \x01(\fR\x05after\x12\x18\n" +
 	"\aentered\x18\b \x01(\bR\aentered\x12\x1c\n" +
 	"\x06device\x18F \x01(\fB\x04\x80\xb5\x18\x04R\x06device\x12\x1e\n" +
-	"\anetwork\x18G \x01(\fB\x04\x80\xb5\x18\x04R\anetwork\"L\n" +
+	"\anetwork\x18G \x01(\fB\x04\x80\xb5\x18\x04R\anetwork\x12\x1b\n" +
+	"\binternal\x18\xe0\x12 \x01(\bR\binternal\"L\n" +
 	"\fStartRefused\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x18\n" +
-	"\x04code\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\"7\n" +
+	"\x04code\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\"P\n" +
 	"\x11ConversationEnded\x12\"\n" +
-	"\fconversation\x18\x01 \x01(\fR\fconversation\"?\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x17\n" +
+	"\x06merged\x18\xc4\x13 \x01(\bR\x06merged\"?\n" +
 	"\aUpdated\x12\x18\n" +
 	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
 	"\x05email\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"'\n" +
 	"\tMaybeSame\x12\x1a\n" +
-	"\bcontacts\x18\x01 \x03(\fR\bcontacts\"x\n" +
+	"\bcontacts\x18\x01 \x03(\fR\bcontacts\"\x91\x01\n" +
 	"\x04Line\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x0e\n" +
 	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x14\n" +
-	"\x05ended\x18\x04 \x01(\bR\x05ended\x12\x10\n" +
+	"\x05ended\x18\x04 \x01(\bR\x05ended\x12\x17\n" +
+	"\x06merged\x18\xc4\x13 \x01(\bR\x06merged\x12\x10\n" +
 	"\x03key\x18\x05 \x01(\fR\x03key\"\xa1\x06\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
@@ -3751,7 +4032,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\treceiving\x18\xb9\b \x01(\fR\treceiving\x122\n" +
 	"\taddresses\x18\x8e\f \x03(\v2\x13.parley.ctc.AddressR\taddresses\x12\"\n" +
 	"\fban_imported\x18\x8f\f \x01(\bR\vbanImported\x12\x19\n" +
-	"\aentered\x18\xec\x0e \x01(\bR\aentered\"\xda\x05\n" +
+	"\aentered\x18\xec\x0e \x01(\bR\aentered\"\x97\x06\n" +
 	"\x05State\x12\x18\n" +
 	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
 	"\x05email\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x1d\n" +
@@ -3776,7 +4057,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\treceiving\x18\xb9\b \x01(\fR\treceiving\x122\n" +
 	"\taddresses\x18\x8e\f \x03(\v2\x13.parley.ctc.AddressR\taddresses\x12\"\n" +
 	"\fban_imported\x18\x8f\f \x01(\bR\vbanImported\x12\x19\n" +
-	"\aentered\x18\xec\x0e \x01(\bR\aenteredB\x17Z\x15parley/engine/msg/ctcb\x06proto3"
+	"\aentered\x18\xec\x0e \x01(\bR\aentered\x12;\n" +
+	"\frating_asked\x18\xfc\x11 \x01(\v2\x17.parley.ctc.RatingAskedR\vratingAskedB\x17Z\x15parley/engine/msg/ctcb\x06proto3"
 
 var (
 	file_engine_msg_ctc_ctc_proto_rawDescOnce sync.Once
@@ -3790,7 +4072,7 @@ func file_engine_msg_ctc_ctc_proto_rawDescGZIP() []byte {
 	return file_engine_msg_ctc_ctc_proto_rawDescData
 }
 
-var file_engine_msg_ctc_ctc_proto_msgTypes = make([]protoimpl.MessageInfo, 36)
+var file_engine_msg_ctc_ctc_proto_msgTypes = make([]protoimpl.MessageInfo, 39)
 var file_engine_msg_ctc_ctc_proto_goTypes = []any{
 	(*Command)(nil),              // 0: parley.ctc.Command
 	(*Import)(nil),               // 1: parley.ctc.Import
@@ -3808,114 +4090,123 @@ var file_engine_msg_ctc_ctc_proto_goTypes = []any{
 	(*Taken)(nil),                // 13: parley.ctc.Taken
 	(*Start)(nil),                // 14: parley.ctc.Start
 	(*Banned)(nil),               // 15: parley.ctc.Banned
-	(*Ended)(nil),                // 16: parley.ctc.Ended
-	(*Update)(nil),               // 17: parley.ctc.Update
-	(*Put)(nil),                  // 18: parley.ctc.Put
-	(*SameAs)(nil),               // 19: parley.ctc.SameAs
-	(*SignIn)(nil),               // 20: parley.ctc.SignIn
-	(*Join)(nil),                 // 21: parley.ctc.Join
-	(*TakeOver)(nil),             // 22: parley.ctc.TakeOver
-	(*Reply)(nil),                // 23: parley.ctc.Reply
-	(*Event)(nil),                // 24: parley.ctc.Event
-	(*SignedIn)(nil),             // 25: parley.ctc.SignedIn
-	(*Joined)(nil),               // 26: parley.ctc.Joined
-	(*Browser)(nil),              // 27: parley.ctc.Browser
-	(*Starting)(nil),             // 28: parley.ctc.Starting
-	(*StartRefused)(nil),         // 29: parley.ctc.StartRefused
-	(*ConversationEnded)(nil),    // 30: parley.ctc.ConversationEnded
-	(*Updated)(nil),              // 31: parley.ctc.Updated
-	(*MaybeSame)(nil),            // 32: parley.ctc.MaybeSame
-	(*Line)(nil),                 // 33: parley.ctc.Line
-	(*View)(nil),                 // 34: parley.ctc.View
-	(*State)(nil),                // 35: parley.ctc.State
-	(*centre.LabelChange)(nil),   // 36: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 37: parley.centre.ValueChange
-	(*centre.Value)(nil),         // 38: parley.centre.Value
-	(conv.Channel)(0),            // 39: parley.conv.Channel
-	(*conv.ExternalAddress)(nil), // 40: parley.conv.ExternalAddress
-	(*conv.CreateTicket)(nil),    // 41: parley.conv.CreateTicket
-	(*conv.Post)(nil),            // 42: parley.conv.Post
-	(*conv.Creation)(nil),        // 43: parley.conv.Creation
-	(conv.Kind)(0),               // 44: parley.conv.Kind
+	(*ClaimRating)(nil),          // 16: parley.ctc.ClaimRating
+	(*RatingAsked)(nil),          // 17: parley.ctc.RatingAsked
+	(*Ended)(nil),                // 18: parley.ctc.Ended
+	(*Resumed)(nil),              // 19: parley.ctc.Resumed
+	(*Update)(nil),               // 20: parley.ctc.Update
+	(*Put)(nil),                  // 21: parley.ctc.Put
+	(*SameAs)(nil),               // 22: parley.ctc.SameAs
+	(*SignIn)(nil),               // 23: parley.ctc.SignIn
+	(*Join)(nil),                 // 24: parley.ctc.Join
+	(*TakeOver)(nil),             // 25: parley.ctc.TakeOver
+	(*Reply)(nil),                // 26: parley.ctc.Reply
+	(*Event)(nil),                // 27: parley.ctc.Event
+	(*SignedIn)(nil),             // 28: parley.ctc.SignedIn
+	(*Joined)(nil),               // 29: parley.ctc.Joined
+	(*Browser)(nil),              // 30: parley.ctc.Browser
+	(*Starting)(nil),             // 31: parley.ctc.Starting
+	(*StartRefused)(nil),         // 32: parley.ctc.StartRefused
+	(*ConversationEnded)(nil),    // 33: parley.ctc.ConversationEnded
+	(*Updated)(nil),              // 34: parley.ctc.Updated
+	(*MaybeSame)(nil),            // 35: parley.ctc.MaybeSame
+	(*Line)(nil),                 // 36: parley.ctc.Line
+	(*View)(nil),                 // 37: parley.ctc.View
+	(*State)(nil),                // 38: parley.ctc.State
+	(*centre.LabelChange)(nil),   // 39: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 40: parley.centre.ValueChange
+	(*centre.Value)(nil),         // 41: parley.centre.Value
+	(conv.Channel)(0),            // 42: parley.conv.Channel
+	(*conv.ExternalAddress)(nil), // 43: parley.conv.ExternalAddress
+	(*conv.CreateTicket)(nil),    // 44: parley.conv.CreateTicket
+	(*conv.Post)(nil),            // 45: parley.conv.Post
+	(*conv.Creation)(nil),        // 46: parley.conv.Creation
+	(conv.Kind)(0),               // 47: parley.conv.Kind
 }
 var file_engine_msg_ctc_ctc_proto_depIdxs = []int32{
 	14, // 0: parley.ctc.Command.start:type_name -> parley.ctc.Start
-	16, // 1: parley.ctc.Command.ended:type_name -> parley.ctc.Ended
-	1,  // 2: parley.ctc.Command.import:type_name -> parley.ctc.Import
-	17, // 3: parley.ctc.Command.update:type_name -> parley.ctc.Update
-	18, // 4: parley.ctc.Command.put:type_name -> parley.ctc.Put
-	19, // 5: parley.ctc.Command.same_as:type_name -> parley.ctc.SameAs
-	36, // 6: parley.ctc.Command.label:type_name -> parley.centre.LabelChange
-	37, // 7: parley.ctc.Command.set_attributes:type_name -> parley.centre.ValueChange
-	20, // 8: parley.ctc.Command.sign_in:type_name -> parley.ctc.SignIn
-	21, // 9: parley.ctc.Command.join:type_name -> parley.ctc.Join
-	22, // 10: parley.ctc.Command.take_over:type_name -> parley.ctc.TakeOver
-	6,  // 11: parley.ctc.Command.receive:type_name -> parley.ctc.Receive
-	15, // 12: parley.ctc.Command.banned:type_name -> parley.ctc.Banned
-	9,  // 13: parley.ctc.Command.merge:type_name -> parley.ctc.Merge
-	10, // 14: parley.ctc.Command.separate:type_name -> parley.ctc.Separate
-	11, // 15: parley.ctc.Command.follow:type_name -> parley.ctc.Follow
-	8,  // 16: parley.ctc.Command.create_ticket:type_name -> parley.ctc.CreateTicket
-	4,  // 17: parley.ctc.Command.erase:type_name -> parley.ctc.Erase
-	5,  // 18: parley.ctc.Command.forget:type_name -> parley.ctc.Forget
-	33, // 19: parley.ctc.Import.conversation:type_name -> parley.ctc.Line
-	38, // 20: parley.ctc.Import.attributes:type_name -> parley.centre.Value
-	2,  // 21: parley.ctc.Import.identified:type_name -> parley.ctc.Identified
-	3,  // 22: parley.ctc.Identified.addresses:type_name -> parley.ctc.Address
-	39, // 23: parley.ctc.Address.channel:type_name -> parley.conv.Channel
-	14, // 24: parley.ctc.Receive.start:type_name -> parley.ctc.Start
-	40, // 25: parley.ctc.Received.from:type_name -> parley.conv.ExternalAddress
-	41, // 26: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
-	36, // 27: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
-	37, // 28: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
-	13, // 29: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
-	38, // 30: parley.ctc.Taken.value:type_name -> parley.centre.Value
-	38, // 31: parley.ctc.Taken.before:type_name -> parley.centre.Value
-	42, // 32: parley.ctc.Start.message:type_name -> parley.conv.Post
-	38, // 33: parley.ctc.Start.answers:type_name -> parley.centre.Value
-	43, // 34: parley.ctc.Start.created:type_name -> parley.conv.Creation
-	44, // 35: parley.ctc.Start.kind:type_name -> parley.conv.Kind
-	36, // 36: parley.ctc.Put.labels:type_name -> parley.centre.LabelChange
-	37, // 37: parley.ctc.Put.attributes:type_name -> parley.centre.ValueChange
-	33, // 38: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
-	38, // 39: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
-	12, // 40: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
-	28, // 41: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
-	29, // 42: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
-	30, // 43: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
-	31, // 44: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
-	32, // 45: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
-	36, // 46: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
-	37, // 47: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
-	25, // 48: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
-	26, // 49: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
-	22, // 50: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
-	9,  // 51: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
-	10, // 52: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
-	11, // 53: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
-	4,  // 54: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
-	5,  // 55: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
-	7,  // 56: parley.ctc.Event.received:type_name -> parley.ctc.Received
-	2,  // 57: parley.ctc.Event.identified:type_name -> parley.ctc.Identified
-	27, // 58: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
-	33, // 59: parley.ctc.View.conversations:type_name -> parley.ctc.Line
-	38, // 60: parley.ctc.View.attributes:type_name -> parley.centre.Value
-	27, // 61: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
-	12, // 62: parley.ctc.View.merged:type_name -> parley.ctc.Merged
-	11, // 63: parley.ctc.View.into:type_name -> parley.ctc.Follow
-	40, // 64: parley.ctc.View.external:type_name -> parley.conv.ExternalAddress
-	3,  // 65: parley.ctc.View.addresses:type_name -> parley.ctc.Address
-	38, // 66: parley.ctc.State.attributes:type_name -> parley.centre.Value
-	27, // 67: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
-	12, // 68: parley.ctc.State.merged:type_name -> parley.ctc.Merged
-	11, // 69: parley.ctc.State.into:type_name -> parley.ctc.Follow
-	40, // 70: parley.ctc.State.external:type_name -> parley.conv.ExternalAddress
-	3,  // 71: parley.ctc.State.addresses:type_name -> parley.ctc.Address
-	72, // [72:72] is the sub-list for method output_type
-	72, // [72:72] is the sub-list for method input_type
-	72, // [72:72] is the sub-list for extension type_name
-	72, // [72:72] is the sub-list for extension extendee
-	0,  // [0:72] is the sub-list for field type_name
+	18, // 1: parley.ctc.Command.ended:type_name -> parley.ctc.Ended
+	19, // 2: parley.ctc.Command.resumed:type_name -> parley.ctc.Resumed
+	1,  // 3: parley.ctc.Command.import:type_name -> parley.ctc.Import
+	20, // 4: parley.ctc.Command.update:type_name -> parley.ctc.Update
+	21, // 5: parley.ctc.Command.put:type_name -> parley.ctc.Put
+	22, // 6: parley.ctc.Command.same_as:type_name -> parley.ctc.SameAs
+	39, // 7: parley.ctc.Command.label:type_name -> parley.centre.LabelChange
+	40, // 8: parley.ctc.Command.set_attributes:type_name -> parley.centre.ValueChange
+	23, // 9: parley.ctc.Command.sign_in:type_name -> parley.ctc.SignIn
+	24, // 10: parley.ctc.Command.join:type_name -> parley.ctc.Join
+	25, // 11: parley.ctc.Command.take_over:type_name -> parley.ctc.TakeOver
+	6,  // 12: parley.ctc.Command.receive:type_name -> parley.ctc.Receive
+	15, // 13: parley.ctc.Command.banned:type_name -> parley.ctc.Banned
+	16, // 14: parley.ctc.Command.claim_rating:type_name -> parley.ctc.ClaimRating
+	17, // 15: parley.ctc.Command.note_rating:type_name -> parley.ctc.RatingAsked
+	9,  // 16: parley.ctc.Command.merge:type_name -> parley.ctc.Merge
+	10, // 17: parley.ctc.Command.separate:type_name -> parley.ctc.Separate
+	11, // 18: parley.ctc.Command.follow:type_name -> parley.ctc.Follow
+	8,  // 19: parley.ctc.Command.create_ticket:type_name -> parley.ctc.CreateTicket
+	4,  // 20: parley.ctc.Command.erase:type_name -> parley.ctc.Erase
+	5,  // 21: parley.ctc.Command.forget:type_name -> parley.ctc.Forget
+	36, // 22: parley.ctc.Import.conversation:type_name -> parley.ctc.Line
+	41, // 23: parley.ctc.Import.attributes:type_name -> parley.centre.Value
+	2,  // 24: parley.ctc.Import.identified:type_name -> parley.ctc.Identified
+	3,  // 25: parley.ctc.Identified.addresses:type_name -> parley.ctc.Address
+	42, // 26: parley.ctc.Address.channel:type_name -> parley.conv.Channel
+	14, // 27: parley.ctc.Receive.start:type_name -> parley.ctc.Start
+	43, // 28: parley.ctc.Received.from:type_name -> parley.conv.ExternalAddress
+	44, // 29: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
+	39, // 30: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
+	40, // 31: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
+	13, // 32: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
+	41, // 33: parley.ctc.Taken.value:type_name -> parley.centre.Value
+	41, // 34: parley.ctc.Taken.before:type_name -> parley.centre.Value
+	45, // 35: parley.ctc.Start.message:type_name -> parley.conv.Post
+	41, // 36: parley.ctc.Start.answers:type_name -> parley.centre.Value
+	46, // 37: parley.ctc.Start.created:type_name -> parley.conv.Creation
+	47, // 38: parley.ctc.Start.kind:type_name -> parley.conv.Kind
+	39, // 39: parley.ctc.Put.labels:type_name -> parley.centre.LabelChange
+	40, // 40: parley.ctc.Put.attributes:type_name -> parley.centre.ValueChange
+	36, // 41: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
+	41, // 42: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
+	12, // 43: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
+	31, // 44: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
+	32, // 45: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
+	33, // 46: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
+	19, // 47: parley.ctc.Event.resumed:type_name -> parley.ctc.Resumed
+	34, // 48: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
+	35, // 49: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
+	39, // 50: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
+	40, // 51: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
+	28, // 52: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
+	29, // 53: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
+	25, // 54: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
+	9,  // 55: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
+	10, // 56: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
+	11, // 57: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
+	17, // 58: parley.ctc.Event.rating_asked:type_name -> parley.ctc.RatingAsked
+	4,  // 59: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
+	5,  // 60: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
+	7,  // 61: parley.ctc.Event.received:type_name -> parley.ctc.Received
+	2,  // 62: parley.ctc.Event.identified:type_name -> parley.ctc.Identified
+	30, // 63: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
+	36, // 64: parley.ctc.View.conversations:type_name -> parley.ctc.Line
+	41, // 65: parley.ctc.View.attributes:type_name -> parley.centre.Value
+	30, // 66: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
+	12, // 67: parley.ctc.View.merged:type_name -> parley.ctc.Merged
+	11, // 68: parley.ctc.View.into:type_name -> parley.ctc.Follow
+	43, // 69: parley.ctc.View.external:type_name -> parley.conv.ExternalAddress
+	3,  // 70: parley.ctc.View.addresses:type_name -> parley.ctc.Address
+	41, // 71: parley.ctc.State.attributes:type_name -> parley.centre.Value
+	30, // 72: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
+	12, // 73: parley.ctc.State.merged:type_name -> parley.ctc.Merged
+	11, // 74: parley.ctc.State.into:type_name -> parley.ctc.Follow
+	43, // 75: parley.ctc.State.external:type_name -> parley.conv.ExternalAddress
+	3,  // 76: parley.ctc.State.addresses:type_name -> parley.ctc.Address
+	17, // 77: parley.ctc.State.rating_asked:type_name -> parley.ctc.RatingAsked
+	78, // [78:78] is the sub-list for method output_type
+	78, // [78:78] is the sub-list for method input_type
+	78, // [78:78] is the sub-list for extension type_name
+	78, // [78:78] is the sub-list for extension extendee
+	0,  // [0:78] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_ctc_ctc_proto_init() }
@@ -3926,6 +4217,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 	file_engine_msg_ctc_ctc_proto_msgTypes[0].OneofWrappers = []any{
 		(*Command_Start)(nil),
 		(*Command_Ended)(nil),
+		(*Command_Resumed)(nil),
 		(*Command_Import)(nil),
 		(*Command_Update)(nil),
 		(*Command_Put)(nil),
@@ -3937,6 +4229,8 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Command_TakeOver)(nil),
 		(*Command_Receive)(nil),
 		(*Command_Banned)(nil),
+		(*Command_ClaimRating)(nil),
+		(*Command_NoteRating)(nil),
 		(*Command_Merge)(nil),
 		(*Command_Separate)(nil),
 		(*Command_Follow)(nil),
@@ -3944,10 +4238,11 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Command_Erase)(nil),
 		(*Command_Forget)(nil),
 	}
-	file_engine_msg_ctc_ctc_proto_msgTypes[24].OneofWrappers = []any{
+	file_engine_msg_ctc_ctc_proto_msgTypes[27].OneofWrappers = []any{
 		(*Event_Starting)(nil),
 		(*Event_StartRefused)(nil),
 		(*Event_ConversationEnded)(nil),
+		(*Event_Resumed)(nil),
 		(*Event_Updated)(nil),
 		(*Event_MaybeSame)(nil),
 		(*Event_Labelled)(nil),
@@ -3958,6 +4253,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Event_Merged)(nil),
 		(*Event_Separated)(nil),
 		(*Event_Followed)(nil),
+		(*Event_RatingAsked)(nil),
 		(*Event_Erased)(nil),
 		(*Event_Forgotten)(nil),
 		(*Event_Received)(nil),
@@ -3969,7 +4265,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_ctc_ctc_proto_rawDesc), len(file_engine_msg_ctc_ctc_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   36,
+			NumMessages:   39,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

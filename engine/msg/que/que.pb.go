@@ -33,6 +33,7 @@ const (
 	LeftWhy_MOVED       LeftWhy = 3 // assigned by hand
 	LeftWhy_VOID        LeftWhy = 4 // an agent found that the attempt waits no longer
 	LeftWhy_TRANSFERRED LeftWhy = 5 // to another queue
+	LeftWhy_MERGED      LeftWhy = 6 // into another conversation. Since cluster version 6
 )
 
 // Enum value maps for LeftWhy.
@@ -44,6 +45,7 @@ var (
 		3: "MOVED",
 		4: "VOID",
 		5: "TRANSFERRED",
+		6: "MERGED",
 	}
 	LeftWhy_value = map[string]int32{
 		"LEFT_UNSET":  0,
@@ -52,6 +54,7 @@ var (
 		"MOVED":       3,
 		"VOID":        4,
 		"TRANSFERRED": 5,
+		"MERGED":      6,
 	}
 )
 
@@ -2009,7 +2012,7 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\vhigh_factor\x18\x05 \x01(\x05R\n" +
 	"highFactor\x12\x0e\n" +
 	"\x02at\x18\x06 \x01(\x03R\x02at\x12%\n" +
-	"\x0eassigned_since\x18\a \x01(\x03R\rassignedSince*X\n" +
+	"\x0eassigned_since\x18\a \x01(\x03R\rassignedSince*d\n" +
 	"\aLeftWhy\x12\x0e\n" +
 	"\n" +
 	"LEFT_UNSET\x10\x00\x12\f\n" +
@@ -2017,7 +2020,9 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\x05ENDED\x10\x02\x12\t\n" +
 	"\x05MOVED\x10\x03\x12\b\n" +
 	"\x04VOID\x10\x04\x12\x0f\n" +
-	"\vTRANSFERRED\x10\x05B\x17Z\x15parley/engine/msg/queb\x06proto3"
+	"\vTRANSFERRED\x10\x05\x12\n" +
+	"\n" +
+	"\x06MERGED\x10\x06B\x17Z\x15parley/engine/msg/queb\x06proto3"
 
 var (
 	file_engine_msg_que_que_proto_rawDescOnce sync.Once

@@ -4696,6 +4696,23 @@ export interface webhooks {
         patch?: never;
         trace?: never;
     };
+    "conversation.merged": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** It was merged into another conversation, or another one into it. */
+        post: operations["on_conversation_merged"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "conversation.priority_set": {
         parameters: {
             query?: never;
@@ -4722,8 +4739,25 @@ export interface webhooks {
         };
         get?: never;
         put?: never;
-        /** The customer has rated it. */
+        /** The customer has rated it, or a program has submitted their rating. */
         post: operations["on_conversation_rated"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.rating_request": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A request for a rating by e-mail or in a messaging channel is planned, made, skipped or cancelled. */
+        post: operations["on_conversation_rating_request"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4860,6 +4894,23 @@ export interface webhooks {
         put?: never;
         /** Its agent has given it up or was lost. */
         post: operations["on_conversation_unassigned"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.unmerged": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** That merge was undone. */
+        post: operations["on_conversation_unmerged"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5416,6 +5467,10 @@ export interface components {
             kind: "live" | "ticket";
             labels?: string[];
             language?: string;
+            /** @description ids of the conversations that were merged into it */
+            merged?: string[];
+            /** @description id of the conversation into which it was merged */
+            merged_into?: string;
             /** @description further events follow in the next request or answer */
             more?: boolean;
             /** @description it stays resolved, and takes the customer's messages without telling anybody */
@@ -5499,6 +5554,8 @@ export interface components {
             /** @description the reply did not reach the customer */
             failed?: boolean;
             files?: components["schemas"]["File"][];
+            /** @description id of the merged conversation to which the customer has sent it */
+            merged_from?: string;
             /**
              * Format: int32
              * @description in an import: how many earlier events have the same time
@@ -5506,13 +5563,19 @@ export interface components {
             n?: number;
             /** @description what the agent has written, if text is its translation */
             original_text?: string;
+            /** @description with side */
+            people?: components["schemas"]["MailPeople"];
             queue?: string;
             /** @description what an e-mail repeats */
             quoted?: string;
+            /** @description of a note that is an e-mail to or from a third party; without messages */
+            side?: components["schemas"]["Side"];
+            /** @description of resolved: the chat has asked for a rating */
+            survey?: boolean;
             text?: string;
             /** @enum {string} */
-            type: "message" | "note" | "queued" | "assigned" | "unassigned" | "transferred" | "bot_assigned" | "handed_over" | "kind_set" | "status_set" | "resolved" | "reopened" | "closed" | "rated";
-            /** @description the kind, status, reason or score */
+            type: "message" | "note" | "queued" | "assigned" | "unassigned" | "transferred" | "bot_assigned" | "handed_over" | "kind_set" | "status_set" | "resolved" | "reopened" | "closed" | "rating_asked" | "rating_failed" | "rated";
+            /** @description the kind, status, reason, channel or score */
             value?: string;
             /**
              * @description how the customer has written, if not in the chat
@@ -5798,14 +5861,18 @@ export interface components {
             count?: number;
             cursor: string;
             /**
-             * @description of an intervention, a removal, a display, content, a sign-in or a ban
+             * @description of an e-mail to a third party, an intervention, a removal, a display, content, a sign-in or a ban
              * @enum {string}
              */
-            did?: "deleted" | "restored" | "erased" | "made" | "ended" | "changed" | "resolved" | "transferred" | "assigned" | "deleted_message" | "redacted_message" | "signed_in" | "signed_in_by_link" | "signed_in_by_sso" | "set_second_factor" | "removed_second_factor" | "sign_in_failed" | "set_password" | "issued_link" | "banned" | "lifted_ban" | "accepted_mail" | "erased_mail" | "accepted_sender" | "removed_sender";
+            did?: "deleted" | "restored" | "erased" | "made" | "ended" | "changed" | "resolved" | "transferred" | "assigned" | "merged" | "unmerged" | "deleted_message" | "redacted_message" | "signed_in" | "signed_in_by_link" | "signed_in_by_sso" | "set_second_factor" | "removed_second_factor" | "sign_in_failed" | "set_password" | "issued_link" | "forwarded" | "added_copies" | "banned" | "lifted_ban" | "accepted_mail" | "erased_mail" | "accepted_sender" | "removed_sender";
+            /** @description of the third parties who got an e-mail */
+            domains?: string[];
             /** @description name of an export */
             file?: string;
+            /** @description the target of a merge that was made or undone */
+            into?: components["schemas"]["MergedConversation"];
             /**
-             * @description rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a category of articles, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted; panel: a button of a panel was pressed
+             * @description rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file, or sent to a third party; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a category of articles, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted; panel: a button of a panel was pressed
              * @enum {string}
              */
             kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content" | "sign_in" | "ban" | "panel";
@@ -6765,8 +6832,12 @@ export interface components {
             note?: boolean;
             /** @description with notes: what the agent has written, if text is its translation */
             original_text?: string;
+            /** @description with side */
+            people?: components["schemas"]["MailPeople"];
             /** @description what an e-mail repeats: its signature and earlier messages */
             quoted?: string;
+            /** @description of a note that is an e-mail to or from a third party; without messages */
+            side?: components["schemas"]["Side"];
             text: string;
             /** @description of the choice that the customer has pressed */
             value?: string;
@@ -6878,7 +6949,7 @@ export interface components {
         };
         DeliveryBody: {
             alias?: string;
-            /** @description of failed: refused, unreachable, deleted, banned, or the error that send would have returned */
+            /** @description of failed: refused, unreachable, deleted, banned, cancelled, or the error that send would have returned */
             code?: string;
             /** @description of the customer in the channel, beside a reason */
             external_id?: string;
@@ -7152,7 +7223,7 @@ export interface components {
             /** Format: int64 */
             retry_after_ms?: number;
         };
-        Event: components["schemas"]["EventStarted"] | components["schemas"]["EventMessage"] | components["schemas"]["EventAssigned"] | components["schemas"]["EventUnassigned"] | components["schemas"]["EventBotAssigned"] | components["schemas"]["EventHandedOver"] | components["schemas"]["EventResolved"] | components["schemas"]["EventReopened"] | components["schemas"]["EventClosed"] | components["schemas"]["EventRated"] | components["schemas"]["EventQueued"] | components["schemas"]["EventOffered"] | components["schemas"]["EventOfferEnded"] | components["schemas"]["EventSeeking"] | components["schemas"]["EventSeekEnded"] | components["schemas"]["EventCustomerConnected"] | components["schemas"]["EventCustomerDisconnected"] | components["schemas"]["EventCustomerLeft"] | components["schemas"]["EventContactSet"] | components["schemas"]["EventReturnWaits"] | components["schemas"]["EventResolveScheduled"] | components["schemas"]["EventResolveCancelled"] | components["schemas"]["EventLabelled"] | components["schemas"]["EventAttributesSet"] | components["schemas"]["EventStatusSet"] | components["schemas"]["EventPrioritySet"] | components["schemas"]["EventSkillsSet"] | components["schemas"]["EventActionRefused"] | components["schemas"]["EventRuleActed"] | components["schemas"]["EventRuleScheduled"] | components["schemas"]["EventCustomerAttributesSet"] | components["schemas"]["EventTargetsSet"] | components["schemas"]["EventMessageDeleted"] | components["schemas"]["EventMessageRedacted"] | components["schemas"]["EventMuted"] | components["schemas"]["EventDeleted"] | components["schemas"]["EventRestored"] | components["schemas"]["EventErased"] | components["schemas"]["EventInvited"] | components["schemas"]["EventUnattended"] | components["schemas"]["EventInvitationEnded"] | components["schemas"]["EventJoined"] | components["schemas"]["EventLeft"] | components["schemas"]["EventTransferred"] | components["schemas"]["EventBanned"] | components["schemas"]["EventKindSet"] | components["schemas"]["EventMailPlanned"] | components["schemas"]["EventMail"] | components["schemas"]["EventDelivery"] | components["schemas"]["EventOriginalKept"] | components["schemas"]["EventLinked"] | components["schemas"]["EventOther"];
+        Event: components["schemas"]["EventStarted"] | components["schemas"]["EventMessage"] | components["schemas"]["EventAssigned"] | components["schemas"]["EventUnassigned"] | components["schemas"]["EventBotAssigned"] | components["schemas"]["EventHandedOver"] | components["schemas"]["EventResolved"] | components["schemas"]["EventReopened"] | components["schemas"]["EventClosed"] | components["schemas"]["EventRated"] | components["schemas"]["EventRatingRequest"] | components["schemas"]["EventQueued"] | components["schemas"]["EventOffered"] | components["schemas"]["EventOfferEnded"] | components["schemas"]["EventSeeking"] | components["schemas"]["EventSeekEnded"] | components["schemas"]["EventCustomerConnected"] | components["schemas"]["EventCustomerDisconnected"] | components["schemas"]["EventCustomerLeft"] | components["schemas"]["EventContactSet"] | components["schemas"]["EventReturnWaits"] | components["schemas"]["EventResolveScheduled"] | components["schemas"]["EventResolveCancelled"] | components["schemas"]["EventLabelled"] | components["schemas"]["EventAttributesSet"] | components["schemas"]["EventStatusSet"] | components["schemas"]["EventPrioritySet"] | components["schemas"]["EventSkillsSet"] | components["schemas"]["EventActionRefused"] | components["schemas"]["EventRuleActed"] | components["schemas"]["EventRuleScheduled"] | components["schemas"]["EventCustomerAttributesSet"] | components["schemas"]["EventTargetsSet"] | components["schemas"]["EventMessageDeleted"] | components["schemas"]["EventMessageRedacted"] | components["schemas"]["EventMuted"] | components["schemas"]["EventDeleted"] | components["schemas"]["EventRestored"] | components["schemas"]["EventErased"] | components["schemas"]["EventInvited"] | components["schemas"]["EventUnattended"] | components["schemas"]["EventInvitationEnded"] | components["schemas"]["EventJoined"] | components["schemas"]["EventLeft"] | components["schemas"]["EventTransferred"] | components["schemas"]["EventMerged"] | components["schemas"]["EventUnmerged"] | components["schemas"]["EventBanned"] | components["schemas"]["EventKindSet"] | components["schemas"]["EventMailPlanned"] | components["schemas"]["EventMail"] | components["schemas"]["EventDelivery"] | components["schemas"]["EventOriginalKept"] | components["schemas"]["EventLinked"] | components["schemas"]["EventOther"];
         /** @description An action of a message or a rule had no effect. */
         EventActionRefused: {
             /** Format: int64 */
@@ -7681,6 +7752,28 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        /** @description In both conversations: `conv` was merged into `into`. In the first one, `closed` follows. */
+        EventMerged: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["MergedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "merged";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
         /** @description A message, or for agents also a note. The text of a deleted one is empty, except for supervisors. */
         EventMessage: {
             /** Format: int64 */
@@ -7914,6 +8007,28 @@ export interface components {
              * @enum {string}
              */
             ev: "rated";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description A request for a rating by e-mail or in a messaging channel is planned, made, skipped or cancelled. */
+        EventRatingRequest: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["RatingRequestBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "rating_request";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
             /** Format: int64 */
@@ -8297,6 +8412,28 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        /** @description In both conversations: the merge was undone. In `conv`, `reopened` follows. */
+        EventUnmerged: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["MergedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "unmerged";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
         EventsOK: {
             /** @description send it as after, also if there are no events */
             cursor: string;
@@ -8339,7 +8476,7 @@ export interface components {
              * @enum {string}
              */
             language?: "en" | "de" | "pl" | "fr" | "es" | "ar";
-            /** @description also the team's notes, and the text of messages of agents that were deleted */
+            /** @description also the team's notes and side conversations, and the text of messages of agents that were deleted */
             notes?: boolean;
         };
         ExportConversationsOK: {
@@ -8641,7 +8778,7 @@ export interface components {
             hours?: string[];
             name?: string;
         };
-        Hook: components["schemas"]["HookConversationStarted"] | components["schemas"]["HookMessageCreated"] | components["schemas"]["HookMessageDeleted"] | components["schemas"]["HookMessageRedacted"] | components["schemas"]["HookMessageDelivery"] | components["schemas"]["HookConversationUnread"] | components["schemas"]["HookConversationAssigned"] | components["schemas"]["HookConversationUnassigned"] | components["schemas"]["HookConversationBotAssigned"] | components["schemas"]["HookConversationHandedOver"] | components["schemas"]["HookConversationTransferred"] | components["schemas"]["HookConversationJoined"] | components["schemas"]["HookConversationLeft"] | components["schemas"]["HookConversationStatusSet"] | components["schemas"]["HookConversationPrioritySet"] | components["schemas"]["HookConversationLabelled"] | components["schemas"]["HookConversationAttributesSet"] | components["schemas"]["HookConversationContactSet"] | components["schemas"]["HookConversationKindSet"] | components["schemas"]["HookConversationTargetMissed"] | components["schemas"]["HookConversationBanned"] | components["schemas"]["HookConversationResolved"] | components["schemas"]["HookConversationReopened"] | components["schemas"]["HookConversationClosed"] | components["schemas"]["HookConversationRated"] | components["schemas"]["HookConversationDeleted"] | components["schemas"]["HookConversationRestored"] | components["schemas"]["HookConversationErased"] | components["schemas"]["HookContactUpdated"] | components["schemas"]["HookContactMerged"] | components["schemas"]["HookContactSeparated"] | components["schemas"]["HookContactErased"] | components["schemas"]["HookAgentPresence"];
+        Hook: components["schemas"]["HookConversationStarted"] | components["schemas"]["HookMessageCreated"] | components["schemas"]["HookMessageDeleted"] | components["schemas"]["HookMessageRedacted"] | components["schemas"]["HookMessageDelivery"] | components["schemas"]["HookConversationUnread"] | components["schemas"]["HookConversationAssigned"] | components["schemas"]["HookConversationUnassigned"] | components["schemas"]["HookConversationBotAssigned"] | components["schemas"]["HookConversationHandedOver"] | components["schemas"]["HookConversationTransferred"] | components["schemas"]["HookConversationJoined"] | components["schemas"]["HookConversationLeft"] | components["schemas"]["HookConversationStatusSet"] | components["schemas"]["HookConversationPrioritySet"] | components["schemas"]["HookConversationLabelled"] | components["schemas"]["HookConversationAttributesSet"] | components["schemas"]["HookConversationContactSet"] | components["schemas"]["HookConversationKindSet"] | components["schemas"]["HookConversationMerged"] | components["schemas"]["HookConversationUnmerged"] | components["schemas"]["HookConversationTargetMissed"] | components["schemas"]["HookConversationBanned"] | components["schemas"]["HookConversationResolved"] | components["schemas"]["HookConversationReopened"] | components["schemas"]["HookConversationClosed"] | components["schemas"]["HookConversationRated"] | components["schemas"]["HookConversationRatingRequest"] | components["schemas"]["HookConversationDeleted"] | components["schemas"]["HookConversationRestored"] | components["schemas"]["HookConversationErased"] | components["schemas"]["HookContactUpdated"] | components["schemas"]["HookContactMerged"] | components["schemas"]["HookContactSeparated"] | components["schemas"]["HookContactErased"] | components["schemas"]["HookAgentPresence"];
         HookAgentPresence: {
             data: components["schemas"]["PresenceData"];
             /** @description evt_…, the same as the header webhook-id, and in every attempt */
@@ -8894,11 +9031,15 @@ export interface components {
         HookConversationClosedData: {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
+            /** @description of merged: the answer comes by e-mail */
+            by_email?: boolean;
+            /** @description of merged: the conversation in which the answer comes, if this customer may read it */
+            continues_in?: string;
             conv: string;
             /** @description only for bots: what the site has signed about the customer, as panels get it */
             customer?: components["schemas"]["PanelCustomer"];
             /** @enum {string} */
-            reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned" | "trigger" | "bot";
+            reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned" | "trigger" | "bot" | "merged";
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
             /**
@@ -9150,6 +9291,44 @@ export interface components {
              */
             why?: "agent_gone";
         };
+        HookConversationMerged: {
+            data: components["schemas"]["HookConversationMergedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.merged";
+        };
+        HookConversationMergedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
+            /** @description the target */
+            into: string;
+            /** Format: int64 */
+            into_number: number;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            source: string;
+            /** Format: int64 */
+            source_number: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
+        };
         HookConversationPrioritySet: {
             data: components["schemas"]["HookConversationPrioritySetData"];
             /** @description evt_…, the same as the header webhook-id, and in every attempt */
@@ -9220,6 +9399,54 @@ export interface components {
             /** @description only for bots, beside a value: a choice in this conversation has it */
             value_offered?: boolean;
         };
+        HookConversationRatingRequest: {
+            data: components["schemas"]["HookConversationRatingRequestData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.rating_request";
+        };
+        HookConversationRatingRequestData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
+            /**
+             * @description of skipped, cancelled and failed
+             * @enum {string}
+             */
+            reason?: "asked_recently" | "no_reply" | "undelivered" | "automatic_sender" | "unconfirmed_sender" | "no_address" | "mail_off" | "window_closed" | "no_buttons" | "channel_gone" | "text_too_long" | "turned_off" | "unavailable" | "reopened" | "rated" | "merged" | "muted" | "banned" | "deleted";
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            /**
+             * @description failed follows asked if the request has not reached the customer
+             * @enum {string}
+             */
+            state: "planned" | "asked" | "skipped" | "cancelled" | "failed";
+            /**
+             * Format: int64
+             * @description of planned: when the customer will be asked; of asked: until when they can answer
+             */
+            until?: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
+            /** @enum {string} */
+            via: "web" | "email" | "api" | "whatsapp";
+        };
         HookConversationReopened: {
             data: components["schemas"]["HookConversationReopenedData"];
             /** @description evt_…, the same as the header webhook-id, and in every attempt */
@@ -9249,6 +9476,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description a third party has answered in a side conversation */
+            side_reply?: boolean;
             snooze_over?: boolean;
             /** @description only for bots, beside a value: a choice in this conversation has it */
             value_offered?: boolean;
@@ -9504,6 +9733,44 @@ export interface components {
             /** @description to agents: by_hand, or as offer_ended */
             why?: string;
         };
+        HookConversationUnmerged: {
+            data: components["schemas"]["HookConversationUnmergedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.unmerged";
+        };
+        HookConversationUnmergedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
+            /** @description the target */
+            into: string;
+            /** Format: int64 */
+            into_number: number;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            source: string;
+            /** Format: int64 */
+            source_number: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
+        };
         HookConversationUnread: {
             data: components["schemas"]["ConvData"];
             /** @description evt_…, the same as the header webhook-id, and in every attempt */
@@ -9562,6 +9829,11 @@ export interface components {
             key?: string;
             /** @description agents and teams that the note mentions: its text has @ and their id */
             mentions?: components["schemas"]["Named"][];
+            /**
+             * Format: int64
+             * @description number of the merged conversation to which the customer has sent it. It is a note if that has another contact, inbox or messaging channel
+             */
+            merged_from?: number;
             note?: boolean;
             /** @description it asks for no answer, such as the news of another phone number */
             notice?: boolean;
@@ -9585,6 +9857,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description of a note that belongs to a side conversation */
+            side?: components["schemas"]["Side"];
             text: string;
             /** @description of a note that only this agent and supervisors read; all others get the event as other, without its author */
             to?: components["schemas"]["Named"];
@@ -9653,7 +9927,7 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             alias?: string;
-            /** @description of failed: refused, unreachable, deleted, banned, or the error that send would have returned */
+            /** @description of failed: refused, unreachable, deleted, banned, cancelled, or the error that send would have returned */
             code?: string;
             conv: string;
             /** @description only for bots: what the site has signed about the customer, as panels get it */
@@ -9958,6 +10232,13 @@ export interface components {
             form_required?: string[];
             /** @description Addresses from which forms send e-mails for customers. The customer of such an e-mail is the address in Reply-To. Senders at the inbox’s own domain need no entry. Up to 50. Default: none. A change without this field leaves it as it is. */
             form_senders?: string[];
+            /** @description Side conversations, and people whom agents add in CC or BCC, are limited to these domains and their subdomains, such as carrier.example. Up to 50. Default: any domain. A change without this field leaves it as it is. */
+            forward_domains?: string[];
+            /**
+             * Format: int32
+             * @description The most recipients of side conversations, and people added in CC or BCC, for one agent or API key on each server of the cluster. 1 to 100000. Default: 200. A change without this field leaves it as it is.
+             */
+            forward_recipients?: number;
             /**
              * Format: int32
              * @description The distance from the chat button to the bottom of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
@@ -10044,8 +10325,26 @@ export interface components {
             pull_only?: boolean;
             /** @description Where new conversations of this inbox go. */
             queue: string;
-            /** @description Customers are asked once for a rating, with three faces and an optional comment, if an agent has replied. */
+            /** @description The chat asks customers once for a rating, with three faces and an optional comment, if an agent has replied. */
             rating?: boolean;
+            /** @description The customer of a resolved ticket gets an e-mail with three faces, if an agent has replied. Its links need the public URL of the server. A change without this field leaves it as it is. */
+            rating_by_email?: boolean;
+            /**
+             * Format: int64
+             * @description Counts from when the ticket is resolved. Reopening it cancels the e-mail. 1 s to 14 d, or -1 = immediately. Default: 1 h. A change without this field leaves it as it is.
+             */
+            rating_delay_ms?: number;
+            /** @description WhatsApp and connectors get three buttons if the reply window is still open. A change without this field leaves it as it is. */
+            rating_in_messengers?: boolean;
+            /** @description The time between rating requests also applies to the chat, which otherwise always asks. A change without this field leaves it as it is. */
+            rating_interval_in_chat?: boolean;
+            /**
+             * Format: int64
+             * @description A customer is asked at most once in this time by e-mail or in a messaging channel. Requests of other inboxes count too. 1 s to 365 d, or -1 = off. Default: 7 d. A change without this field leaves it as it is.
+             */
+            rating_interval_ms?: number;
+            /** @description Shown above the three buttons in messaging channels. It can have variables and a version for each language. Up to 10000 characters. Default: built-in text. A change without this field leaves it as it is. */
+            rating_text?: string;
             /** @description Numbers that are masked before a text is stored, except for their last four characters: card for payment cards, iban for bank accounts. Up to 2. Default: none. A change without this field leaves it as it is. */
             redact?: string[];
             /** @description Regular expressions (RE2) whose matches are masked before a text is stored. A pattern must not match the empty text, and cannot look ahead or behind. Up to 10. Default: none. A change without this field leaves it as it is. */
@@ -10408,6 +10707,8 @@ export interface components {
              * @description 1 to 200; default 50
              */
             limit?: number;
+            /** @description true: only those that are merged into another conversation; false: all others */
+            merged?: boolean;
             /** @description open ones that one has or takes part in, and ended ones in which one took part */
             mine?: boolean;
             /** @description the agent who has the conversation, or had it when it ended */
@@ -10547,6 +10848,13 @@ export interface components {
              * @description as in Row
              */
             mail_next?: number;
+            /** @description as in Row */
+            merged_into?: string;
+            /**
+             * Format: int64
+             * @description as in Row
+             */
+            merged_into_number?: number;
             name: string;
             /** Format: int64 */
             number: number;
@@ -10724,15 +11032,25 @@ export interface components {
             /** @description what the mail server said */
             detail?: string;
             /**
-             * @description replies that the customer has not read, a transcript, or an e-mail that came back
+             * @description replies that the customer has not read, a transcript, a message of a side conversation, a request for a rating, or an e-mail that came back
              * @enum {string}
              */
-            kind: "unread" | "transcript" | "returned";
+            kind: "unread" | "transcript" | "side" | "rating" | "returned";
             /**
              * Format: int32
              * @description how many messages it has, once it is sent
              */
             messages?: number;
+            /**
+             * Format: int64
+             * @description of the kind side: the message
+             */
+            seq?: number;
+            /**
+             * Format: int32
+             * @description of the kind side: the side conversation
+             */
+            side?: number;
             /**
              * @description needless: the customer has read everything before it was sent; delayed: it could not be sent yet
              * @enum {string}
@@ -10744,7 +11062,7 @@ export interface components {
              * @description of failed
              * @enum {string}
              */
-            why?: "mail_refused" | "mail_returned" | "mail_rejected" | "mail_given_up" | "mail_off" | "mail_withheld";
+            why?: "mail_refused" | "mail_returned" | "mail_rejected" | "mail_given_up" | "mail_off" | "mail_withheld" | "mail_no_url";
         };
         MailFinding: {
             /** @enum {string} */
@@ -10767,6 +11085,7 @@ export interface components {
             token_url: string;
         };
         MailPeople: {
+            bcc?: string[];
             cc?: string[];
             /** @description the sender, if that is not the customer */
             from?: string;
@@ -10890,6 +11209,11 @@ export interface components {
             /** Format: int64 */
             number: number;
             /**
+             * @description in place of a mention: a third party has answered, an e-mail to one has failed, or a conversation was merged into this one. by is empty for the first two
+             * @enum {string}
+             */
+            reason?: "side_reply" | "side_failed" | "merged";
+            /**
              * Format: int64
              * @description of the note
              */
@@ -10908,6 +11232,16 @@ export interface components {
             name?: boolean;
             with: string;
         };
+        MergedBody: {
+            /** @description the source */
+            conv: string;
+            /** @description the target */
+            into: string;
+            /** Format: int64 */
+            into_number: number;
+            /** Format: int64 */
+            number: number;
+        };
         MergedContact: {
             /** Format: int64 */
             at: number;
@@ -10920,6 +11254,11 @@ export interface components {
              * @description left out: the merge can no longer be undone
              */
             undo_until?: number;
+        };
+        MergedConversation: {
+            conv: string;
+            /** Format: int64 */
+            number: number;
         };
         MessageBody: {
             /** @description the parts of text that the customer's channel has added, in their order */
@@ -10944,6 +11283,11 @@ export interface components {
             key?: string;
             /** @description agents and teams that the note mentions: its text has @ and their id */
             mentions?: components["schemas"]["Named"][];
+            /**
+             * Format: int64
+             * @description number of the merged conversation to which the customer has sent it. It is a note if that has another contact, inbox or messaging channel
+             */
+            merged_from?: number;
             note?: boolean;
             /** @description it asks for no answer, such as the news of another phone number */
             notice?: boolean;
@@ -10960,6 +11304,8 @@ export interface components {
             sent_at?: number;
             /** @description who has sent it with announce; from is the system */
             sent_by?: components["schemas"]["Named"];
+            /** @description of a note that belongs to a side conversation */
+            side?: components["schemas"]["Side"];
             text: string;
             /** @description of a note that only this agent and supervisors read; all others get the event as other, without its author */
             to?: components["schemas"]["Named"];
@@ -11497,8 +11843,12 @@ export interface components {
             type: string;
         };
         PublicClosed: {
+            /** @description of merged: the answer comes by e-mail */
+            by_email?: boolean;
+            /** @description of merged: the conversation in which the answer comes, if this customer may read it */
+            continues_in?: string;
             /** @enum {string} */
-            reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned" | "trigger" | "bot";
+            reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned" | "trigger" | "bot" | "merged";
             survey: boolean;
         };
         PublicDeleted: {
@@ -12030,6 +12380,13 @@ export interface components {
             form_required?: string[];
             /** @description Addresses from which forms send e-mails for customers. The customer of such an e-mail is the address in Reply-To. Senders at the inbox’s own domain need no entry. Up to 50. Default: none. A change without this field leaves it as it is. */
             form_senders?: string[];
+            /** @description Side conversations, and people whom agents add in CC or BCC, are limited to these domains and their subdomains, such as carrier.example. Up to 50. Default: any domain. A change without this field leaves it as it is. */
+            forward_domains?: string[];
+            /**
+             * Format: int32
+             * @description The most recipients of side conversations, and people added in CC or BCC, for one agent or API key on each server of the cluster. 1 to 100000. Default: 200. A change without this field leaves it as it is.
+             */
+            forward_recipients?: number;
             /**
              * Format: int32
              * @description The distance from the chat button to the bottom of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
@@ -12116,8 +12473,26 @@ export interface components {
             pull_only?: boolean;
             /** @description Where new conversations of this inbox go. */
             queue: string;
-            /** @description Customers are asked once for a rating, with three faces and an optional comment, if an agent has replied. */
+            /** @description The chat asks customers once for a rating, with three faces and an optional comment, if an agent has replied. */
             rating?: boolean;
+            /** @description The customer of a resolved ticket gets an e-mail with three faces, if an agent has replied. Its links need the public URL of the server. A change without this field leaves it as it is. */
+            rating_by_email?: boolean;
+            /**
+             * Format: int64
+             * @description Counts from when the ticket is resolved. Reopening it cancels the e-mail. 1 s to 14 d, or -1 = immediately. Default: 1 h. A change without this field leaves it as it is.
+             */
+            rating_delay_ms?: number;
+            /** @description WhatsApp and connectors get three buttons if the reply window is still open. A change without this field leaves it as it is. */
+            rating_in_messengers?: boolean;
+            /** @description The time between rating requests also applies to the chat, which otherwise always asks. A change without this field leaves it as it is. */
+            rating_interval_in_chat?: boolean;
+            /**
+             * Format: int64
+             * @description A customer is asked at most once in this time by e-mail or in a messaging channel. Requests of other inboxes count too. 1 s to 365 d, or -1 = off. Default: 7 d. A change without this field leaves it as it is.
+             */
+            rating_interval_ms?: number;
+            /** @description Shown above the three buttons in messaging channels. It can have variables and a version for each language. Up to 10000 characters. Default: built-in text. A change without this field leaves it as it is. */
+            rating_text?: string;
             /** @description Numbers that are masked before a text is stored, except for their last four characters: card for payment cards, iban for bank accounts. Up to 2. Default: none. A change without this field leaves it as it is. */
             redact?: string[];
             /** @description Regular expressions (RE2) whose matches are masked before a text is stored. A pattern must not match the empty text, and cannot look ahead or behind. Up to 10. Default: none. A change without this field leaves it as it is. */
@@ -12967,6 +13342,25 @@ export interface components {
             /** @enum {string} */
             score: "bad" | "fine" | "good";
         };
+        RatingRequestBody: {
+            /**
+             * @description of skipped, cancelled and failed
+             * @enum {string}
+             */
+            reason?: "asked_recently" | "no_reply" | "undelivered" | "automatic_sender" | "unconfirmed_sender" | "no_address" | "mail_off" | "window_closed" | "no_buttons" | "channel_gone" | "text_too_long" | "turned_off" | "unavailable" | "reopened" | "rated" | "merged" | "muted" | "banned" | "deleted";
+            /**
+             * @description failed follows asked if the request has not reached the customer
+             * @enum {string}
+             */
+            state: "planned" | "asked" | "skipped" | "cancelled" | "failed";
+            /**
+             * Format: int64
+             * @description of planned: when the customer will be asked; of asked: until when they can answer
+             */
+            until?: number;
+            /** @enum {string} */
+            via: "web" | "email" | "api" | "whatsapp";
+        };
         ReadConfig: {
             /** @description the answer has exactly these agents, whether they have changed or not */
             only?: components["schemas"]["OnlyAgents"];
@@ -13074,6 +13468,8 @@ export interface components {
         };
         ReopenedBody: {
             by_customer: boolean;
+            /** @description a third party has answered in a side conversation */
+            side_reply?: boolean;
             snooze_over?: boolean;
         };
         ReplayFigures: {
@@ -13163,7 +13559,7 @@ export interface components {
             /** @description with by: only this group; empty: what belongs to none */
             key?: string;
             /** @enum {string} */
-            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "deflected" | "program_replies" | "bot_resolved" | "bot_handovers" | "bot_satisfaction" | "first_reply_target" | "next_reply_target" | "resolution_target" | "sla_attainment" | "rule_runs" | "repeat_contacts" | "occupancy";
+            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "rating_response" | "merged" | "deflected" | "program_replies" | "bot_resolved" | "bot_handovers" | "bot_satisfaction" | "first_reply_target" | "next_reply_target" | "resolution_target" | "sla_attainment" | "rule_runs" | "repeat_contacts" | "occupancy";
             /** @description of service_level, satisfaction, sla_attainment and the targets: name the conversations that are in of and not in count instead */
             missed?: boolean;
             /** @description left out: all queues whose conversations one sees */
@@ -13555,12 +13951,16 @@ export interface components {
             email_failed?: boolean;
             /** Format: int64 */
             ended_at?: number;
+            /** @description the setting of the inbox */
+            forward_domains?: string[];
             /**
              * @description why that bot has lost it, as in the event handed_over
              * @enum {string}
              */
             handover?: "bot" | "customer" | "timeout" | "failed" | "disabled" | "limit" | "agent" | "rule";
             inbox: string;
+            /** @description the inbox sends e-mail, which forward needs */
+            inbox_mail?: boolean;
             /** @description agents who have not answered yet */
             invited?: components["schemas"]["Invitation"][];
             /**
@@ -13585,6 +13985,12 @@ export interface components {
              * @description an e-mail could not be sent yet; this is the next attempt
              */
             mail_next?: number;
+            /** @description the conversations that were merged directly into it, oldest first */
+            merged?: components["schemas"]["MergedConversation"][];
+            /** @description the conversation into which it was merged */
+            merged_into?: string;
+            /** Format: int64 */
+            merged_into_number?: number;
             /** @description only in a messaging channel */
             messaging?: components["schemas"]["Messaging"];
             /** @description the customer's messages do not reopen it */
@@ -13647,6 +14053,8 @@ export interface components {
             seen: number;
             /** Format: int64 */
             seq: number;
+            /** @description side conversations, oldest first; left out for bots and in webhooks, as the next two */
+            sides?: components["schemas"]["SideConversation"][];
             /** @description that it requires; one whose until has passed does not apply */
             skills?: components["schemas"]["Requirement"][];
             /**
@@ -13872,7 +14280,9 @@ export interface components {
             answer?: string;
             /** @description agents and programs: a published article of the conversation's inbox, which is sent as a card below the text. Not in a note */
             article?: string;
-            /** @description agents: who gets a copy of the reply to a ticket. Only addresses that have been in copy of its e-mails, such as copies of the row */
+            /** @description agents: who gets a blind copy of the reply to a ticket. It needs the permission conversation.forward */
+            bcc?: string[];
+            /** @description agents: who gets a copy of the reply to a ticket. An address that has not been in copy of its e-mails needs the permission conversation.forward */
             cc?: string[];
             /** @description customers: the button that was pressed. Its label replaces text */
             choice?: components["schemas"]["Chosen"];
@@ -14110,6 +14520,37 @@ export interface components {
              * @description time at which the business hours apply again, at most a year ahead; left out: when somebody changes it
              */
             until?: number;
+        };
+        Side: {
+            /** @description such as an out-of-office reply */
+            automatic?: boolean;
+            /** @description its sender has also sent it to the customer, or is the customer */
+            customer_in_copy?: boolean;
+            /**
+             * Format: int32
+             * @description of the side conversation; counts from 1 in each conversation
+             */
+            id: number;
+            /** @description people.from has written it */
+            incoming?: boolean;
+            /** @description seqs of the messages that the e-mail quotes */
+            messages?: number[];
+            subject: string;
+        };
+        SideConversation: {
+            /**
+             * Format: int64
+             * @description of its last message
+             */
+            at: number;
+            cc?: string[];
+            /** Format: int32 */
+            id: number;
+            /** @enum {string} */
+            state: "waiting" | "answered" | "failed";
+            subject: string;
+            /** @description with cc: the recipients of a reply to all */
+            to: string[];
         };
         SignInMethods: {
             password_reset: boolean;
@@ -14543,6 +14984,7 @@ export interface components {
             kind: string;
             labels?: string[];
             language?: string;
+            merged_into?: string;
             /** Format: int64 */
             messages?: number;
             /** @description only with personal */
@@ -14554,6 +14996,8 @@ export interface components {
             queue: string;
             /** Format: int64 */
             rated_at?: number;
+            /** Format: int64 */
+            rating_asked_at?: number;
             /** Format: int64 */
             reopens?: number;
             /** Format: int64 */
@@ -22615,6 +23059,42 @@ export interface operations {
             };
         };
     };
+    on_conversation_merged: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationMerged"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
     on_conversation_priority_set: {
         parameters: {
             query?: never;
@@ -22668,6 +23148,42 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["HookConversationRated"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_rating_request: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationRatingRequest"];
             };
         };
         responses: {
@@ -22956,6 +23472,42 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["HookConversationUnassigned"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_unmerged: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationUnmerged"];
             };
         };
         responses: {
