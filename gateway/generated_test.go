@@ -68,6 +68,7 @@ var exampleBodies = map[string]string{
 	"set_status":     `{"conv":"$conv","status":"snoozed","until":$tomorrow}`,
 	"staffing":       `{"queue":"$que"}`,
 	"transcript":     `{"conv":"$conv","to":"cy@example.org"}`,
+	"forward":        `{"conv":"$conv","to":["desk@carrier.example"],"subject":"Parcel","text":"Where is it?"}`,
 }
 
 // generatedRun sends generated bodies to one centre.

@@ -36,7 +36,7 @@ var allowed = map[string]string{
 	"article_categories": "asd", "put_article_category": "sd", "delete_article_category": "sd",
 	"preview_article": "sd", "browse_articles": "c", "read_article": "c", "read_greeting": "c",
 	"draft_reply": "asd", "summarize": "asd", "translate": "asd", "test_assistant": "d", "assistant_usage": "d",
-	"label": "casd", "set_attributes": "casd", "put_label": "d", "put_attribute": "d", "put_identity_key": "d", "put_mail": "d", "test_mail": "d", "authorize_mail": "d", "connect_mail": "d", "preview_mail": "d", "transcript": "casd", "send_mail": "asd", "mailboxes": "sd", "test_identity": "d",
+	"label": "casd", "forward": "asd", "set_attributes": "casd", "put_label": "d", "put_attribute": "d", "put_identity_key": "d", "put_mail": "d", "test_mail": "d", "authorize_mail": "d", "connect_mail": "d", "preview_mail": "d", "transcript": "casd", "send_mail": "asd", "mailboxes": "sd", "test_identity": "d",
 	"contacts": "asd", "edit_contact": "asd", "put_contact": "asd", "find_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd", "export_contact": "sd",
 	"put_rule": "d", "delete_rule": "d", "try_rule": "d", "rules": "sd", "put_policy": "d", "delete_policy": "d", "policies": "sd",
 	"put_panel": "d", "panels": "d", "test_panel": "d", "panel": "asd", "press_panel_button": "asd", "events": "sd", "resend_webhook": "d", "cancel_webhook_resend": "d",
@@ -71,6 +71,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.Ticket{Conv: conv, Email: "cy@example.org", Subject: "Invoice", Text: "Again, please"}
 	case "send", "note":
 		return protocol.Send{Conv: conv, Text: "Hello"}
+	case "forward":
+		return protocol.Forward{Conv: conv, To: []string{"desk@carrier.example"}, Subject: "Parcel", Text: "Hello"}
 	case "announce":
 		return protocol.Announce{Convs: []string{conv}, Text: "Hello"}
 	case "stream":

@@ -187,10 +187,11 @@ var notExported = map[string]string{
 	"copies of other exported text": `conv.Addition.excerpt conv.Banned.reason conv.BotState.summary conv.Invitation.note conv.Posted.template
 		conv.KindSet.subject conv.Started.subject conv.Started.page conv.View.comment
 		conv.ArticleCard.title conv.ArticleCard.url`,
-	"headers of e-mails, which name other people": `conv.MailPeople.cc conv.MailPeople.copies conv.MailPeople.from conv.MailPeople.from_name
-		conv.MailPeople.reply_to conv.MailPeople.to conv.Posted.mail_id conv.View.copied conv.View.copies`,
-	"routing and delivery": "asd.Mail.detail conv.Delivery.detail conv.InvitationEnded.reason conv.Mail.detail conv.Mail.to",
-	"configured text":      "act.Action.text conv.Started.greeting",
+	"headers of e-mails, which name other people": `conv.MailPeople.copies conv.Posted.mail_id
+		conv.View.copied conv.View.copies conv.View.blind_copied`,
+	"copies of the headers of side conversations": "conv.SideThread.subject conv.SideThread.to conv.SideThread.cc",
+	"routing and delivery":                        "asd.Mail.detail conv.Delivery.detail conv.InvitationEnded.reason conv.Mail.detail conv.Mail.to",
+	"configured text":                             "act.Action.text conv.Started.greeting",
 }
 
 func TestTheExportOfACustomerHasAllSensitiveText(t *testing.T) {

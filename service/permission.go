@@ -133,7 +133,7 @@ func (c *Caller) Lacks(p *Permission) *protocol.Error {
 
 // MayUpload returns the refusal of a caller who may write neither messages nor notes.
 func (c *Caller) MayUpload() *protocol.Error {
-	if c.Can(ConversationNote) {
+	if c.Can(ConversationNote) || c.Can(ConversationForward) {
 		return nil
 	}
 	return c.Needs(ConversationReply)

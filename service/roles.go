@@ -122,6 +122,10 @@ func (c *Caller) Limited() bool { return c.Key != nil || c.CustomRole != nil }
 // comparison, because a custom role with agent.manage sees everything, and so does a key.
 func (c *Caller) Covers(other *Caller) *protocol.Error {
 	for _, p := range Permissions {
+		// Built-in roles have gained it with an upgrade, which must not stop those who managed them.
+		if p.Since > 0 && (other.CustomRole == nil || c.Key != nil && len(c.Key.Permissions) == 0) {
+			continue
+		}
 		if other.Can(p) && !c.Can(p) && (c.Key == nil || !p.Personal) {
 			return c.Lacks(p).Say("This role has the permission %s. Only somebody who has it too can grant or manage the role.", p.Name)
 		}

@@ -15,7 +15,7 @@ func DeedNoted(e *event.Event, agent id.ID) *Entry {
 	noted := body.GetDeedNoted()
 	kind := EntryKind_ENTRY_KIND_UNSET
 	switch noted.GetBody().(type) {
-	case *agt.AuditAction_Exported:
+	case *agt.AuditAction_Exported, *agt.AuditAction_Forwarded, *agt.AuditAction_CopiesAdded:
 		kind = EntryKind_EXPORT
 	case *agt.AuditAction_Observed:
 		kind = EntryKind_OBSERVED

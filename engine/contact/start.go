@@ -109,7 +109,7 @@ func (s *State) begin(c *ctc.Start, conversation, after id.ID, f *filled, inbox 
 	}
 	starting := &ctc.Starting{
 		Conversation: conversation.Bytes(), Inbox: c.Inbox, Key: c.Key, Name: newName, Email: newEmail,
-		Effect: env.NextEffect, After: c.After, Entered: c.Entered,
+		Effect: env.NextEffect, After: c.After, Entered: c.Entered, Internal: c.Created.GetForSide(),
 	}
 	if env.ClusterVersion >= 3 {
 		starting.Device, starting.Network = c.Device, c.Network

@@ -167,6 +167,8 @@ func (d *draft) agent(cmd *conv.Command) error {
 		return d.resend(who, c.Resend)
 	case *conv.Command_SendMail:
 		return d.sendMail(who)
+	case *conv.Command_SidePost:
+		return d.sidePost(who, c.SidePost)
 	case *conv.Command_CreateTicket:
 		return d.createTicket(who, c.CreateTicket)
 	}
@@ -216,6 +218,10 @@ func (d *draft) effect(cmd *conv.Command) error {
 		return d.reportDelivery(c.ReportDelivery)
 	case *conv.Command_MailFailed:
 		return d.mailFailed(c.MailFailed)
+	case *conv.Command_SideReply:
+		return d.sideReply(c.SideReply)
+	case *conv.Command_SideTicket:
+		return d.requestSideTicket(c.SideTicket)
 	case *conv.Command_KeepOriginal:
 		return d.keepOriginal(c.KeepOriginal)
 	case *conv.Command_Connected:

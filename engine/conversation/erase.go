@@ -112,6 +112,7 @@ func (c *core) applyErased(at int64) {
 	c.name, c.email, c.page, c.subject, c.comment = "", "", "", "", ""
 	c.messaging = nil
 	c.copies, c.copied, c.ruleState = nil, nil, nil
+	c.blindCopied, c.sides = nil, nil
 	c.dropSummary()
 	c.record, c.last, c.attributes, c.mentioned, c.invitations, c.unknown = nil, lastMessage{}, nil, nil, nil, nil
 }

@@ -62,6 +62,10 @@ var (
 	ErrMailOff            = entity.Refuse(MailOff, "the inbox sends no e-mail")
 	ErrNoAddress          = entity.Refuse("address_missing", "no e-mail address of the recipient is known")
 	ErrAddress            = entity.Refuse("email_invalid", "not an e-mail address")
+	ErrRecipientOwn       = entity.Refuse("recipient_own", "the address is that of an inbox")
+	ErrRecipientCustomer  = entity.Refuse("recipient_customer", "the address is that of the customer")
+	ErrRecipientDomain    = entity.Refuse("recipient_domain", "the inbox does not allow the domain")
+	ErrTooManySides       = entity.Refuse("too_many_sides", "too many side conversations")
 	ErrTooManyTranscripts = entity.Refuse("too_many_transcripts", "5 transcripts of one conversation in an hour")
 	ErrTranscriptOver     = entity.Refuse("transcript_over", "customers get a transcript until 24 h after the end")
 

@@ -238,7 +238,10 @@ func (c *core) applyStarted(b *conv.Started, at int64) {
 	c.status, c.route, c.activity = conv.Status_NEW, conv.Route_IDLE, conv.Activity_ACTIVE
 	c.topic, c.kind, c.subject, c.channel = b.Topic, b.Kind, b.Subject, b.Channel
 	if b.Origin != nil {
-		c.links, c.unansweredSince = []*conv.Link{b.Origin}, at
+		c.links = []*conv.Link{b.Origin}
+		if !b.Origin.ForSide { // otherwise the customer waits for no reply
+			c.unansweredSince = at
+		}
 	}
 	c.rank = c.reranked(func(r *conv.Rank) { r.SinceMs, r.Priority = at, b.Priority })
 	if session := id.FromBytes(b.Session); !session.IsZero() {
@@ -247,6 +250,10 @@ func (c *core) applyStarted(b *conv.Started, at int64) {
 }
 
 func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
+	if b.Side != nil {
+		c.applySide(b, e.Seq, at)
+		return
+	}
 	if b.Note && b.People.GetInCopy() { // it changes neither the last message nor the copies of a reply, which the customer can read
 		c.applyIncoming(b, at)
 		return
@@ -285,6 +292,7 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	}
 	if e.By.IsStaff() {
 		c.last.by = e.By.ID
+		c.applyAddedCopies(b.People)
 	}
 	if e.By.IsBot() {
 		return

@@ -89,6 +89,7 @@ func everyKind(t fataler) *talk {
 	r, _ = k.reserve()
 	k.do(fromAgent, offer(r, sue, 9))
 	mails(k)
+	sides(k)
 	k.rules(later(time.Second, on(rules.Trigger_ATTRIBUTE, when("attribute.since present"), reply("Welcome back"))), policy(when(), time.Hour, time.Hour, time.Minute))
 	copied := customerAttributes(textOf("since", "2020-01-01"))
 	copied.GetCustomerAttributes().Labels = [][]byte{vip.Bytes()}

@@ -150,6 +150,12 @@ func (d *draft) mailVerdict(a *entity.Answered, m *conv.Mail) {
 		end.State, end.Why, end.Detail = conv.MailState_MAIL_FAILED, string(a.Code), d.detailOf(a.Detail, maxMailDetail)
 	case sent.UnmarshalVT(a.Reply) == nil && sent.Upto > 0:
 		end.State, end.Upto, end.Messages = sent.State, sent.Upto, sent.Messages
+	case m.Kind == conv.MailKind_SIDE && sent.State == conv.MailState_MAIL_NEEDLESS:
+		end.State = sent.State
+	}
+	if m.Kind == conv.MailKind_SIDE {
+		d.recordSideMail(end)
+		return
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: end}})
 	if m.Again && end.Upto < m.Upto && !d.mailStopped() { // the replies did not fit into one e-mail
@@ -172,9 +178,14 @@ func (d *draft) mailFailed(c *conv.MailFailed) error {
 	m := &conv.Mail{State: conv.MailState_MAIL_FAILED, To: c.To, Why: MailReturned, Detail: clip(c.Detail, maxMailDetail)}
 	if c.Next > 0 {
 		m.State, m.Why, m.Next = conv.MailState_MAIL_DELAYED, "", c.Next
-		if d.mail.next != 0 && !d.mail.hurried {
-			m.Detail = "" // the timeline shows the first delay, and the attempts that an agent has asked for
-		}
+	}
+	if c.Side != 0 || c.Seq != 0 {
+		m.Side, m.Seq = c.Side, c.Seq
+		d.recordSideMail(m)
+		return nil
+	}
+	if c.Next > 0 && d.mail.next != 0 && !d.mail.hurried {
+		m.Detail = "" // the timeline shows the first delay, and the attempts that an agent has asked for
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: m}})
 	return nil
@@ -255,6 +266,10 @@ func withRange(ranges []*conv.MailRange, after, upto uint64) []*conv.MailRange {
 }
 
 func (c *core) applyMail(m *conv.Mail, at int64) {
+	if m.Kind == conv.MailKind_SIDE {
+		c.applySideMail(m)
+		return
+	}
 	replies, l := m.Kind == conv.MailKind_UNREAD, &c.mail
 	if m.State != conv.MailState_MAIL_REQUESTED && m.Why != MailReturned { // the one that came back is not the one that is late
 		l.next, l.hurried = m.Next, m.Again && m.State == conv.MailState_MAIL_DELAYED

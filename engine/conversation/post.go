@@ -126,6 +126,7 @@ func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 	if refusal := d.checkReply(e.GetPosted()); refusal != nil {
 		return refusal
 	}
+	d.auditAddedCopies(copies)
 	d.emit(e)
 	d.answer()
 	return nil

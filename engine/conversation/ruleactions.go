@@ -67,13 +67,13 @@ func (d *draft) requireSkill(name string) error {
 	return d.setSkills(nil, &conv.Skills{Required: required})
 }
 
-// replyByRule writes to the customer. Errors: ErrEnded, ErrNoReplyAddress, ErrTooManyReplies, entity.ErrForbidden for an internal ticket,
-// those of CheckPost.
+// replyByRule writes to the customer. Errors: ErrEnded, ErrNoReplyAddress, ErrTooManyReplies, entity.ErrForbidden for an internal ticket
+// and after the answer of a third party, those of CheckPost.
 func (d *draft) replyByRule(text string) error {
 	switch replies := d.ruleState.GetReplies(); {
 	case d.status == conv.Status_CLOSED:
 		return ErrEnded
-	case d.ticket() && d.messages == 0:
+	case d.ticket() && d.messages == 0, d.followsSideReply():
 		return entity.ErrForbidden
 	case d.ticket() && spelling.NoReply(d.email): // its answer may begin another ticket, in which the count begins again
 		return ErrNoReplyAddress

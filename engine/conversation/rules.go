@@ -35,7 +35,7 @@ func (d *draft) runRules() {
 			e := d.out.Events[d.examined]
 			d.examined++
 			if body := e.Body.(*conv.Event); body.GetStarted() != nil {
-				react(cause{on: rules.Trigger_STARTED, message: d.out.Events[1].Body.(*conv.Event).GetPosted()})
+				react(cause{on: rules.Trigger_STARTED, message: d.firstMessage()})
 			} else {
 				d.causesOf(body, cmp.Or(e.By, d.sender), react)
 			}
@@ -46,6 +46,15 @@ func (d *draft) runRules() {
 			return
 		}
 	}
+}
+
+// firstMessage returns the message with which this decision starts the conversation. It is nil in
+// the ticket for a side conversation.
+func (d *draft) firstMessage() *conv.Posted {
+	if len(d.out.Events) < 2 {
+		return nil
+	}
+	return d.out.Events[1].Body.(*conv.Event).GetPosted()
 }
 
 // react runs the rules of one trigger in their order. Each sees what those before it have done.

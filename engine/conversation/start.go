@@ -38,8 +38,13 @@ func (d *draft) start(c *conv.Start) error {
 	if c.Created != nil {
 		by, started.Origin = d.env.Config.Author(idOf(c.Created.Agent)), c.Created.Origin
 	}
+	if c.Created.GetForSide() {
+		by = event.System
+	}
 	d.emitAs(&conv.Event{Body: &conv.Event_Started{Started: started}}, by, id.ID{})
-	d.emitAs(d.fromCustomer(c.Message), by, key)
+	if !c.Created.GetForSide() {
+		d.emitAs(d.fromCustomer(c.Message), by, key)
+	}
 	// A customer who answers an agent expects a person (T5).
 	if bot := d.inboxBot(); bot != nil && len(started.ProactiveAgent) == 0 && !d.asksForAgent(c.Message) {
 		d.giveToBot(bot, &conv.BotAssigned{From: d.seq, LastAgent: c.LastAgent})
@@ -150,10 +155,10 @@ func (d *draft) checkStart(c *conv.Start) (*centre.Inbox, error) {
 	if d.in.By.IsCustomer() || d.in.By.IsStaff() {
 		return nil, entity.ErrForbidden
 	}
-	if err := CheckPost(c.Message); err != nil {
+	if err := CheckPost(c.Message); err != nil && !c.Created.GetForSide() {
 		return nil, err
 	}
-	if idOf(c.Contact).IsZero() || c.Message.Note != (c.Created != nil) || !short(c.Page, maxPage) {
+	if idOf(c.Contact).IsZero() || c.Message.GetNote() != (c.Created != nil) || !short(c.Page, maxPage) {
 		return nil, entity.ErrInvalid
 	}
 	inbox := d.env.Config.Inbox(idOf(c.Inbox))

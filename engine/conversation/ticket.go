@@ -129,7 +129,9 @@ func (d *draft) created(a *entity.Answered, c *conv.Creation) error {
 	if a.Code != "" || r.UnmarshalVT(a.Reply) != nil {
 		return nil
 	}
-	if d.linkTo(idOf(r.Conversation)) < 0 { // the ticket may have told its status before
+	if c.ForSide {
+		d.linkSideTicket(&r)
+	} else if d.linkTo(idOf(r.Conversation)) < 0 { // the ticket may have told its status before
 		status := conv.Status_NEW
 		if len(c.Assignee) > 0 {
 			status = conv.Status_ON_HOLD
@@ -171,6 +173,9 @@ func (c *core) linkTo(other id.ID) int {
 const maxLinks = 20
 
 func (c *core) applyLinked(b *conv.Link) {
+	if b.ForSide {
+		c.sideTicket = idOf(b.Conversation)
+	}
 	if i := c.linkTo(idOf(b.Conversation)); i >= 0 {
 		c.links = slices.Clone(c.links)
 		c.links[i] = b

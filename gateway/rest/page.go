@@ -69,6 +69,8 @@ func typeName(t reflect.Type) string {
 	switch t {
 	case reflect.TypeFor[protocol.Until]():
 		return "text or number"
+	case reflect.TypeFor[protocol.Addresses]():
+		return "text or list of text"
 	case reflect.TypeFor[[]byte]():
 		return "text"
 	case reflect.TypeFor[json.RawMessage]():

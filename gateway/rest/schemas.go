@@ -18,6 +18,7 @@ func init() { huma.DefaultArrayNullable = false }
 func newSchemas() huma.Registry {
 	r := huma.NewMapRegistry(schemaPrefix, huma.DefaultSchemaNamer)
 	r.RegisterTypeAlias(reflect.TypeFor[protocol.Until](), reflect.TypeFor[textOrTime]())
+	r.RegisterTypeAlias(reflect.TypeFor[protocol.Addresses](), reflect.TypeFor[textOrList]())
 	return r
 }
 
@@ -27,6 +28,15 @@ type textOrTime struct{}
 // Schema implements huma.SchemaProvider.
 func (textOrTime) Schema(huma.Registry) *huma.Schema {
 	return &huma.Schema{OneOf: []*huma.Schema{{Type: huma.TypeString}, {Type: huma.TypeInteger, Format: "int64"}}}
+}
+
+// textOrList describes protocol.Addresses.
+type textOrList struct{}
+
+// Schema implements huma.SchemaProvider.
+func (textOrList) Schema(huma.Registry) *huma.Schema {
+	list := &huma.Schema{Type: huma.TypeArray, Items: &huma.Schema{Type: huma.TypeString}}
+	return &huma.Schema{OneOf: []*huma.Schema{{Type: huma.TypeString}, list}}
 }
 
 // schema returns a reference to the schema of a struct.

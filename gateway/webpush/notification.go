@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
@@ -52,6 +53,7 @@ type payload struct {
 	Queue   string `json:"queue,omitempty"`   // of an offer; see sourceOf
 	Unnamed bool   `json:"unnamed,omitempty"` // the customer has given no name
 	By      string `json:"by,omitempty"`      // who mentioned the agent
+	Reason  string `json:"reason,omitempty"`  // as in protocol.Mention
 }
 
 func ofOffer(o *offer, queue, name, last string, now time.Time) *notification {
@@ -72,9 +74,18 @@ func ofMessage(c id.ID, number uint64, name, last string, now time.Time) *notifi
 // ofMention returns the notification of a mention. It does not contain the text of the note.
 func ofMention(m *agt.Mention, by string, now time.Time) *notification {
 	c := id.FromBytes(m.Conversation)
+	title := by + " mentioned you"
+	switch m.Reason {
+	case conversation.ReasonSideReply:
+		title = "New answer in a side conversation"
+	case conversation.ReasonSideFailed:
+		title = "An e-mail in a side conversation was not delivered"
+	case conversation.ReasonMerged:
+		title = "A conversation was merged into yours"
+	}
 	return made(notification{topic: c, until: now.Add(messageLife)}, payload{
-		Tag: id.Format(id.Conversation, c), Title: by + " mentioned you", Body: fmt.Sprintf("#%d", m.Number), By: by,
-		URL: fmt.Sprintf("/c/%d?seq=%d", m.Number, m.Seq),
+		Tag: id.Format(id.Conversation, c), Title: title, Body: fmt.Sprintf("#%d", m.Number), By: by,
+		URL: fmt.Sprintf("/c/%d?seq=%d", m.Number, m.Seq), Reason: m.Reason,
 	})
 }
 

@@ -104,6 +104,7 @@ func (b *Bots) post(ctx context.Context, bot *centre.Integration, v *conv.View, 
 	}
 	lost, timeout := !conversation.HasBot(v, bot.Ref().ID), bot.GetBot().Timeout()
 	data := h.Data.(protocol.ConvData)
+	data.Body = wire.ForBot(data.Body)
 	if data.Row != nil && lost { // agents may have written by now
 		data.Row.Last = nil
 	}

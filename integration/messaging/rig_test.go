@@ -62,7 +62,7 @@ func inRig(t *testing.T, limits protocol.Capabilities, play func(r *rig)) {
 		client := outgoingtest.Client(t, r)
 		hooks := webhook.New(webhook.Options{Client: client, Now: time.Now})
 		r.sender = &messaging.Sender{Now: time.Now, Registerer: prometheus.NewRegistry(), Kinds: map[string]messaging.Kind{"api": messaging.API{Hooks: hooks}}}
-		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: []actors.Handler{r.sender.Handler(), (&bot.Bots{Hooks: hooks}).Handler()}, Lists: true})
+		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: append(gatewaytest.DiscardMail(), r.sender.Handler(), (&bot.Bots{Hooks: hooks}).Handler()), Lists: true})
 		r.sender.Backend, hooks.Backend = r.Node, r.Node
 		o := gateway.Options{Backend: r.Node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Outgoing: client, Hooks: hooks, Limits: gateway.DefaultLimits()}
 		o.Limits.Commands, o.Limits.FileBytes = 10_000, 200<<10

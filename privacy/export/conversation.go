@@ -102,6 +102,13 @@ func (c *collector) message(b *protocol.MessageBody, at int64) protocol.DataMess
 	} else if b.People != nil && b.People.InCopy {
 		m.Name = b.People.From
 	}
+	if b.Side != nil {
+		m.Side, m.People = b.Side, b.People
+		m.Side.Messages = nil // an export has no seqs
+		if b.Side.Incoming && b.People != nil {
+			m.Name = b.People.From
+		}
+	}
 	if c.Notes {
 		m.OriginalText = b.OriginalText
 	}

@@ -35,6 +35,10 @@ func createAPIKey(_ context.Context, x *service.Exec, b *protocol.CreateAPIKey) 
 	case b.Queues != nil && len(b.Queues) == 0:
 		return service.Plan{}, service.Invalid("queues").Say("The list of queues is empty. Leave it out for all queues.")
 	}
+	newest := service.ConversationForward
+	if x.Caller.Can(newest) && x.Backend.ClusterVersion() >= newest.Since {
+		k.PermissionsVersion = newest.Since
+	}
 	if err := cmp.Or(checkPermissions(k), mayGrant(x, k)); err != nil {
 		return service.Plan{}, err
 	}

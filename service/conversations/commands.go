@@ -7,6 +7,7 @@ import (
 
 	"parley/engine/articles"
 	"parley/engine/contact"
+	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
@@ -35,6 +36,8 @@ type Service struct {
 	publicPictures pictureCache
 	// starts limits how many conversations a browser begins.
 	starts limit.Buckets[id.ID]
+	// recipients limits the third parties to whom a caller writes.
+	recipients limit.Buckets[mailSender]
 	// chunks limits the streams of each conversation.
 	chunks   limit.Buckets[id.ID]
 	articles atomic.Uint64 // see ArticleChanges
@@ -44,6 +47,7 @@ type Service struct {
 func New(env *service.Env, o Options) *Service {
 	svc := &Service{Env: env, Options: o}
 	svc.starts.Rate, svc.starts.Burst = float64(o.StartsHour)/3600, max(1, o.StartsHour/2)
+	svc.recipients.Rate, svc.recipients.Burst = 1.0/3600, 1 // every bucket is full after an hour
 	return svc
 }
 
@@ -59,6 +63,9 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewWrite[protocol.Send, protocol.SendOK](service.Command{Name: "send", Customers: true, Bots: true, Needs: service.ConversationReply, Scope: service.ByEntity, Unmasks: hasCopies,
 			BlocksIf: messageBlocks,
 			Summary:  "Send a message. A message to a closed conversation starts a new one that is linked to it."}, svc.send),
+		service.NewWrite[protocol.Forward, protocol.ForwardOK](service.Command{Name: "forward", Needs: service.ConversationForward, Scope: service.OnConversation,
+			Since: conversation.SidesSince, Also: needsForForward,
+			Summary: "Send an e-mail to a third party in a side conversation, which the customer never sees."}, svc.forward),
 		service.NewRead(service.Command{Name: "read_greeting", Customers: true,
 			Summary: "Return the greeting of an inbox without a form in a language."}, readGreeting),
 		service.NewRead(service.Command{Name: "announce", Needs: service.ConversationReply, Scope: service.ByResult, Within: announceWithin,

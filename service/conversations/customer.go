@@ -152,13 +152,6 @@ func (svc *Service) post(ctx context.Context, x *service.Exec, b *protocol.Send,
 	if p.OriginalText = r.LimitText("original_text", b.OriginalText, x.TextLimit); p.OriginalText != "" && (note || x.Caller.Role == service.Customer) {
 		r.Fail("original_text")
 	}
-	if len(b.Cc) > 0 {
-		p.People = &conv.MailPeople{Cc: b.Cc}
-		if x.Caller.Role == service.Customer {
-			r.Fail("cc")
-		}
-		r.LimitList("cc", len(b.Cc), conversation.MaxRecipients)
-	}
 	var acting *conv.PostWithActions
 	if r.Err == nil && len(b.Actions) > 0 {
 		acting, r.Err = withActions(ctx, x, target.ID, p, b)
@@ -168,6 +161,10 @@ func (svc *Service) post(ctx context.Context, x *service.Exec, b *protocol.Send,
 		if v, r.Err = x.View(ctx, target.ID); r.Err == nil { // a caller without access must not learn which files exist
 			p.Attachments, r.Err = svc.Files.Named(ctx, x.Caller.Author(), v, b.Files)
 		}
+	}
+	var uncount func()
+	if r.Err == nil && hasCopies(b) {
+		uncount, r.Err = svc.addCopies(ctx, x, target.ID, p, b)
 	}
 	say := func(resolved [][]byte) event.Message {
 		if acting != nil {
@@ -180,7 +177,11 @@ func (svc *Service) post(ctx context.Context, x *service.Exec, b *protocol.Send,
 		}
 		return &conv.Command{Body: &conv.Command_Post{Post: p}}
 	}
-	return service.Plan{Target: target, Body: say(nil), OK: svc.countUse(x, answer, x.SendOK), Instead: beside(x, conv.Kind_KIND_LIVE, say), Then: svc.carry(x, target.ID, p.Attachments)}, r.Err
+	instead := beside(x, conv.Kind_KIND_LIVE, say)
+	if uncount != nil {
+		instead = onRefusal(uncount)
+	}
+	return service.Plan{Target: target, Body: say(nil), OK: svc.countUse(x, answer, x.SendOK), Instead: instead, Then: svc.carry(x, target.ID, p.Attachments)}, r.Err
 }
 
 // carry returns the steps after a message with files was accepted. If the message started a new conversation, its files were
@@ -200,11 +201,11 @@ func (svc *Service) carry(x *service.Exec, from id.ID, named []*conv.Attachment)
 	}
 }
 
-// messageBlocks reports whether a message has files, a choice, an article or a transfer, for which
-// the files, the log, the knowledge base and the queue are read.
+// messageBlocks reports whether a message has files, a choice, an article, copies or a transfer, for which
+// the files, the log, the knowledge base, the conversation and the queue are read.
 func messageBlocks(_ *service.Exec, body any) bool {
 	b := body.(*protocol.Send)
-	return len(b.Files) > 0 || b.Choice != nil || b.Article != "" ||
+	return len(b.Files) > 0 || b.Choice != nil || b.Article != "" || hasCopies(b) ||
 		slices.ContainsFunc(b.Actions, func(a protocol.Action) bool { return a.Do == "transfer" })
 }
 
@@ -257,5 +258,3 @@ func newPost(x *service.Exec, text string) *conv.Post {
 }
 
 func readsLastAgent(x *service.Exec, _ any) bool { return x.Backend.Config().AsksLastAgent() }
-
-func hasCopies(body any) bool { return len(body.(*protocol.Send).Cc) > 0 }

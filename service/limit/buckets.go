@@ -1,6 +1,7 @@
 package limit
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -51,6 +52,25 @@ func (b *Buckets[K]) GiveBack(name K, key id.ID) {
 	if p := b.mu.of[name]; p != nil {
 		p.GiveBack(key)
 	}
+}
+
+// Reserve is like TakeAt for a command that costs several tokens, and nothing when it is repeated.
+// cancel returns the tokens if the command had no effect.
+func (b *Buckets[K]) Reserve(
+	name K, tokens int, key id.ID, now time.Time, rate float64, burst int,
+) (cancel func(), ok bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	p := b.one(name, now)
+	if slices.Contains(p.let, key) {
+		return func() {}, true
+	}
+	_, ok = p.takeNew(tokens, key, now, rate, burst)
+	return func() {
+		b.mu.Lock()
+		defer b.mu.Unlock()
+		p.giveBack(tokens, key)
+	}, ok
 }
 
 // one returns the Pace of a name. It creates one if necessary.

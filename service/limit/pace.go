@@ -27,7 +27,11 @@ func (p *Pace) Take(key id.ID, now time.Time, rate float64, burst int) (wait tim
 	if slices.Contains(p.let, key) {
 		return p.bucket.spend(again, now, rate, burst)
 	}
-	if wait, ok = p.bucket.spend(1, now, rate, burst); ok {
+	return p.takeNew(1, key, now, rate, burst)
+}
+
+func (p *Pace) takeNew(tokens int, key id.ID, now time.Time, rate float64, burst int) (wait time.Duration, ok bool) {
+	if wait, ok = p.bucket.spend(float64(tokens), now, rate, burst); ok {
 		if len(p.let) == maxLet {
 			p.let = slices.Delete(p.let, 0, 1)
 		}
@@ -37,9 +41,11 @@ func (p *Pace) Take(key id.ID, now time.Time, rate float64, burst int) (wait tim
 }
 
 // GiveBack returns the token of a command that had no effect.
-func (p *Pace) GiveBack(key id.ID) {
+func (p *Pace) GiveBack(key id.ID) { p.giveBack(1, key) }
+
+func (p *Pace) giveBack(tokens int, key id.ID) {
 	if i := slices.Index(p.let, key); i >= 0 {
 		p.let = slices.Delete(p.let, i, i+1)
-		p.bucket.spent = max(0, p.bucket.spent-1)
+		p.bucket.spent = max(0, p.bucket.spent-float64(tokens))
 	}
 }

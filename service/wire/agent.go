@@ -39,7 +39,7 @@ func Me(v *agt.View, c *centre.Config) protocol.Me {
 		by := id.FromBytes(x.By)
 		m.Mentions = append(m.Mentions, protocol.Mention{
 			Conv: id.Format(id.Conversation, id.FromBytes(x.Conversation)), Number: x.Number, Seq: x.Seq, At: x.At, Unread: !x.Read,
-			By: Named(by, c),
+			By: Named(by, c), Reason: x.Reason,
 		})
 	}
 	return m

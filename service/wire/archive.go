@@ -116,11 +116,12 @@ func archivedEvent(body *conv.Event, c *centre.Config) (a protocol.ArchivedEvent
 	case *conv.Event_Posted:
 		a.Type, a.Text, a.Quoted, a.Files, agent = "message", withNames(b.Posted, c), b.Posted.Quoted, files(b.Posted.Attachments), b.Posted.To
 		a.OriginalText, a.Doubt, a.Failed = b.Posted.OriginalText, b.Posted.Doubt, b.Posted.Failed
-		if !b.Posted.People.Forwarded() { // the other centre must not take it as a proof of the customer's address
+		if !b.Posted.People.Forwarded() || b.Posted.Side != nil { // the other centre must not take it as a proof of the customer's address
 			a.Via = b.Posted.Via
 		}
 		if b.Posted.Note {
 			a.Type = "note"
+			archiveSide(&a, b.Posted)
 		}
 	case *conv.Event_Queued:
 		if a.Type, queue = "queued", b.Queued.Queue; b.Queued.Assigning {
@@ -151,6 +152,8 @@ func archivedEvent(body *conv.Event, c *centre.Config) (a protocol.ArchivedEvent
 	case *conv.Event_Reopened:
 		if a.Type = "reopened"; b.Reopened.ByCustomer {
 			a.Value = "customer"
+		} else if b.Reopened.SideReply {
+			a.Value = "side_reply"
 		}
 	case *conv.Event_Closed:
 		a.Type, a.Value = "closed", closeReasons.at(b.Closed.Reason)

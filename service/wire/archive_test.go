@@ -17,7 +17,7 @@ const archived = `
 	State.name State.email State.labels State.attributes State.email_proven State.verified State.site_id State.external State.receiving
 	State.addresses State.ban_imported State.entered State.joined State.since
 	Posted.text Posted.attachments Posted.note Posted.by Posted.via Posted.quoted Posted.doubt Posted.original_text Posted.to Posted.failed Posted.from
-	Posted.additions
+	Posted.additions Posted.side
 	Event.started Event.posted Event.queued Event.assigned Event.unassigned Event.transferred Event.bot_assigned Event.handed_over Event.kind_set
 	Event.status_set Event.resolved Event.reopened Event.closed Event.rated Event.labelled Event.attributes_set Event.priority_set Event.skills_set
 	Event.muted Event.contact_set Event.banned Event.message_redacted`

@@ -13,6 +13,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/channel"
 	"parley/engine/contact"
+	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/identity"
@@ -299,7 +300,8 @@ func (r *archiveReader) event(e *protocol.ArchivedEvent, s *conv.Started) *conv.
 	case "resolved":
 		out.Body = &conv.Event_Resolved{Resolved: &conv.Resolved{By: archivedWord(r, "reason", closeReasons, e.Value)}}
 	case "reopened":
-		out.Body = &conv.Event_Reopened{Reopened: &conv.Reopened{ByCustomer: e.Value == "customer"}}
+		sideReply := e.Value == "side_reply" && r.clusterVersion >= conversation.SidesSince
+		out.Body = &conv.Event_Reopened{Reopened: &conv.Reopened{ByCustomer: e.Value == "customer", SideReply: sideReply}}
 	case "closed":
 		out.Body = &conv.Event_Closed{Closed: &conv.Closed{Reason: archivedWord(r, "reason", closeReasons, e.Value)}}
 	case "rated":
@@ -328,6 +330,7 @@ func (r *archiveReader) posted(e *protocol.ArchivedEvent) *conv.Posted {
 	if e.By == "third_party" {
 		p.People = &conv.MailPeople{From: r.clip("author", e.Author, 254), InCopy: true}
 	}
+	r.readSide(p, e)
 	return p
 }
 

@@ -120,6 +120,10 @@ func addAction(out *protocol.AuditEntry, d *agt.AuditAction, c *centre.Config) {
 	switch b := d.Body.(type) {
 	case *agt.AuditAction_Exported:
 		out.File = b.Exported
+	case *agt.AuditAction_Forwarded:
+		out.Did, of, out.Domains = "forwarded", b.Forwarded, b.Forwarded.Domains
+	case *agt.AuditAction_CopiesAdded:
+		out.Did, of, out.Domains = "added_copies", b.CopiesAdded, b.CopiesAdded.Domains
 	case *agt.AuditAction_Observed:
 		of = b.Observed
 	case *agt.AuditAction_TakenOver:

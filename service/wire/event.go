@@ -15,6 +15,9 @@ func Event(s *Scope, e *event.Event) protocol.Event {
 		return protocol.Event{Ev: "other", Conv: id.Format(id.Conversation, s.Conv), Seq: e.Seq, At: e.At.UnixMilli(), Body: protocol.PublicNothing{}}
 	}
 	ev, body := body(s, e)
+	if s.Config.APIKeys[s.Viewer].OfBot() {
+		body = ForBot(body)
+	}
 	return protocol.Event{Ev: ev, Conv: id.Format(id.Conversation, s.Conv), Seq: e.Seq, At: e.At.UnixMilli(), By: authorOf(s, e), Body: body, Imported: e.Imported != nil}
 }
 
@@ -88,7 +91,10 @@ func body(s *Scope, e *event.Event) (string, any) {
 	case *conv.Event_AttributesSet:
 		return "attributes_set", protocol.AttributesSetBody{Values: Values(b.AttributesSet.Values), Form: formAnswers(b.AttributesSet.Form)}
 	case *conv.Event_Reopened:
-		return "reopened", protocol.ReopenedBody{PublicReopened: protocol.PublicReopened{ByCustomer: b.Reopened.ByCustomer}, SnoozeOver: b.Reopened.SnoozeOver}
+		return "reopened", protocol.ReopenedBody{
+			PublicReopened: protocol.PublicReopened{ByCustomer: b.Reopened.ByCustomer},
+			SnoozeOver:     b.Reopened.SnoozeOver, SideReply: b.Reopened.SideReply,
+		}
 	case *conv.Event_StatusSet:
 		return "status_set", protocol.StatusSetBody{Status: Status(b.StatusSet.Status), Until: b.StatusSet.Until, Inactive: b.StatusSet.Inactive}
 	case *conv.Event_MessageDeleted:
@@ -145,7 +151,10 @@ func body(s *Scope, e *event.Event) (string, any) {
 	case *conv.Event_MailPlanned:
 		return "mail_planned", protocol.UntilBody{Until: b.MailPlanned.At}
 	case *conv.Event_Mail:
-		return "mail", protocol.MailBody{PublicMail: mail(b.Mail), To: b.Mail.To, Messages: b.Mail.Messages, Detail: b.Mail.Detail}
+		return "mail", protocol.MailBody{
+			PublicMail: mail(b.Mail), To: b.Mail.To, Messages: b.Mail.Messages, Detail: b.Mail.Detail,
+			Side: b.Mail.Side, Seq: b.Mail.Seq,
+		}
 	case *conv.Event_Linked:
 		return "linked", linked(b.Linked)
 	case *conv.Event_Banned:
@@ -163,6 +172,10 @@ func messageBody(s *Scope, e *event.Event, p *conv.Posted) protocol.MessageBody 
 	case !m.Deleted || s.Original:
 		m.Mentions, m.Quoted, m.People = mentions(s, p), p.Quoted, mailPeople(p.People)
 		m.OriginalText, m.Additions = p.OriginalText, additions(p, s.View)
+		m.Side = side(p.Side)
+	case p.Side != nil:
+		m.Side = &protocol.Side{ID: p.Side.Id, Incoming: p.Side.Incoming}
+		m.People = &protocol.MailPeople{From: p.People.GetFrom(), FromName: p.People.GetFromName()}
 	case p.People.GetInCopy(): // otherwise the customer would seem to be its author
 		m.People = &protocol.MailPeople{From: p.People.From, FromName: p.People.FromName, InCopy: true}
 	}
@@ -208,5 +221,5 @@ func mailPeople(p *conv.MailPeople) *protocol.MailPeople {
 	if p == nil {
 		return nil
 	}
-	return &protocol.MailPeople{From: p.From, FromName: p.FromName, InCopy: p.InCopy, To: p.To, Cc: p.Cc, ReplyTo: p.ReplyTo}
+	return &protocol.MailPeople{From: p.From, FromName: p.FromName, InCopy: p.InCopy, To: p.To, Cc: p.Cc, Bcc: p.Bcc, ReplyTo: p.ReplyTo}
 }

@@ -83,6 +83,7 @@ func convData(e *event.Event, v *conv.View, c *centre.Config) protocol.ConvData 
 	if v.ErasedAt == 0 {
 		data.Row = new(RowOf(v, c))
 		data.Row.Summary = "" // a row goes to those too who have not asked for notes
+		hideSides(data.Row)
 		for n := range data.Row.Invited {
 			data.Row.Invited[n].Note = ""
 		}

@@ -75,7 +75,7 @@ func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
 }
 
 var (
-	mailKinds  = map[conv.MailKind]string{conv.MailKind_MAIL_KIND_UNSET: "returned", conv.MailKind_UNREAD: "unread", conv.MailKind_TRANSCRIPT: "transcript"}
+	mailKinds  = map[conv.MailKind]string{conv.MailKind_MAIL_KIND_UNSET: "returned", conv.MailKind_UNREAD: "unread", conv.MailKind_TRANSCRIPT: "transcript", conv.MailKind_SIDE: "side"}
 	mailStates = map[conv.MailState]string{
 		conv.MailState_MAIL_REQUESTED: "requested", conv.MailState_MAIL_SENT: "sent", conv.MailState_MAIL_FAILED: "failed", conv.MailState_MAIL_NEEDLESS: "needless",
 		conv.MailState_MAIL_DELAYED: "delayed",
@@ -108,7 +108,7 @@ func started(s *Scope, b *conv.Started) protocol.PublicStarted {
 
 func message(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
 	m := protocol.PublicMessage{From: Author(s, e.By), Key: protocol.FormatKey(e.Key), Deleted: slices.Contains(s.View.GetDeleted(), e.Seq)}
-	if e.By == event.System {
+	if e.By == event.System && b.Side == nil {
 		m.From.Name = s.publicName()
 	}
 	if !m.Deleted {

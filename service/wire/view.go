@@ -24,6 +24,9 @@ func ScopeOf(r centre.Reader, v *conv.View, c *centre.Config) *Scope {
 // Row returns a conversation for an agent. In the view the customer's marks are public numbers; toSeq translates them.
 func Row(v *conv.View, c *centre.Config, self id.ID, toSeq func(pub uint64) uint64) protocol.Row {
 	r := RowOf(v, c)
+	if c.APIKeys[self].OfBot() {
+		hideSides(&r)
+	}
 	of := v.Marks.GetOf()
 	if m := of[CustomerMark]; m != nil {
 		r.Delivered, r.Seen = translateMark(m, toSeq)
@@ -61,7 +64,8 @@ func fillRow(r *protocol.Row, line *protocol.Line, v *conv.View, c *centre.Confi
 	}
 	copyToRow(r, v)
 	r.Messaging = messaging(v, c)
-	r.Mail = v.Kind == conv.Kind_KIND_TICKET && customer.Email != "" && c.Mailboxes[id.FromBytes(v.Inbox)].GetSmtp() != nil
+	r.InboxMail = c.Mailboxes[id.FromBytes(v.Inbox)].GetSmtp() != nil
+	r.Mail = v.Kind == conv.Kind_KIND_TICKET && customer.Email != "" && r.InboxMail
 	r.Unreachable = unreachable(v, c)
 	reply, resolution := conversation.Clocks(v, c, zone.OrUTC)
 	r.ReplyWarn, r.ReplyDue, r.ResolveDue, r.Policy = reply.Near, reply.Due, resolution.Due, policyName(v, c)
@@ -88,6 +92,7 @@ func nameRow(r *protocol.Row, v *conv.View, c *centre.Config) {
 	r.Inbox, r.Queue, r.Owner = id.Format(id.Inbox, id.FromBytes(v.Inbox)), s.queue(v.Queue), s.agentOrNone(listing.Owner(v))
 	r.Previous, r.Bot = id.Format(id.Conversation, id.FromBytes(v.Previous)), botOrNone(v.Bot.GetId(), c)
 	r.Labels, r.Attributes, r.Skills = Labels(v.Labels), Values(v.Attributes), Requirements(v.Rank.GetSkills())
+	r.Sides, r.ForwardDomains = sides(v.Sides), c.Inbox(id.FromBytes(v.Inbox)).GetForwardDomains()
 	for _, l := range v.Links {
 		r.Linked = append(r.Linked, linked(l))
 	}

@@ -84,7 +84,11 @@ func withLine(text, line string) string {
 
 // eventSize estimates the bytes of an event in JSON.
 func eventSize(e *protocol.ArchivedEvent) int {
-	return 80 + len(e.Text) + len(e.Quoted) + len(e.OriginalText) + len(e.Author) + 500*len(e.Files)
+	n := 80 + len(e.Text) + len(e.Quoted) + len(e.OriginalText) + len(e.Author) + 500*len(e.Files)
+	if p := e.People; p != nil && e.Side != nil {
+		n += len(e.Side.Subject) + 260*(3+len(p.To)+len(p.Cc)+len(p.Bcc))
+	}
+	return n
 }
 
 // batchLength returns how many conversations fit into one request, by an estimate of their bytes in JSON.

@@ -1,0 +1,207 @@
+package conversation
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"parley/engine/centre"
+	"parley/engine/channel"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+	"parley/engine/msg/conv"
+	"parley/engine/spelling"
+)
+
+// A side conversation is an e-mail thread with a third party. Its messages are notes, so customers,
+// bots and transcripts never get them.
+
+// SidesSince is the cluster version that has side conversations and blind copies.
+const SidesSince = 6
+
+// Limits of side conversations.
+const (
+	MaxSideSubject = 200 // code points
+	MaxQuoted      = 100 // messages in one e-mail
+	MaxSides       = 40  // including those that have come from merged conversations
+	maxBegunSides  = 20  // with this many, agents can begin no further one
+)
+
+// sidePost sends an e-mail to a third party, also after the end of the conversation.
+//
+// Errors: ErrNotMember, ErrMailOff, entity.ErrClusterVersion, entity.ErrInvalid, and those of
+// CheckPost, outgoingSide and checkRecipients.
+func (d *draft) sidePost(who *centre.Agent, c *conv.SidePost) error {
+	switch {
+	case d.env.ClusterVersion < SidesSince:
+		return entity.ErrClusterVersion
+	case !d.mayHandle(who):
+		return ErrNotMember
+	case !d.sendsMail():
+		return ErrMailOff
+	}
+	if err := CheckPost(c.Message); err != nil {
+		return err
+	}
+	side, err := d.outgoingSide(c)
+	if err != nil {
+		return err
+	}
+	people := SideRecipients(c.Message.People, SideByID(d.sides, c.Side))
+	all := slices.Concat(people.To, people.Cc, people.Bcc)
+	if len(people.To) == 0 || len(all) > MaxRecipients {
+		return entity.Invalid("to")
+	}
+	if err := d.checkRecipients(all); err != nil {
+		return err
+	}
+	d.emit(&conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{
+		Text: c.Message.Text, Attachments: c.Message.Attachments, Note: true, People: people, Side: side,
+	}}})
+	d.out.Reply = &conv.Reply{Side: side.Id, Seq: d.seq, At: d.now()}
+
+	// The effect has its own subject, so that a slow server delays no e-mail to the customer.
+	mail := &conv.Mail{Kind: conv.MailKind_SIDE, Side: side.Id, Seq: d.seq, To: all[0], At: d.now()}
+	d.mailEffect(mail, d.env.NewID())
+	forwarded := &agt.AuditAction_Forwarded{Forwarded: d.auditedRecipients(all)}
+	d.noteAuditAction(d.in.By.ID, id.ID{}, &agt.AuditAction{Body: forwarded})
+	return nil
+}
+
+// outgoingSide returns the side conversation and the subject of an agent's e-mail.
+//
+// Errors: ErrTooManySides, entity.ErrInvalid.
+func (d *draft) outgoingSide(c *conv.SidePost) (*conv.Side, error) {
+	thread := SideByID(d.sides, c.Side)
+	subject := cmp.Or(c.Subject, thread.GetSubject())
+	switch {
+	case thread == nil && c.Side != 0:
+		return nil, entity.Invalid("side")
+	case thread == nil && len(d.sides) >= maxBegunSides:
+		return nil, ErrTooManySides
+	case spelling.Blank(subject), !short(subject, MaxSideSubject),
+		strings.ContainsFunc(subject, unicode.IsControl):
+		return nil, entity.Invalid("subject")
+	case len(c.Messages) > MaxQuoted:
+		return nil, entity.Invalid("messages")
+	}
+	return &conv.Side{Id: cmp.Or(c.Side, d.nextSide()), Subject: subject, Messages: c.Messages}, nil
+}
+
+// sideReply adds the e-mail of a third party. Unless a program has written it, it tells the agent
+// and reopens a parked or resolved conversation. A closed one keeps it too: the sender of the
+// command decides whether it goes to a ticket instead.
+//
+// Errors: entity.ErrInvalid, and those of checkSideIntake, CheckPost and incomingSide.
+func (d *draft) sideReply(c *conv.SideReply) error {
+	if err := cmp.Or(d.checkSideIntake(), CheckPost(c.Message)); err != nil {
+		return err
+	}
+	p := c.Message
+	if p.People.GetFrom() == "" {
+		return entity.Invalid("from")
+	}
+	side, err := d.incomingSide(c)
+	if err != nil {
+		return err
+	}
+	people := &conv.MailPeople{
+		From: p.People.From, FromName: p.People.FromName, ReplyTo: p.People.ReplyTo,
+		To: p.People.To, Cc: p.People.Cc,
+	}
+	if !c.Automatic && p.Doubt == "" {
+		people.Copies = d.replyToAll(p.People)
+	}
+	d.emitAs(&conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{
+		Text: p.Text, Quoted: p.Quoted, Attachments: p.Attachments, Additions: p.Additions,
+		MailId: p.MailId, Doubt: p.Doubt, Via: channel.Email.Via, Note: true, People: people, Side: side,
+	}}}, event.System, d.in.Key)
+	d.out.Reply = &conv.Reply{Side: side.Id, Seq: d.seq, At: d.now()}
+	if !c.Automatic {
+		d.notifyAgent(d.lastAgent, id.ID{}, ReasonSideReply)
+		d.wakeForSide()
+	}
+	return nil
+}
+
+// checkSideIntake checks a command of the intake of e-mails.
+//
+// Errors: entity.ErrForbidden, entity.ErrClusterVersion, entity.ErrUnknownEntity after a deletion.
+func (d *draft) checkSideIntake() error {
+	switch {
+	case d.in.By.Kind != event.Actor_SYSTEM:
+		return entity.ErrForbidden
+	case d.env.ClusterVersion < SidesSince:
+		return entity.ErrClusterVersion
+	case d.deletedAt != 0:
+		return entity.ErrUnknownEntity
+	}
+	return nil
+}
+
+// incomingSide returns the side conversation of an answer. One that began in another conversation
+// gets an id here with its first message.
+//
+// Errors: ErrTooManySides, entity.ErrInvalid.
+func (d *draft) incomingSide(c *conv.SideReply) (*conv.Side, error) {
+	people := c.Message.People
+	everybody := slices.Concat([]string{people.From}, people.To, people.Cc)
+	side := &conv.Side{
+		Incoming: true, Automatic: c.Automatic,
+		CustomerInCopy: slices.ContainsFunc(everybody, d.isCustomerAddress),
+	}
+	began := idOf(c.Origin.GetConversation())
+	thread := sideFrom(d.sides, c.Origin)
+	if began == d.env.Self.ID {
+		thread = SideByID(d.sides, c.Origin.GetId())
+	}
+	switch {
+	case thread != nil:
+		side.Id, side.Subject = thread.Id, thread.Subject
+	case began == d.env.Self.ID || began.IsZero():
+		return nil, entity.Invalid("side")
+	case len(d.sides) >= MaxSides:
+		return nil, ErrTooManySides
+	default:
+		side.Id, side.Subject, side.Origin = d.nextSide(), clip(c.Subject, MaxSideSubject), c.Origin
+	}
+	return side, nil
+}
+
+func (d *draft) wakeForSide() {
+	if d.resolveAt != 0 {
+		d.emit(&conv.Event{Body: &conv.Event_ResolveCancelled{ResolveCancelled: &conv.ResolveCancelled{}}})
+	}
+	if d.parked() || d.status == conv.Status_RESOLVED && !d.muted {
+		d.comeBack(&conv.Reopened{SideReply: true})
+	}
+}
+
+// followsSideReply reports whether the decision is about the answer of a third party, or about the
+// routing after it. Rules do not write to the customer then.
+func (d *draft) followsSideReply() bool {
+	if d.in.Wake || d.sender.IsStaff() || d.byCustomer(d.sender) {
+		return false
+	}
+	return slices.ContainsFunc(d.sides, func(t *conv.SideThread) bool {
+		return t.State == conv.SideThread_ANSWERED && t.At >= d.lastAt
+	})
+}
+
+// recordSideMail records what became of an e-mail to a third party. The agent is told of a failure,
+// because the conversation may be on hold for an answer that cannot come.
+func (d *draft) recordSideMail(m *conv.Mail) {
+	m.Kind = conv.MailKind_SIDE
+	for _, t := range d.sides {
+		if t.Id == m.Side || m.Side == 0 && t.Sent == m.Seq {
+			m.Side, m.Seq = t.Id, cmp.Or(m.Seq, t.Sent)
+		}
+	}
+	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: m}})
+	if m.State == conv.MailState_MAIL_FAILED && d.deletedAt == 0 {
+		d.notifyAgent(d.lastAgent, id.ID{}, ReasonSideFailed)
+	}
+}

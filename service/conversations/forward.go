@@ -1,0 +1,131 @@
+package conversations
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"parley/actors"
+	"parley/engine/conversation"
+	"parley/engine/event"
+	"parley/engine/msg/conv"
+	"parley/gateway/protocol"
+	"parley/service"
+)
+
+// maxForwardedBytes is the size of all files of one e-mail. Many servers refuse much larger ones.
+const maxForwardedBytes = 10 << 20
+
+// needsForForward requires the permission to read for messages and files, because the recipient may
+// be the caller.
+func needsForForward(_ *service.Caller, body any) *service.Permission {
+	b := body.(*protocol.Forward)
+	if len(b.Messages)+len(b.Files) == 0 {
+		return nil
+	}
+	return service.ConversationRead
+}
+
+func (svc *Service) forward(
+	ctx context.Context, x *service.Exec, b *protocol.Forward,
+) (service.Plan, *protocol.Error) {
+	c, err := readForward(x, b)
+	if err != nil {
+		return service.Plan{}, err
+	}
+	recipients, err := checkSideRecipients(x, c)
+	if err != nil {
+		return service.Plan{}, err
+	}
+	if err := checkQuoted(ctx, x, c.Messages); err != nil {
+		return service.Plan{}, err
+	}
+	c.Message.Attachments, err = svc.forwardedFiles(ctx, x, b.Files)
+	if err != nil {
+		return service.Plan{}, err
+	}
+	uncount, err := svc.countRecipients(x, x.Conv, recipients)
+	return service.Plan{
+		Target: x.Target, Body: &conv.Command{Body: &conv.Command_SidePost{SidePost: c}}, OK: forwardOK,
+		Instead: onRefusal(uncount), Then: svc.carry(x, x.Target.ID, c.Message.Attachments),
+	}, err
+}
+
+func forwardOK(reply event.Message) any {
+	r, _ := reply.(*conv.Reply)
+	return &protocol.ForwardOK{Side: r.GetSide(), Seq: r.GetSeq()}
+}
+
+// readForward returns the command without its files. The conversation fills in the subject and the
+// recipients of a reply, so that a repetition is the same command.
+func readForward(x *service.Exec, b *protocol.Forward) (*conv.SidePost, *protocol.Error) {
+	var r service.Reader
+	r.LimitList("messages", len(b.Messages), conversation.MaxQuoted)
+	people := &conv.MailPeople{
+		To:  readAddresses(&r, "to", b.To),
+		Cc:  readAddresses(&r, "cc", b.Cc),
+		Bcc: readAddresses(&r, "bcc", b.Bcc),
+	}
+	c := &conv.SidePost{
+		Side:     b.Side,
+		Subject:  r.LimitText("subject", strings.TrimSpace(b.Subject), conversation.MaxSideSubject),
+		Message:  &conv.Post{Text: r.Text(b.Text, len(b.Files), x.TextLimit), People: people},
+		Messages: slices.Compact(slices.Sorted(slices.Values(b.Messages))),
+	}
+	return c, r.Err
+}
+
+// checkSideRecipients returns how many people get an e-mail of a side conversation.
+func checkSideRecipients(x *service.Exec, c *conv.SidePost) (int, *protocol.Error) {
+	p := conversation.SideRecipients(c.Message.People, conversation.SideByID(x.Conv.Sides, c.Side))
+	n := len(p.To) + len(p.Cc) + len(p.Bcc)
+	if n > conversation.MaxRecipients {
+		return 0, service.TooMany("to", conversation.MaxRecipients).
+			Say("An e-mail can have %d recipients in to, cc and bcc together.", conversation.MaxRecipients)
+	}
+	return n, cmp.Or(
+		checkRecipients(x, x.Conv, "to", p.To),
+		checkRecipients(x, x.Conv, "cc", p.Cc),
+		checkRecipients(x, x.Conv, "bcc", p.Bcc),
+	)
+}
+
+// checkQuoted refuses a seq unless it is that of a message which the caller may read.
+func checkQuoted(ctx context.Context, x *service.Exec, seqs []uint64) *protocol.Error {
+	for _, seq := range seqs {
+		refusal := service.Invalid("messages").With("seq", seq).
+			Say("There is no message with the seq %d that can be forwarded.", seq)
+		if seq == 0 || seq > x.Conv.Seq || slices.Contains(x.Conv.Deleted, seq) {
+			return refusal
+		}
+		events, err := x.Backend.History(ctx, actors.History{Target: x.Target, After: seq - 1, Limit: 1})
+		if err != nil {
+			return service.Fault(err)
+		}
+		if len(events) == 0 || conversation.RefOf(&events[0], nil) == nil ||
+			!conversation.ReadsNote(&events[0], x.Conv, x.Caller.ID, x.Backend.Config()) {
+			return refusal
+		}
+	}
+	return nil
+}
+
+// forwardedFiles checks that the caller may read the files, and that they fit into an e-mail.
+func (svc *Service) forwardedFiles(
+	ctx context.Context, x *service.Exec, named []protocol.File,
+) ([]*conv.Attachment, *protocol.Error) {
+	if len(named) == 0 {
+		return nil, nil
+	}
+	files, err := svc.Files.Named(ctx, x.Caller.Author(), x.Conv, named)
+	var size int64
+	for _, f := range files {
+		size += f.Size
+	}
+	if size > maxForwardedBytes {
+		return nil, protocol.NewError(protocol.TooLarge).With("limit", maxForwardedBytes).
+			Say("The files of an e-mail can have %d MiB together.", maxForwardedBytes>>20)
+	}
+	return files, err
+}

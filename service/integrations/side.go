@@ -1,0 +1,107 @@
+package integrations
+
+import (
+	"cmp"
+	"context"
+
+	"parley/engine/conversation"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/gateway/protocol"
+	"parley/service"
+)
+
+// maxSideHops is how many merges and closed tickets the answer of a third party follows. After
+// that it stays in the last conversation.
+const maxSideHops = 100
+
+// SideTarget is where an e-mail of a side conversation is stored.
+type SideTarget struct {
+	View *conv.View
+
+	origin    *conv.SideOrigin
+	subject   string
+	automatic bool
+}
+
+// LocateSide returns the conversation that takes an answer to a side conversation. That of a merged
+// conversation goes to its target, and that of a closed one to its linked ticket. It creates the
+// ticket unless the answer is automatic.
+//
+// Errors: not_found, also for a deleted conversation, and those of the backend.
+func (svc *Service) LocateSide(
+	ctx context.Context, c id.ID, side uint32, automatic bool,
+) (*SideTarget, *protocol.Error) {
+	v, err := svc.undeleted(ctx, c.Bytes())
+	thread := conversation.SideByID(v.GetSides(), side)
+	if thread == nil {
+		return nil, cmp.Or(err, protocol.NewError(protocol.NotFound))
+	}
+	target := &SideTarget{
+		View: v, subject: thread.Subject, automatic: automatic,
+		origin: cmp.Or(thread.Origin, &conv.SideOrigin{Conversation: c.Bytes(), Id: side}),
+	}
+	for hops := 0; target.View.Status == conv.Status_CLOSED && hops < maxSideHops; hops++ {
+		next, err := svc.sideSuccessor(ctx, target.View)
+		switch {
+		case err != nil:
+			return nil, err
+		case next != nil:
+			target.View = next
+		case automatic:
+			return target, nil
+		default:
+			target.View, err = svc.beginSideTicket(ctx, target.View)
+			return target, err
+		}
+	}
+	return target, nil
+}
+
+// sideSuccessor returns where the side conversations of a closed conversation continue, or nil.
+func (svc *Service) sideSuccessor(ctx context.Context, v *conv.View) (*conv.View, *protocol.Error) {
+	next, err := svc.undeleted(ctx, v.MergedInto)
+	if next != nil || err != nil {
+		return next, err
+	}
+	return svc.undeleted(ctx, v.SideTicket)
+}
+
+// undeleted returns a conversation, or nil if it is deleted or does not exist. c may be empty.
+func (svc *Service) undeleted(ctx context.Context, c []byte) (*conv.View, *protocol.Error) {
+	if len(c) == 0 {
+		return nil, nil
+	}
+	ref := id.Ref{Kind: id.Conversation, ID: id.FromBytes(c)}
+	v, err := service.ViewOf[*conv.View](ctx, svc.Backend, ref)
+	if v.GetDeletedAt() != 0 {
+		return nil, nil
+	}
+	return v, err
+}
+
+// beginSideTicket returns a new ticket for the side conversations of a closed conversation. If none
+// can begin, it returns the closed conversation, which then keeps the answer and tells its agent.
+func (svc *Service) beginSideTicket(ctx context.Context, closed *conv.View) (*conv.View, *protocol.Error) {
+	ref := id.Ref{Kind: id.Conversation, ID: id.FromBytes(closed.Id)}
+	request := &conv.Command_SideTicket{SideTicket: &conv.SideTicket{Deleted: closed.SideTicket}}
+	answer, err := svc.AskAsSystem(ctx, ref, id.ID{}, &conv.Command{Body: request})
+	if err != nil {
+		return closed, service.Passing(err)
+	}
+	reply, _ := answer.(*conv.Reply)
+	ticket, err := svc.undeleted(ctx, reply.GetConversation())
+	return cmp.Or(ticket, closed), err
+}
+
+// AddSideReply adds a message of a third party. Its files are stored with the target.
+//
+// Errors: the refusals of the conversation, and those of the backend.
+func (svc *Service) AddSideReply(
+	ctx context.Context, key id.ID, to *SideTarget, p *conv.Post,
+) *protocol.Error {
+	ref := id.Ref{Kind: id.Conversation, ID: id.FromBytes(to.View.Id)}
+	reply := &conv.SideReply{Origin: to.origin, Subject: to.subject, Message: p, Automatic: to.automatic}
+	_, err := svc.AskAsSystem(ctx, ref, key, &conv.Command{Body: &conv.Command_SideReply{SideReply: reply}})
+	return err
+}

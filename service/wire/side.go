@@ -1,0 +1,111 @@
+package wire
+
+import (
+	"slices"
+	"strconv"
+
+	"parley/engine/conversation"
+	"parley/engine/msg/conv"
+	"parley/engine/spelling"
+	"parley/gateway/protocol"
+)
+
+var sideStates = words[conv.SideThread_State]{
+	conv.SideThread_WAITING:  "waiting",
+	conv.SideThread_ANSWERED: "answered",
+	conv.SideThread_FAILED:   "failed",
+}
+
+func sides(threads []*conv.SideThread) (all []protocol.SideConversation) {
+	for _, t := range threads {
+		all = append(all, protocol.SideConversation{
+			ID: t.Id, Subject: t.Subject, To: append([]string{}, t.To...), Cc: t.Cc,
+			State: sideStates.at(t.State), At: t.At,
+		})
+	}
+	return all
+}
+
+func side(s *conv.Side) *protocol.Side {
+	if s == nil {
+		return nil
+	}
+	return &protocol.Side{
+		ID: s.Id, Subject: s.Subject, Incoming: s.Incoming, Automatic: s.Automatic,
+		CustomerInCopy: s.CustomerInCopy, Messages: s.Messages,
+	}
+}
+
+// hideSides removes side conversations from a row for a reader who may not get notes.
+func hideSides(r *protocol.Row) {
+	r.Sides, r.InboxMail, r.ForwardDomains = nil, false, nil
+}
+
+// ForBot returns the body of a public event without what it says about third parties, because a bot
+// may repeat anything to the customer.
+func ForBot(body any) any {
+	switch b := body.(type) {
+	case protocol.ReopenedBody:
+		b.SideReply = false
+		return b
+	case protocol.MessageBody:
+		if b.People != nil {
+			b.People = new(*b.People)
+			b.People.Bcc = nil
+		}
+		return b
+	}
+	return body
+}
+
+// archiveSide adds the side conversation of a note to its event in an export.
+func archiveSide(a *protocol.ArchivedEvent, p *conv.Posted) {
+	if p.Side != nil {
+		a.Side, a.People = side(p.Side), mailPeople(p.People)
+		a.Side.Messages = nil // seqs mean nothing in another centre
+	}
+}
+
+// readSide is the inverse of archiveSide. Before its cluster version, the message is a plain note.
+func (r *archiveReader) readSide(p *conv.Posted, e *protocol.ArchivedEvent) {
+	s, people := e.Side, e.People
+	switch {
+	case s == nil:
+		return
+	case !p.Note:
+		r.fail("type of a side message", e.Type)
+	case e.By != "agent" && e.By != "system":
+		r.fail("by of a side message", e.By)
+	case s.ID == 0 || s.ID > conversation.MaxSides:
+		r.fail("side", strconv.Itoa(int(s.ID)))
+	}
+	if !r.supportsSince(conversation.SidesSince, "the subjects and addresses of side conversations") {
+		return
+	}
+	p.Side = &conv.Side{
+		Id: s.ID, Subject: r.text("side's subject", s.Subject, conversation.MaxSideSubject),
+		Incoming: s.Incoming, Automatic: s.Automatic, CustomerInCopy: s.CustomerInCopy,
+	}
+	if people != nil {
+		p.People = &conv.MailPeople{
+			From: r.mailAddress(people.From), FromName: r.text("sender's name", people.FromName, 254),
+			To: r.recipients(people.To), Cc: r.recipients(people.Cc), Bcc: r.recipients(people.Bcc),
+			ReplyTo: r.mailAddress(people.ReplyTo),
+		}
+	}
+}
+
+func (r *archiveReader) mailAddress(address string) string {
+	return r.clip("address", spelling.Email(address), 254)
+}
+
+func (r *archiveReader) recipients(addresses []string) []string {
+	if len(addresses) > conversation.MaxRecipients {
+		r.leaveOut("the recipients of an e-mail are shortened to %d", conversation.MaxRecipients)
+	}
+	all := slices.Clone(addresses[:min(len(addresses), conversation.MaxRecipients)])
+	for i, a := range all {
+		all[i] = r.mailAddress(a)
+	}
+	return all
+}
