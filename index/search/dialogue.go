@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -90,6 +91,9 @@ func (d *dialogue) replay(events []journal.Event, config *centre.Config) {
 		if p == nil || e.IsTombstone() || slices.Contains(d.view.Deleted, e.Seq) || len(p.To) > 0 { // a note to one agent is for fewer people than the conversation
 			continue
 		}
+		if p.AsksRating { // its words would find every conversation of the channel
+			continue
+		}
 		if p.Article != nil && e.By.IsAgent() {
 			d.articles = add(d.articles, id.FromBytes(p.Article.Id))
 		}
@@ -103,8 +107,11 @@ func (d *dialogue) replay(events []journal.Event, config *centre.Config) {
 		if p.Quoted != "" { // agents can unfold what an e-mail repeats, and a forwarded one has nothing else
 			text += "\n" + p.Quoted
 		}
+		if p.Side != nil {
+			text += d.sideHeaders(p)
+		}
 		m := message{seq: e.Seq, at: e.At.UnixMilli(), text: text, words: text, note: p.Note}
-		if p.Note {
+		if p.Note && p.Side == nil && p.MergedFrom == nil { // only colleagues can mention an agent
 			m.text, m.words = named(text, config), mention.ReplaceAllString(text, " ")
 			d.mentions = add(d.mentions, conversation.Mentions(p)...)
 		}
@@ -118,6 +125,19 @@ func (d *dialogue) replay(events []journal.Event, config *centre.Config) {
 		d.readers = add(d.readers, id.FromBytes(i.Agent))
 	}
 	d.readers = add(d.readers, id.FromBytes(d.view.OfferedTo), id.FromBytes(d.view.Agent), id.FromBytes(d.view.LastAgent))
+}
+
+// sideHeaders returns the subject and the addresses of a side message. They are searched as a part
+// of its text, so they are hidden whenever the note is.
+func (d *dialogue) sideHeaders(p *conv.Posted) string {
+	if d.masked {
+		return "\n" + contactmask.Text(p.Side.Subject)
+	}
+	addresses := slices.Concat(p.People.GetTo(), p.People.GetCc())
+	if p.Side.Incoming {
+		addresses = []string{p.People.GetFrom()}
+	}
+	return "\n" + p.Side.Subject + "\n" + strings.Join(addresses, ", ")
 }
 
 func add(all []id.ID, more ...id.ID) []id.ID {

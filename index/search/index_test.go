@@ -407,6 +407,7 @@ func TestAnInvitedAgentFindsNotesAfterAccepting(t *testing.T) {
 		l.write(c, &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{Text: "please help", Note: true}}})
 		l.write(c, &conv.Event{Body: &conv.Event_Invited{Invited: &conv.Invitation{R: r, Agent: guest, Until: 1, NoteSeq: 3}}})
 		l.write(c, &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{Text: "stolen card", Note: true}}})
+		l.write(c, sideAnswer)
 		x := open(t, l, "")
 		defer x.Close()
 		time.Sleep(2 * time.Minute)
@@ -424,8 +425,12 @@ func TestAnInvitedAgentFindsNotesAfterAccepting(t *testing.T) {
 		finds("card", "my card")
 		finds("help", "please help")
 		finds("stolen", "")
+		for _, word := range []string{"depot", "claim", "fjordpost"} {
+			finds(word, "")
+		}
 		l.write(c, &conv.Event{Body: &conv.Event_Joined{Joined: &conv.Joined{R: r, Agent: guest}}})
 		finds("stolen", "stolen card")
+		finds("fjordpost", "At the depot Claim 7 desk@fjordpost.example")
 	})
 }
 

@@ -47,6 +47,28 @@ func TestAMaskedSearchChecksOnlyItsPage(t *testing.T) {
 	})
 }
 
+var sideAnswer = &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{
+	Text: "At the depot", Note: true,
+	Side:   &conv.Side{Id: 1, Subject: "Claim 7", Incoming: true},
+	People: &conv.MailPeople{From: "desk@fjordpost.example"},
+}}}
+
+func TestAMaskedSearchFindsNoAddressOfASideMessage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := aboutBoots(0)
+		l.write(number('c', 1), sideAnswer)
+		x := open(t, l, "")
+		defer x.Close()
+		time.Sleep(2 * time.Minute)
+		for word, want := range map[string]uint64{"depot": 1, "claim": 1, "fjordpost": 0} {
+			f, err := x.Search(t.Context(), searchOf(maskedAgent, word))
+			if err != nil || f.Total != want {
+				t.Errorf("%s finds %v, %v", word, f, err)
+			}
+		}
+	})
+}
+
 // BenchmarkMaskedSearch compares a page of 50 hits with and without masking. The log is in memory.
 func BenchmarkMaskedSearch(b *testing.B) {
 	x := open(b, aboutBoots(10), "")
