@@ -48,8 +48,8 @@ func TestReportsAreThoseOfTheLog(t *testing.T) {
 					for _, m := range report.Metrics {
 						for _, by := range []string{"", "queue", "agent", "style", "hour"} {
 							q := protocol.Report{Metric: m.Name, By: by, Since: since.UnixMilli(), Until: since.Add(30 * time.Minute).UnixMilli()}
-							// This centre has no bot, and the test recounts no contacts.
-							unmeasured := strings.HasPrefix(m.Name, "bot_") || m == report.RepeatContacts
+							// This centre has no bot and no merges, and the test recounts no contacts.
+							unmeasured := strings.HasPrefix(m.Name, "bot_") || m == report.RepeatContacts || m == report.Merged
 							if unmeasured || !m.Groups(reports.Groups[by]) {
 								continue
 							}

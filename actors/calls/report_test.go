@@ -120,7 +120,7 @@ func TestReportsOfAllNodesAreThoseOfTheRecount(t *testing.T) {
 		d.compareOccupancy(time.Now().Add(ahead))
 		for _, m := range report.Metrics {
 			// Other tests compare these with the recount.
-			testedElsewhere := m == report.RepeatContacts ||
+			testedElsewhere := m == report.RepeatContacts || m == report.Merged ||
 				strings.HasPrefix(m.Name, "overflow_") || strings.HasPrefix(m.Name, "bot_")
 			if counts[m.Name] == 0 && !testedElsewhere {
 				c.T.Errorf("the steps lead to nothing for %s", m.Name)

@@ -13,9 +13,8 @@ import (
 // Builder makes the facts of one conversation from its events. It has no rules of its own, so the facts agree with the
 // conversation and with the reports.
 type Builder struct {
-	state    *conversation.State
-	progress report.Progress
-	measured []*report.Measurement
+	state  *conversation.State
+	ledger report.Ledger
 }
 
 // NewBuilder returns the builder of a conversation before its first event.
@@ -24,24 +23,14 @@ func NewBuilder() *Builder { return &Builder{state: conversation.New()} }
 // Apply follows the next event.
 func (b *Builder) Apply(e *event.Event) {
 	b.state.Evolve(e)
-	measured, _ := b.progress.Apply(e)
-	for _, m := range measured {
-		n := slices.IndexFunc(b.measured, func(earlier *report.Measurement) bool {
-			return earlier.Seq == m.Seq && earlier.Kind == m.Kind && earlier.At == m.At
-		})
-		if n >= 0 {
-			b.measured[n] = m
-		} else {
-			b.measured = append(b.measured, m)
-		}
-	}
+	b.ledger.Apply(e)
 }
 
 // Conversation returns the facts after the events so far. They contain no message.
 func (b *Builder) Conversation(self id.ID) *Conversation {
 	v := b.state.View()
-	v.Id, v.Last = self.Bytes(), nil
-	return &Conversation{View: v, Measurements: b.measured}
+	v.Id, v.Last, v.Sides = self.Bytes(), nil, nil
+	return &Conversation{View: v, Measurements: b.ledger.Measurements()}
 }
 
 // CloneFor returns the same query for other shards.

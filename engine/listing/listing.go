@@ -40,7 +40,7 @@ func (x *Query) Understood(p *Page) bool {
 	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != "" ||
 		len(x.Inbox) > 0 || x.Unsent || x.All || x.EndedBefore != 0
 	switch {
-	case x.Commented || len(x.Choices) > 0 || x.Durations || x.Column >= Column_RATING:
+	case x.Commented || len(x.Choices) > 0 || x.Durations || x.GetMerged() || x.Column >= Column_RATING:
 		return p.Version >= 8
 	case x.EndedSince != 0:
 		return p.Version >= 7
@@ -148,10 +148,15 @@ func Owner(v *conv.View) []byte {
 	return v.GetAgent()
 }
 
-// Abandoned reports whether a conversation ended before an agent had it. Tickets are never abandoned, nor are those that end with a bot.
+// Abandoned reports whether a conversation ended before an agent had it. Tickets are never abandoned, nor are those that end with a bot
+// or by a merge.
 func Abandoned(v *conv.View) bool {
-	return conversation.Ended(v) && v.GetAssignedAt() == 0 && v.GetKind() == conv.Kind_KIND_LIVE && conversation.BotOf(v).IsZero()
+	return conversation.Ended(v) && !IsMerged(v) &&
+		v.GetAssignedAt() == 0 && v.GetKind() == conv.Kind_KIND_LIVE && conversation.BotOf(v).IsZero()
 }
+
+// IsMerged reports whether a conversation has ended by a merge into another one.
+func IsMerged(v *conv.View) bool { return v.GetCloseReason() == conv.CloseReason_MERGED }
 
 // Due returns the earliest target of a conversation in unix milliseconds; 0 = none.
 func Due(v *conv.View, c *centre.Config, zone func(string) *time.Location) int64 {

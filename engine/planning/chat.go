@@ -54,7 +54,8 @@ type Chat struct {
 }
 
 // Record reads a chat from its events, for a period that ends at until. It returns nil for a ticket, and for a conversation whose first
-// queue the viewer does not see, that an agent began, that has ended with a bot, or that was imported without a wait.
+// queue the viewer does not see, that an agent began, that has ended with a bot, that was merged before it had an agent,
+// or that was imported without a wait.
 // The texts of a chat that the viewer may not read any more are left out.
 func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.Time) *Chat {
 	r := recorder{Chat: &Chat{}, paused: true}
@@ -85,7 +86,7 @@ func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.T
 	if r.queue.IsZero() && !r.assigned && !r.withBot && !r.imported && r.actual.end == automatic { // a rule has ended it at its start
 		r.queue = r.startedIn
 	}
-	if r.queue.IsZero() || !sees(r.queue) {
+	if r.queue.IsZero() || !sees(r.queue) || r.merged && !r.assigned {
 		return nil
 	}
 	r.finish(now)
@@ -125,6 +126,7 @@ type recorder struct {
 	*Chat
 	startedIn id.ID
 	ended     bool // it is resolved or closed
+	merged    bool // it is merged into another conversation
 	assigned  bool // an agent has had it
 	open      bool // an agent has had it since it began, or was last parked or ended
 	replied   bool // an agent has written
@@ -248,7 +250,7 @@ func (r *recorder) recordStatus(e *event.Event, body *conv.Event) {
 			r.paused = true
 		}
 	case *conv.Event_Reopened:
-		r.ended = false
+		r.ended, r.merged = false, false
 		r.settleStandIn()
 		if !b.Reopened.ByCustomer && !e.By.IsRule() { // a message reopens it too
 			r.step(post, true)
@@ -256,11 +258,13 @@ func (r *recorder) recordStatus(e *event.Event, body *conv.Event) {
 	case *conv.Event_KindSet:
 		r.gaveUp = r.gaveUp || !r.assigned
 	case *conv.Event_Resolved, *conv.Event_Closed:
+		r.merged = body.GetClosed().GetReason() == conv.CloseReason_MERGED
 		switch {
 		case e.By.IsRule():
 			r.releasedByRule(resolve)
 		case r.open:
 			r.step(resolve, false)
+		case r.merged: // the customer has not given up
 		case !r.assigned && !r.ended && !r.withBot && body.GetClosed().GetReason() != conv.CloseReason_MAX_WAIT:
 			r.gaveUp = true
 		}

@@ -41,7 +41,7 @@ func (m *measuring) followDemand(body *conv.Event, by event.Author, wasTicket bo
 			m.ServedIn = append(slices.Clip(m.ServedIn), m.Queue)
 		}
 		m.DemandedAt, m.DemandedSeq = 0, 0
-	case body.GetBotAssigned() != nil:
+	case body.GetBotAssigned() != nil, closesAsMerged(body):
 		m.endDemand(false, wasTicket)
 	case body.GetKindSet() != nil: // a customer who leaves a ticket instead of waiting has wanted a chat
 		m.endDemand(!wasTicket, wasTicket)

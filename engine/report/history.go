@@ -50,8 +50,19 @@ func (h history) queues(i int) bool {
 func (h history) becomesLive(i int) bool {
 	return h.body(i).GetKindSet() != nil && h.body(i).GetKindSet().Kind == conv.Kind_KIND_LIVE
 }
+
+// ends reports whether the event resolves or closes the conversation. A merge only interrupts it.
 func (h history) ends(i int) bool {
-	return h.body(i).GetResolved() != nil || h.body(i).GetClosed() != nil
+	isEnd := h.body(i).GetResolved() != nil || h.body(i).GetClosed() != nil
+	return isEnd && !h.merges(i) && h.mergedSince(i) < 0
+}
+
+func (h history) merges(i int) bool { return closesAsMerged(h.body(i)) }
+
+// mergedSince returns the merge that is in effect before the event, or -1.
+func (h history) mergedSince(i int) int {
+	reopened := h.last(i, func(n int) bool { return h.body(n).GetReopened() != nil })
+	return h.first(reopened, i, h.merges)
 }
 
 func (h history) givesToBot(i int) bool   { return h.body(i).GetBotAssigned() != nil }
@@ -85,8 +96,11 @@ func (h history) messages(i int) (count int64) {
 		if h[n].Pub > 0 && (h.body(n) == nil || h.body(n).GetPosted() != nil) {
 			count++
 		}
+		if postsQuestion(h.body(n).GetRatingRequest()) {
+			count--
+		}
 	}
-	return count
+	return max(0, count)
 }
 
 // ended reports whether the conversation had ended before the event.
@@ -101,7 +115,8 @@ func (h history) reopens(i int) bool { return h.body(i).GetReopened() != nil && 
 // heldSince returns the assignment from which on an agent has had the conversation until the event, or -1.
 func (h history) heldSince(i int) int {
 	at := h.last(i, func(n int) bool {
-		return h.assigns(n) || h.ends(n) || h.returnsToBot(n) || h.body(n).GetUnassigned() != nil || h.body(n).GetStatusSet() != nil
+		return h.assigns(n) || h.ends(n) || h.merges(n) || h.returnsToBot(n) ||
+			h.body(n).GetUnassigned() != nil || h.body(n).GetStatusSet() != nil
 	})
 	if at < 0 || !h.assigns(at) {
 		return -1
@@ -149,14 +164,17 @@ func (h history) demand() (out []*Measurement) {
 		if !h.queues(from) && !h.assigns(from) && h.body(from).GetStarted().GetKind() != conv.Kind_KIND_TICKET {
 			continue
 		}
-		to := h.first(from-1, len(h), func(n int) bool { return h.assigns(n) || h.ends(n) || h.givesToBot(n) || setsKind(n) })
+		to := h.first(from-1, len(h), func(n int) bool {
+			return h.assigns(n) || h.ends(n) || h.merges(n) || h.givesToBot(n) || setsKind(n)
+		})
 		m := &Measurement{Kind: Kind_DEMANDED, At: h[from].At.UnixMilli(), Seq: h[from].Seq, Ticket: h.dimensions(from).Ticket}
 		switch {
 		case to < 0:
 			to = len(h) - 1
 		case h.assigns(to):
 			m.Value = served
-		case h.givesToBot(to), h.between(from, to) == 0, setsKind(to) && m.Ticket, h.ends(to) && h[to].By.IsProgram() && h.last(to, h.programReplies) >= 0:
+		case h.givesToBot(to), h.merges(to), h.between(from, to) == 0, setsKind(to) && m.Ticket,
+			h.ends(to) && h[to].By.IsProgram() && h.last(to, h.programReplies) >= 0:
 			m.Value = noDemand
 		}
 		queue := h.queueAfter(to)

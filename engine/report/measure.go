@@ -125,6 +125,7 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 	switch b := body.Body.(type) {
 	case *conv.Event_Started:
 		m.started(b.Started)
+		m.BeganInWidget = beginsInWidget(b.Started, by)
 	case *conv.Event_PrioritySet:
 		return m.classify(b.PrioritySet.Priority, m.Policy)
 	case *conv.Event_KindSet:
@@ -162,25 +163,27 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 	case *conv.Event_RuleActed:
 		m.add(Kind_RULE_ACTED, 0).Agent = b.RuleActed.Rule
 	case *conv.Event_TargetsSet:
-		measureTargets(b.TargetsSet, m.add)
+		if !m.IsMerged() {
+			measureTargets(b.TargetsSet, m.add)
+		}
 		return m.classify(m.Priority, b.TargetsSet.Targets.GetPolicy()) || len(m.out) > 0
 	case *conv.Event_Transferred:
 		m.transferred()
 	case *conv.Event_Unassigned, *conv.Event_StatusSet:
 		m.release()
 	case *conv.Event_Resolved, *conv.Event_Closed:
-		if m.Ended {
-			return false
-		}
-		if why := body.GetResolved().GetBy(); m.Bot != nil && endsWithBot(why) {
-			m.add(Kind_BOT_RESOLVED, int64(why)).Agent = m.Bot
-		}
-		m.end(by)
+		return m.followEnd(body, by)
 	case *conv.Event_Reopened:
-		if !m.Ended {
+		switch {
+		case m.IsMerged():
+			m.unmerge(b.Reopened)
+		case m.Ended:
+			m.reopened(b.Reopened)
+		default:
 			return false // it was parked
 		}
-		m.reopened(b.Reopened)
+	case *conv.Event_RatingRequest:
+		return m.followRequest(b.RatingRequest)
 	case *conv.Event_Rated:
 		m.rated(b.Rated)
 	default:
@@ -223,7 +226,7 @@ func (m *measuring) replied(by event.Author) {
 }
 
 func (m *measuring) reopened(b *conv.Reopened) {
-	if m.Bot == nil {
+	if m.Bot == nil && !b.SideReply {
 		m.add(Kind_REOPENED, 0)
 	}
 	m.Ended, m.Began, m.Bot = false, m.at, nil
@@ -234,6 +237,7 @@ func (m *measuring) reopened(b *conv.Reopened) {
 
 // rated measures a rating. A later one has the time and the seq of the first, and so replaces it.
 func (m *measuring) rated(b *conv.Rated) {
+	m.settleRequest(answered)
 	if m.RatedAt == 0 {
 		m.RatedAt, m.RatedSeq = m.at, m.seq
 		if len(m.Wrote) == 0 {
@@ -333,6 +337,26 @@ func (m *measuring) respond(agent id.ID) {
 	m.Responded, m.Asked = true, 0
 }
 
+// followEnd measures that the conversation is resolved or closed, and reports whether that matters.
+func (m *measuring) followEnd(body *conv.Event, by event.Author) bool {
+	if closesAsMerged(body) && !m.IsMerged() {
+		m.merge()
+		return true
+	}
+	if m.Ended || m.IsMerged() {
+		return false
+	}
+	why := body.GetResolved().GetBy()
+	if m.Bot != nil && endsWithBot(why) {
+		m.add(Kind_BOT_RESOLVED, int64(why)).Agent = m.Bot
+	}
+	m.end(by)
+	if body.GetResolved().GetSurvey() && (m.BeganInWidget || !m.Ticket) {
+		m.askForRating()
+	}
+	return true
+}
+
 // end measures the end of the conversation. A waiting chat that a program has answered and ended is not abandoned.
 func (m *measuring) end(by event.Author) {
 	m.release()
@@ -347,6 +371,6 @@ func (m *measuring) end(by event.Author) {
 // measureEnd measures the time and the messages of a conversation that an agent has had, unless a bot has it.
 func (m *measuring) measureEnd() {
 	if m.Answered && m.Bot == nil {
-		m.add(Kind_ENDED, m.at-m.Began).Messages = int64(m.pub - m.Uncounted)
+		m.add(Kind_ENDED, m.at-m.Began).Messages = max(0, int64(m.pub-m.Uncounted))
 	}
 }

@@ -59,6 +59,8 @@ var Metrics = []*Metric{
 		Means: "conversations that came into a queue by the overflow of another one"},
 	{Name: "satisfaction", Unit: Share, counts: Kind_RATED, good: 3, of: []Kind{Kind_RATED},
 		Means: "good ratings as a share of all. A conversation counts once, with its last score, at the time of the first"},
+	RatingResponse,
+	Merged,
 	{Name: "deflected", Unit: Share, counts: Kind_SOLVED, of: []Kind{Kind_SOLVED, Kind_STARTED}, NoAgent: true,
 		Means: "questions that a suggested article has solved, as a share of these and all conversations that began. A question counts in the queue of its inbox"},
 	{Name: "program_replies", Unit: Count, counts: Kind_PROGRAM_REPLIED,
@@ -123,7 +125,8 @@ func (m *Metric) HasThreshold() bool { return m.within }
 
 // Since returns the cluster version from which on all nodes understand the query.
 func (x *Query) Since() uint32 {
-	if x.By == By_ATTRIBUTE || len(x.Attributes) > 0 || x.Metric == RepeatContacts.Name {
+	isNew := slices.Contains([]*Metric{RepeatContacts, RatingResponse, Merged}, Find(x.Metric))
+	if x.By == By_ATTRIBUTE || len(x.Attributes) > 0 || isNew {
 		return ColumnsSince
 	}
 	if len(x.Inbox) > 0 || x.By >= By_INBOX || Find(x.Metric).policy || Find(x.Metric).counts == Kind_DEMANDED {

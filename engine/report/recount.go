@@ -9,6 +9,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
+	"parley/engine/msg/conv"
 )
 
 // Recount measures a conversation from all of its events, slowly and without a state: for each event it looks back at the events before
@@ -23,6 +24,8 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 		r.measure(i)
 		r.measureEntry(i)
 	}
+	r.measureRequest()
+	r.measureMerge()
 	return append(r.out, r.demand()...), labels
 }
 
@@ -59,13 +62,13 @@ func (r *recount) measure(i int) {
 		r.add(i, Kind_BOT_HANDED_OVER, int64(b.GetHandedOver().Why)).Agent = b.GetHandedOver().Bot
 	case b.GetRuleActed() != nil:
 		r.add(i, Kind_RULE_ACTED, 0).Agent = b.GetRuleActed().Rule
-	case b.GetTargetsSet() != nil:
+	case b.GetTargetsSet() != nil && r.mergedSince(i) < 0:
 		measureTargets(b.GetTargetsSet(), func(k Kind, value int64) *Measurement { return r.add(i, k, value) })
 	case r.programReplies(i):
 		r.add(i, Kind_PROGRAM_REPLIED, 0).Agent = r.history[i].By.ID.Bytes()
 	case r.replies(i):
 		r.measureReply(i)
-	case b.GetUnassigned() != nil, b.GetStatusSet() != nil, r.ends(i), r.returnsToBot(i):
+	case b.GetUnassigned() != nil, b.GetStatusSet() != nil, r.ends(i), r.merges(i), r.returnsToBot(i):
 		held := r.heldSince(i)
 		if held >= 0 {
 			r.add(i, Kind_HELD, r.between(held, i))
@@ -73,7 +76,7 @@ func (r *recount) measure(i int) {
 		if r.returnsToBot(i) || r.ends(i) && !r.ended(i) {
 			r.measureEnd(i)
 		}
-	case r.reopens(i) && r.bot(i) == nil:
+	case r.reopens(i) && r.bot(i) == nil && !b.GetReopened().SideReply:
 		r.add(i, Kind_REOPENED, 0)
 	case b.GetRated() != nil:
 		r.measureRating(i)
@@ -137,10 +140,57 @@ func (r *recount) measureRating(i int) {
 		m.Kind, m.Agent = Kind_BOT_RATED, bot
 		return
 	}
+	m.Wrote = r.wrote(i)
+}
+
+// wrote returns the agents who have written to the customer before an event.
+func (r *recount) wrote(i int) (agents [][]byte) {
 	for n, e := range r.history[:i] {
-		if r.replies(n) && !slices.Contains(id.ListFromBytes(m.Wrote), e.By.ID) {
-			m.Wrote = append(m.Wrote, e.By.ID.Bytes())
+		if r.replies(n) && !slices.Contains(id.ListFromBytes(agents), e.By.ID) {
+			agents = append(agents, e.By.ID.Bytes())
 		}
+	}
+	return agents
+}
+
+// measureRequest measures the first request for a rating. One that failed before the customer
+// was asked again does not count.
+func (r *recount) measureRequest() {
+	end, value := len(r.history), int64(unanswered)
+	rated := r.first(-1, end, func(n int) bool { return r.body(n).GetRated() != nil })
+	if rated >= 0 {
+		end, value = rated, answered
+	}
+	is := func(n int, s conv.RatingRequest_State) bool { return r.body(n).GetRatingRequest().GetState() == s }
+	sends := func(n int) bool { return is(n, conv.RatingRequest_ASKED) }
+	fails := func(n int) bool { return is(n, conv.RatingRequest_FAILED) }
+	asks := func(n int) bool { return (sends(n) || r.showsForm(n)) && (r.bot(n) == nil || r.wrote(n) != nil) }
+	first := r.first(-1, end, func(i int) bool {
+		if !asks(i) {
+			return false
+		}
+		next := r.first(i, end, func(n int) bool { return asks(n) || sends(n) || fails(n) })
+		return !sends(i) || next < 0 || !fails(next)
+	})
+	if first >= 0 {
+		r.add(first, Kind_RATING_ASKED, value).Wrote = r.wrote(first)
+	}
+}
+
+// showsForm reports whether the event makes the widget ask for a rating.
+func (r *recount) showsForm(i int) bool {
+	if !r.body(i).GetResolved().GetSurvey() || !r.ends(i) || r.ended(i) {
+		return false
+	}
+	return r.isChat(i) || beginsInWidget(r.body(0).GetStarted(), r.history[0].By)
+}
+
+// measureMerge replaces the outcomes by the merge, if one is in effect after the last event.
+func (r *recount) measureMerge() {
+	merge := r.mergedSince(len(r.history))
+	if merge >= 0 {
+		r.out = slices.DeleteFunc(r.out, func(m *Measurement) bool { return m.Kind.isOutcome() })
+		r.add(merge, Kind_MERGED, 0)
 	}
 }
 

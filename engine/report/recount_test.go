@@ -40,7 +40,8 @@ func newLog() *log { return &log{now: start} }
 func (l *log) after(seconds int64, by event.Author, body *conv.Event) *log {
 	l.now += seconds * 1000
 	e := event.Event{Seq: uint64(len(l.events) + 1), At: time.UnixMilli(l.now).UTC(), By: by, Body: body}
-	if !body.GetPosted().GetNote() && body.GetQueued() == nil && body.GetLabelled() == nil && body.GetTransferred() == nil {
+	isPrivate := body.GetPosted().GetNote() || body.GetRatingRequest() != nil
+	if !isPrivate && body.GetQueued() == nil && body.GetLabelled() == nil && body.GetTransferred() == nil {
 		l.pub++
 		e.Pub = l.pub
 	}
@@ -79,22 +80,13 @@ func rated(score int32) *conv.Event {
 
 // measure returns the measurements of the index, sorted as those of a recount.
 func measure(events []event.Event) (out []*report.Measurement, labels [][]byte) {
-	type place struct {
-		kind report.Kind
-		at   int64
-		seq  uint64
-	}
-	p, all := &report.Progress{}, map[place]*report.Measurement{}
+	var p report.Progress
+	var ledger report.Ledger
 	for i := range events {
-		measured, _ := p.Apply(&events[i])
-		for _, m := range measured {
-			all[place{m.Kind, m.At, m.Seq}] = m
-		}
+		p.Apply(&events[i])
+		ledger.Apply(&events[i])
 	}
-	for _, m := range all {
-		out = append(out, m)
-	}
-	return sorted(out), p.Labels
+	return sorted(ledger.Measurements()), p.Labels
 }
 
 func sorted(all []*report.Measurement) []*report.Measurement {
@@ -241,11 +233,12 @@ func TestRatingCountsForAllWhoWrote(t *testing.T) {
 func TestMeasurementsAreThoseOfTheRecount(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		l, ended := newLog().after(0, customer, started()), false
+		rotation := rapid.SampledFrom([]int{0, 0, 28, 34}).Draw(t, "rotation")
 		for range rapid.IntRange(1, 40).Draw(t, "events") {
 			agent := rapid.SampledFrom([]id.ID{ana, bo}).Draw(t, "agent")
 			queue := rapid.SampledFrom([]id.ID{sales, support}).Draw(t, "queue")
 			by := rapid.SampledFrom([]event.Author{customer, event.System, event.Agent(ana), event.Agent(bo), {Kind: event.Actor_BOT}, event.Program(id.ID{0: 8})}).Draw(t, "by")
-			body := []*conv.Event{
+			bodies := []*conv.Event{
 				queued(queue), queued(queue), assigned(agent), assigned(agent), posted(false), posted(false), posted(true), resolved(), closed(), reopened(true), reopened(false), unassigned(), rated(1), rated(3),
 				{Body: &conv.Event_Assigned{Assigned: &conv.Assigned{R: []byte{2}, Agent: agent.Bytes(), Queue: queue.Bytes()}}},
 				{Body: &conv.Event_Assigned{Assigned: &conv.Assigned{Agent: agent.Bytes()}}},
@@ -258,7 +251,12 @@ func TestMeasurementsAreThoseOfTheRecount(t *testing.T) {
 				botAssigned(false), botAssigned(true), handedOver(conv.Handover_HANDOVER_TIMEOUT), resolvedBy(conv.CloseReason_BY_BOT),
 				{Body: &conv.Event_PrioritySet{PrioritySet: &conv.PrioritySet{Priority: int32(len(l.events) % 3)}}},
 				{Body: &conv.Event_TargetsSet{TargetsSet: &conv.TargetsSet{Targets: &conv.Targets{Policy: agent.Bytes()}, Results: []*conv.Clock{{Target: conv.Target_RESOLUTION, Result: conv.Result_MET}}}}},
-			}[rapid.IntRange(0, 28).Draw(t, "event")]
+				merged(), merged(), reopened(false), wokenBySide(), resolvedWithForm(),
+				askedVia("email"), askedVia("whatsapp"), requestFailed(), requestFailed(),
+				resolutionClock(conv.Result_MISSED),
+			}
+			// rapid prefers low numbers, so the list is rotated to make its last events frequent too.
+			body := bodies[(rotation+rapid.IntRange(0, len(bodies)-1).Draw(t, "event"))%len(bodies)]
 			if ended && (body.GetQueued() != nil || len(body.GetAssigned().GetR()) > 0 || body.GetTransferred() != nil || body.GetStatusSet() != nil ||
 				body.GetBotAssigned() != nil || body.GetHandedOver() != nil) {
 				continue // it has to be reopened first

@@ -19,8 +19,8 @@ var RepeatContacts = &Metric{Name: "repeat_contacts", Unit: Share, NoAgent: true
 		"The last seven days are not final. A conversation counts in the queue of its inbox"}
 
 // The values of a measurement of the kind CONTACTED.
+// It is withdrawn if the conversation did not begin after all, or is merged into another one.
 const (
-	refused  = -1 // the conversation did not begin after all
 	single   = 0
 	repeated = 1 // the customer has begun another one within repeatWithin
 )
@@ -40,9 +40,17 @@ func (x *ContactHistory) Apply(e *event.Event) (changed []*Start) {
 	x.Seq = e.Seq
 	switch b := body.GetBody().(type) {
 	case *ctc.Event_Starting:
-		return x.begin(startOf(e, b.Starting))
+		if !b.Starting.Internal {
+			return x.begin(startOf(e, b.Starting))
+		}
 	case *ctc.Event_StartRefused:
 		return x.refuse(b.StartRefused.Conversation)
+	case *ctc.Event_ConversationEnded:
+		if b.ConversationEnded.Merged {
+			return x.setMerged(b.ConversationEnded.Conversation, true)
+		}
+	case *ctc.Event_Resumed:
+		return x.setMerged(b.Resumed.Conversation, false)
 	}
 	return nil
 }
@@ -70,21 +78,45 @@ func (x *ContactHistory) begin(start *Start) (changed []*Start) {
 	return append(changed, start)
 }
 
+func (x *ContactHistory) find(conversation []byte) int {
+	return slices.IndexFunc(x.Starts, (&Start{Conversation: conversation}).isSame)
+}
+
 func (x *ContactHistory) refuse(conversation []byte) (changed []*Start) {
-	n := slices.IndexFunc(x.Starts, func(v *Start) bool { return bytes.Equal(v.Conversation, conversation) })
+	n := x.find(conversation)
 	if n < 0 {
 		return nil
 	}
 	start := x.Starts[n]
-	start.Value = refused
+	start.Value = withdrawn
 	x.Starts = slices.Delete(x.Starts, n, n+1)
-	for _, other := range x.Starts {
-		if other.isRepeatedBy(start) && !slices.ContainsFunc(x.Starts, other.isRepeatedBy) {
-			other.Value = single
-			changed = append(changed, other)
+	return append(x.measureAgain(), start)
+}
+
+func (x *ContactHistory) setMerged(conversation []byte, merged bool) (changed []*Start) {
+	n := x.find(conversation)
+	if n < 0 {
+		return nil
+	}
+	x.Starts[n].Merged = merged
+	return x.measureAgain()
+}
+
+// measureAgain updates the values of the starts, and returns those that have changed.
+func (x *ContactHistory) measureAgain() (changed []*Start) {
+	for _, start := range x.Starts {
+		value := int64(single)
+		if start.Merged {
+			value = withdrawn
+		} else if slices.ContainsFunc(x.Starts, start.isRepeatedBy) {
+			value = repeated
+		}
+		if value != start.Value {
+			start.Value = value
+			changed = append(changed, start)
 		}
 	}
-	return append(changed, start)
+	return changed
 }
 
 func compareStarts(a, b *Start) int { return cmp.Compare(a.At, b.At) }
@@ -93,7 +125,7 @@ func (x *Start) isSame(other *Start) bool { return bytes.Equal(x.Conversation, o
 
 func (x *Start) isRepeatedBy(other *Start) bool {
 	isLater := other.At > x.At || other.At == x.At && other.Seq > x.Seq
-	return isLater && other.At-x.At <= repeatWithin
+	return isLater && !other.Merged && other.At-x.At <= repeatWithin
 }
 
 // Measurement returns what the start adds to the figure.
@@ -109,17 +141,23 @@ func (t *Table) queueOfInbox(inbox id.ID) id.ID {
 // RecountContact measures the starts of a contact from all of its events. It checks ContactHistory.
 func RecountContact(events []event.Event) (out []Recounted) {
 	var starts []*Start
+	merged := map[string]bool{}
 	for _, e := range events {
 		body, _ := e.Body.(*ctc.Event)
+		if body.GetConversationEnded().GetMerged() {
+			merged[string(body.GetConversationEnded().Conversation)] = true
+		}
+		delete(merged, string(body.GetResumed().GetConversation()))
 		starting := body.GetStarting()
 		start := startOf(&e, starting)
-		if starting != nil && !slices.ContainsFunc(starts, start.isSame) {
+		if starting != nil && !starting.Internal && !slices.ContainsFunc(starts, start.isSame) {
 			starts = append(starts, start)
 		}
 		starts = slices.DeleteFunc(starts, func(v *Start) bool {
 			return bytes.Equal(v.Conversation, body.GetStartRefused().GetConversation())
 		})
 	}
+	starts = slices.DeleteFunc(starts, func(v *Start) bool { return merged[string(v.Conversation)] })
 	slices.SortStableFunc(starts, compareStarts)
 	for n, v := range starts {
 		if n+1 < len(starts) && starts[n+1].At-v.At <= repeatWithin {

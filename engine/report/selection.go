@@ -177,8 +177,8 @@ func (s *selector) decide(b *batch) {
 	switch {
 	case b.kind == Kind_ABANDONED && b.lowestValue() < q.Short:
 		b.refine(func(n int) int32 { return passIf(b.at(colValue, n) >= q.Short) })
-	case b.kind == Kind_CONTACTED && b.lowestValue() == refused:
-		b.refine(func(n int) int32 { return passIf(b.at(colValue, n) != refused) })
+	case b.kind.canBeWithdrawn() && b.lowestValue() <= withdrawn:
+		b.refine(func(n int) int32 { return passIf(b.at(colValue, n) != withdrawn) })
 	case b.kind == Kind_ENTERED && !q.OfQueues():
 		b.refine(func(n int) int32 { return passIf(!s.seen.passAny(b.list(n))) })
 	}

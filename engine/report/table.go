@@ -139,7 +139,7 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 func (t *Table) includes(m *Measurement) bool {
 	q := t.query
 	switch {
-	case !slices.Contains(t.kinds, m.Kind), !t.includesClass(m), m.Kind == Kind_CONTACTED && m.Value == refused:
+	case !slices.Contains(t.kinds, m.Kind), !t.includesClass(m), m.isWithdrawn():
 		return false
 	case len(q.Queue) > 0 && !bytes.Equal(q.Queue, m.Queue):
 		return false

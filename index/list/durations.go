@@ -19,8 +19,7 @@ const eventsAtOnce = 500
 // durations measures a conversation up to its event last, with the code of the reports.
 // It reads the journal, so that the index pays nothing for a field that only exports need.
 func (x *Index) durations(ctx context.Context, shard uint16, c id.ID, last uint64) (*listing.Durations, error) {
-	var progress report.Progress
-	d := &listing.Durations{}
+	var ledger report.Ledger
 	for from := uint64(1); from <= last; {
 		if err := cpushare.Yield(ctx); err != nil {
 			return nil, err
@@ -40,11 +39,12 @@ func (x *Index) durations(ctx context.Context, shard uint16, c id.ID, last uint6
 				x.broken(c, raw, err)
 				continue
 			}
-			measured, _ := progress.Apply(&e)
-			for _, m := range measured {
-				addDuration(d, m)
-			}
+			ledger.Apply(&e)
 		}
+	}
+	d := &listing.Durations{}
+	for _, m := range ledger.Measurements() {
+		addDuration(d, m)
 	}
 	return d, nil
 }

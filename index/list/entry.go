@@ -35,6 +35,7 @@ type entry struct {
 	queueByRule  bool
 	missed       bool // it has recorded a missed target
 	commented    bool // its rating has a comment
+	merged       bool // it is merged into another conversation
 	channel      uint8
 	priority     uint8
 	score        uint8 // of the rating
@@ -116,7 +117,7 @@ func (t *tracked) refresh(x *Index) {
 		rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
 		present: x.ids.numbers(present(v)), labels: x.ids.numbers(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
 		topic: x.ids.number(topicID(v.Topic)), queueByRule: v.QueueByRule, missed: t.missed, channel: uint8(v.Channel), priority: uint8(v.Rank.GetPriority()),
-		commented: v.Comment != "",
+		commented: v.Comment != "", merged: listing.IsMerged(v),
 	}
 	if v.Status == conv.Status_NEW {
 		t.entry.returnsTo, t.entry.waitsSince = x.ids.number(id.FromBytes(v.LastAgent)), cmp.Or(v.Rank.GetSinceMs(), v.StartedAt)
@@ -129,6 +130,10 @@ func (t *tracked) refresh(x *Index) {
 	}
 	for n, queues := range t.wait.counted {
 		t.entry.counted[n] = x.ids.numbers(queues)
+	}
+	if t.entry.merged { // an undo brings these back, as in the reports
+		t.entry.missed = false
+		t.entry.counted[listing.Figure_ABANDONED-1] = nil
 	}
 	t.text, t.row, t.topic = nil, nil, v.Topic
 }

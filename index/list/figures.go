@@ -41,6 +41,9 @@ func (w *firstWait) apply(e *event.Event) {
 	case *conv.Event_Resolved:
 		w.end(listing.Figure_ABANDONED, b.Resolved.Late)
 	case *conv.Event_Closed:
+		if b.Closed.Reason == conv.CloseReason_MERGED {
+			w.queue = id.ID{} // the wait counts in no figure
+		}
 		w.end(listing.Figure_ABANDONED, b.Closed.Late)
 	}
 }

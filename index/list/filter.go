@@ -40,6 +40,7 @@ type filter struct {
 	commented    bool
 	labels       []uint32
 	ended        *bool // nil = both
+	merged       *bool // nil = both
 	deletedFor   int64 // deleted since then, in seconds; 0 = not deleted
 	style        uint8
 	channel      uint8
@@ -89,7 +90,7 @@ func (x *Index) filter(q *listing.Query) filter {
 		ended: q.Ended, parked: q.Parked, returnsTo: number(q.ReturnsTo), style: uint8(q.Style), onlyMine: q.Mine, onlyUnassigned: q.Unassigned,
 		sortsByText: q.Column == listing.Column_NAME || q.Column == listing.Column_EMAIL, sortsByInbox: q.Column == listing.Column_INBOX,
 		channel: uint8(q.Channel), priority: q.Priority, sla: q.Sla, now: q.Now, endedSince: q.EndedSince,
-		commented: q.Commented,
+		commented: q.Commented, merged: q.Merged,
 	}
 	if q.Figure != 0 {
 		f.figure, f.queue = figureFilter{index: x, figure: q.Figure, queue: id.FromBytes(q.Queue), number: f.queue, now: q.Now}, 0
@@ -189,7 +190,7 @@ func (f *filter) matches(e *entry, w *firstWait) bool {
 	return f.matchesScope(e) && f.matchesOwner(e.owner) && (f.contact.IsZero() || f.contact == e.contact) &&
 		f.since <= e.times.Started && e.times.Started < f.until && f.matchesRating(e) &&
 		(!f.abandoned || e.abandoned) && f.unsentAt <= int64(e.unsent) &&
-		(f.returnsTo == 0 || f.returnsTo == e.returnsTo) &&
+		(f.returnsTo == 0 || f.returnsTo == e.returnsTo) && (f.merged == nil || *f.merged == e.merged) &&
 		(f.everything || (e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted)) &&
 		(f.endedBefore == 0 || e.deleted != erased && e.times.Started+(int64(e.lasted)+1)*1000 < f.endedBefore) &&
 		(f.endedSince == 0 || e.ended() && e.times.Started+(int64(e.lasted)+1)*1000 > f.endedSince) &&

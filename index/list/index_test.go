@@ -155,7 +155,7 @@ func (c *centre) happen(t *rapid.T) {
 		return
 	}
 	by, body := event.System, &conv.Event{}
-	switch rapid.IntRange(0, 16).Draw(t, "what") {
+	switch rapid.IntRange(0, 18).Draw(t, "what") {
 	case 0, 1:
 		by, body.Body = event.Customer(contact), &conv.Event_Posted{Posted: &conv.Posted{Text: "Hello?"}}
 	case 2:
@@ -198,6 +198,10 @@ func (c *centre) happen(t *rapid.T) {
 		}
 		change := &centreconfig.ValueChange{Values: []*centreconfig.Value{v}}
 		body.Body = &conv.Event_AttributesSet{AttributesSet: change}
+	case 17:
+		body.Body = &conv.Event_Reopened{Reopened: &conv.Reopened{Unmerged: true}}
+	case 18:
+		body.Body = &conv.Event_Closed{Closed: &conv.Closed{Reason: conv.CloseReason_MERGED}}
 	}
 	c.write(on, by, body)
 }
@@ -293,6 +297,8 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 		q.Sla, q.Now = listing.Sla(rapid.IntRange(1, 2).Draw(t, "sla")), c.now
 	case 19:
 		q.Commented = true
+	case 22, 23:
+		q.Merged = new(rapid.Bool().Draw(t, "merged"))
 	case 20, 21:
 		q.Choices = []*listing.Choices{{
 			Key:    attributeKeys.Draw(t, "attribute"),

@@ -86,6 +86,8 @@ func (m *model) counts(c id.ID, q *listing.Query) bool {
 			waitsIn = b.GetQueued().Queue
 		case b.GetAssigned() != nil:
 			return wanted() && (q.Figure == listing.Figure_ANSWERED || q.Figure == listing.Figure_LATE && b.GetAssigned().Late)
+		case b.GetClosed().GetReason() == conv.CloseReason_MERGED:
+			waitsIn = nil
 		case b.GetResolved() != nil || b.GetClosed() != nil:
 			if wanted() && (q.Figure == listing.Figure_ABANDONED || q.Figure == listing.Figure_LATE && b.GetClosed().GetLate()) {
 				return true
@@ -96,16 +98,22 @@ func (m *model) counts(c id.ID, q *listing.Query) bool {
 	return q.Figure == listing.Figure_LATE && wanted() && q.Now != 0 // these waits began at the time 0
 }
 
-// missed reports whether a conversation has recorded a missed target.
+// missed reports whether a conversation has recorded a missed target. None counts while it is merged.
 func (m *model) missed(c id.ID) bool {
-	return slices.ContainsFunc(m.log[c], func(raw journal.Event) bool {
+	var missed, merged bool
+	for _, raw := range m.log[c] {
 		e, err := event.Decode(raw.Data, func() event.Message { return &conv.Event{} })
 		if err != nil {
 			panic(err)
 		}
-		results := e.Body.(*conv.Event).GetTargetsSet().GetResults()
-		return len(results) > 0 && results[0].Result == conv.Result_MISSED
-	})
+		b := e.Body.(*conv.Event)
+		if b.GetClosed() != nil || b.GetResolved() != nil || b.GetReopened() != nil {
+			merged = b.GetClosed().GetReason() == conv.CloseReason_MERGED
+		}
+		results := b.GetTargetsSet().GetResults()
+		missed = missed || len(results) > 0 && results[0].Result == conv.Result_MISSED
+	}
+	return missed && !merged
 }
 
 // list returns all conversations that a query selects, in order and without a limit.
@@ -157,6 +165,10 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 			continue
 		}
 		if q.Mine && !mine || q.Unassigned && (ended || owner != nil || v.Status == conv.Status_BOT) {
+			continue
+		}
+		merged := v.CloseReason == conv.CloseReason_MERGED
+		if q.Merged != nil && *q.Merged != merged || merged && (q.Abandoned || q.Figure == listing.Figure_ABANDONED) {
 			continue
 		}
 		lacks := func(c *listing.Choices) bool {

@@ -95,6 +95,7 @@ func (f *filter) narrowing(mine bool) (groups [][]term) {
 		one(*f.priority != 0, numbered(byPriority, uint32(*f.priority)))
 	}
 	one(f.abandoned, term{kind: abandoned})
+	one(f.merged != nil && *f.merged, term{kind: merged})
 	one(f.unsentAt != 0, term{kind: unsent})
 	for _, l := range f.labels {
 		one(true, numbered(byLabel, l))

@@ -42,6 +42,7 @@ const (
 	unsent
 	byPriority // other than normal
 	missedTarget
+	merged
 
 	// Only tracked conversations have these.
 	byReturnsTo
@@ -115,6 +116,9 @@ func appendListedTerms(all []term, e *entry) []term {
 	}
 	if e.abandoned {
 		all = append(all, term{kind: abandoned})
+	}
+	if e.merged {
+		all = append(all, term{kind: merged})
 	}
 	if e.unsent != 0 {
 		all = append(all, term{kind: unsent})

@@ -325,6 +325,7 @@ func (s *shard) view(c id.ID) (*conv.View, error) {
 func (t *tracked) view() *conv.View {
 	v := t.state.View()
 	v.Id, v.Page, v.Comment, v.Marks, v.Deleted, v.Transfers = t.id.Bytes(), "", conversation.Shorten(v.Comment), nil, nil, nil
+	v.Sides, v.BlindCopied, v.RatingState = nil, nil, nil
 	v.Rank = &conv.Rank{Priority: v.Rank.GetPriority()}
 	if l := v.Last; l != nil && len(l.Attachments) > 1 {
 		v.Last = &conv.Posted{Text: l.Text, Attachments: l.Attachments[:1], By: l.By}

@@ -23,6 +23,7 @@ type madeCentre struct {
 	queues, agents  int
 	teamLead        id.ID // sees the first queue, and supervises the first team
 	reasons, topics []string
+	mergePercent    int // of the conversations; the index then needs Options.Events
 }
 
 // The first bytes of the ids of a madeCentre.
@@ -149,6 +150,18 @@ func (m *madeCentre) conversation(n int, at time.Time) *madeLog {
 		m.serve(l, queue)
 	}
 	l.write(event.System, &conv.Event{Body: &conv.Event_Resolved{Resolved: &conv.Resolved{}}})
+	if m.percent(50) {
+		l.write(event.System, ratingRequest(conv.RatingRequest_ASKED))
+		if m.percent(5) {
+			l.write(event.System, ratingRequest(conv.RatingRequest_FAILED))
+		}
+	}
+	if m.percent(m.mergePercent) {
+		l.write(event.System, closedAsMerged)
+		if m.percent(30) {
+			l.write(event.System, &conv.Event{Body: &conv.Event_Reopened{Reopened: &conv.Reopened{Unmerged: true}}})
+		}
+	}
 	for _, share := range []int{30, 3} { // a few change their rating
 		if m.percent(share) {
 			m.wait(l, 10*time.Minute)
@@ -159,6 +172,12 @@ func (m *madeCentre) conversation(n int, at time.Time) *madeLog {
 		l.write(event.System, &conv.Event{Body: &conv.Event_Erased{Erased: &conv.Erase{}}})
 	}
 	return l
+}
+
+var closedAsMerged = &conv.Event{Body: &conv.Event_Closed{Closed: &conv.Closed{Reason: conv.CloseReason_MERGED}}}
+
+func ratingRequest(state conv.RatingRequest_State) *conv.Event {
+	return &conv.Event{Body: &conv.Event_RatingRequest{RatingRequest: &conv.RatingRequest{State: state, Via: "email"}}}
 }
 
 // serve generates the work of one agent, and of those to whom the conversation is transferred.
@@ -220,10 +239,17 @@ func (m *madeCentre) contact(n int, from time.Time, within time.Duration) *madeL
 		l.now = from.Add(time.Duration(m.Int64N(int64(within)))).Truncate(time.Hour)
 		conversation := madeID(madeConversation, n*5+visit).Bytes()
 		starting := &ctc.Starting{Conversation: conversation, Inbox: madeID(madeInbox, m.IntN(madeInboxes)).Bytes()}
+		starting.Internal = m.percent(5)
 		l.write(customer, &ctc.Event{Body: &ctc.Event_Starting{Starting: starting}})
 		if m.percent(10) {
 			refused := &ctc.StartRefused{Conversation: conversation}
 			l.write(event.System, &ctc.Event{Body: &ctc.Event_StartRefused{StartRefused: refused}})
+		}
+		earlier := madeID(madeConversation, n*5+m.IntN(visit+1)).Bytes()
+		ended := &ctc.ConversationEnded{Conversation: earlier, Merged: m.percent(3 * m.mergePercent)}
+		l.write(event.System, &ctc.Event{Body: &ctc.Event_ConversationEnded{ConversationEnded: ended}})
+		if m.percent(3 * m.mergePercent) {
+			l.write(event.System, &ctc.Event{Body: &ctc.Event_Resumed{Resumed: &ctc.Resumed{Conversation: earlier}}})
 		}
 	}
 	return l

@@ -2,6 +2,7 @@ package report_test
 
 import (
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"parley/cluster/feed"
+	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/report"
@@ -23,10 +25,11 @@ func oneOf[T any](dice *rand.Rand, values ...T) T { return values[dice.IntN(len(
 var rush = firstDay.Add(-time.Hour)
 
 // Any query has the answer of the recount, on days with several full blocks. The conversations come in any order, as
-// an import has them, and their ratings, labels and erasures come after their blocks were sealed.
+// an import has them, and their ratings, merges, labels and erasures come after their blocks were sealed.
 func TestAnyQueryIsThatOfTheRecount(t *testing.T) {
 	const conversations, contacts, shards = 5000, 300, 2
 	m := newMadeCentre(seedtest.First(), 8, 96)
+	m.mergePercent = 10
 	var logs []*madeLog
 	var all []report.Recounted
 	for n := range conversations {
@@ -41,6 +44,10 @@ func TestAnyQueryIsThatOfTheRecount(t *testing.T) {
 	options := reportindex.Options{
 		Dir: "reports", FS: vfs.NewMem(), Now: time.Now,
 		Config: func() *centre.Config { return m.config },
+		Events: func(_ uint16, e id.Ref, from uint64, limit int) ([]journal.Event, error) {
+			l := logs[slices.IndexFunc(logs, func(l *madeLog) bool { return l.ref == e })]
+			return l.change(int(from)-1, int(from)-1+limit).Events, nil
+		},
 	}
 	applied := make([]int, len(logs))
 	var x *reportindex.Index
@@ -102,6 +109,7 @@ func (m *madeCentre) anyQuery() *report.Query {
 	metric := report.Find(oneOf(m.Rand,
 		"volume", "waiting", "service_level", "abandoned", "first_response", "handling", "messages", "transfers",
 		"satisfaction", "bot_resolved", "bot_handovers", "sla_attainment", "repeat_contacts", "demand", "served",
+		"rating_response", "merged",
 	))
 	q := &report.Query{
 		Metric: metric.Name, Viewer: oneOf(m.Rand, supervisor, m.teamLead).Bytes(), Shards: []uint32{1, 2},

@@ -13,7 +13,7 @@ import (
 )
 
 // startKinds are the events of contacts that matter to repeat contacts.
-var startKinds = feed.EventKinds(&ctc.Event{}, "starting", "start_refused")
+var startKinds = feed.EventKinds(&ctc.Event{}, "starting", "start_refused", "conversation_ended", "resumed")
 
 // history returns what is known of a contact, which is nothing for a new one.
 func (w *writer) history(contact id.ID) (*report.ContactHistory, error) {
@@ -34,15 +34,20 @@ func (w *writer) applyContact(contact id.ID, events []journal.Event) error {
 		if !slices.Contains(startKinds, feed.HeaderOf(raw).Kind) {
 			continue
 		}
-		history, err := w.history(contact)
-		if err != nil {
-			return err
-		}
 		e, err := event.Decode(raw.Data, func() event.Message { return &ctc.Event{} })
 		if err != nil {
 			w.x.opts.Logger.Warn("an event cannot be decoded, and the reports ignore it",
 				"contact", contact.String(), "seq", raw.Seq, "err", err)
 			continue
+		}
+		body, _ := e.Body.(*ctc.Event)
+		ended := body.GetConversationEnded()
+		if ended != nil && !ended.Merged {
+			continue // saves a read and a write for each conversation
+		}
+		history, err := w.history(contact)
+		if err != nil {
+			return err
 		}
 		w.contacts[contact] = history
 		for _, start := range history.Apply(&e) {

@@ -5,7 +5,7 @@ import "parley/engine/report"
 // PutMeasured writes conversations as if they had happened some days later, with slightly other durations.
 // A benchmark repeats one day with it, because measuring the events of ten million conversations takes too long.
 func (x *Index) PutMeasured(shard uint16, conversations []report.Recounted, days int) error {
-	w := x.writer(shard)
+	w := x.writer(shard, nil)
 	for _, c := range conversations {
 		ordinal, err := w.number(c.Conversation)
 		if err != nil {

@@ -13,13 +13,14 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/feed"
+	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/report"
 	"parley/index/store"
 )
 
-// Options configures an Index. Dir, Config and Now have no default.
+// Options configures an Index. Dir, Config, Now and Events have no default.
 type Options struct {
 	Dir    string                // a folder of its own, created when missing
 	FS     vfs.FS                // nil: the machine's own
@@ -29,6 +30,8 @@ type Options struct {
 
 	// Now returns the time up to which the present activity of an agent counts.
 	Now func() time.Time
+	// Events reads at most limit events of an entity from the journal. Only merges need it.
+	Events func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
 	// CatchUp waits until the index has what this node has applied, or until ctx ends, and returns the shards that still lack something:
 	// Feed.CatchUp. nil: queries read the index as it is.
 	CatchUp func(ctx context.Context) (behind []uint16)
@@ -41,7 +44,7 @@ type Options struct {
 const Name = "reports"
 
 // format numbers the keys and values of the store, and the rules by which events are measured. An index of another format is rebuilt.
-const format = 10
+const format = 11
 
 // fileBlockBytes is how much the store reads at once. With its default, each read costs a scan more than its bytes do.
 const fileBlockBytes = 24 << 10
@@ -131,7 +134,7 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 			return err
 		}
 	}
-	w, batched := x.writer(shard), 0
+	w, batched := x.writer(shard, at.Events), 0
 	for _, kind := range x.Kinds() {
 		for e, err := range at.Entities(kind) {
 			if err != nil {
@@ -148,7 +151,7 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 			if err := w.commit(0); err != nil {
 				return err
 			}
-			w, batched = x.writer(shard), 0
+			w, batched = x.writer(shard, at.Events), 0
 		}
 	}
 	return w.commit(at.Index())
@@ -156,7 +159,9 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 
 // Apply implements feed.Index.
 func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
-	w := x.writer(shard)
+	w := x.writer(shard, func(e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error) {
+		return x.opts.Events(shard, e, fromSeq, limit)
+	})
 	for _, c := range changes {
 		if err := w.follow(c.Entity, c.Events); err != nil {
 			return err

@@ -83,15 +83,20 @@ func (l *centreLog) happen(t *rapid.T, c id.ID) {
 	ended := false
 	for _, e := range written {
 		b := e.Body.(*conv.Event)
-		ended = (ended || b.GetResolved() != nil) && b.GetReopened() == nil
+		ended = (ended || b.GetResolved() != nil || b.GetClosed() != nil) && b.GetReopened() == nil
 	}
-	switch what := rapid.IntRange(0, 9).Draw(t, "what"); {
+	switch what := rapid.IntRange(0, 12).Draw(t, "what"); {
 	case len(written) == 0:
 		l.write(c, customer, &conv.Event{Body: &conv.Event_Started{Started: &conv.Started{Queue: queue.Bytes(), Inbox: queue.Bytes(), Topic: rapid.SampledFrom([]string{"", "order"}).Draw(t, "topic")}}}, queued)
 	case what == 0:
 		l.write(c, customer, &conv.Event{Body: &conv.Event_Rated{Rated: &conv.Rated{Score: rapid.Int32Range(1, 3).Draw(t, "score")}}})
 	case what == 1:
 		l.write(c, event.Agent(agent), &conv.Event{Body: &conv.Event_Labelled{Labelled: &centre.LabelChange{Add: [][]byte{{0: 4, 15: byte(len(written))}}}}})
+	case what == 12:
+		l.write(c, event.Agent(agent), closedAsMerged)
+	case what >= 10:
+		states := []conv.RatingRequest_State{conv.RatingRequest_ASKED, conv.RatingRequest_FAILED}
+		l.write(c, event.System, ratingRequest(states[what-10]))
 	case ended:
 		l.write(c, customer, &conv.Event{Body: &conv.Event_Reopened{Reopened: &conv.Reopened{ByCustomer: what%2 == 0}}}, queued)
 	case what < 5:
@@ -101,11 +106,11 @@ func (l *centreLog) happen(t *rapid.T, c id.ID) {
 	case what == 7:
 		l.write(c, event.Agent(agent), &conv.Event{Body: &conv.Event_Transferred{Transferred: &conv.Transferred{Queue: queue.Bytes()}}}, &conv.Event{Body: &conv.Event_Unassigned{Unassigned: &conv.Unassigned{}}}, queued)
 	default:
-		l.write(c, event.Agent(agent), &conv.Event{Body: &conv.Event_Resolved{Resolved: &conv.Resolved{}}})
+		l.write(c, event.Agent(agent), &conv.Event{Body: &conv.Event_Resolved{Resolved: &conv.Resolved{Survey: what == 9}}})
 	}
 }
 
-// On random days with transfers, reopened conversations, late ratings and both changes of the clocks, each figure is that of the recount,
+// On random days with transfers, merges, reopened conversations, late ratings and both changes of the clocks, each figure is that of the recount,
 // also after crashes and when the shard is read again.
 func TestFiguresAreThoseOfTheRecount(t *testing.T) {
 	berlin := zone.OrUTC("Europe/Berlin")
@@ -114,7 +119,11 @@ func TestFiguresAreThoseOfTheRecount(t *testing.T) {
 		l := &centreLog{shard: 7, now: begin, events: map[id.ID][]event.Event{}}
 		fs, version := vfs.NewCrashableMem(), uint32(feed.Version)
 		open := func() *reportindex.Index {
-			x, err := reportindex.Open(reportindex.Options{Dir: "reports", FS: fs, Log: "test", Now: func() time.Time { return l.now }, Config: func() *centre.Config { return config }, ClusterVersion: func() uint32 { return version }})
+			x, err := reportindex.Open(reportindex.Options{Dir: "reports", FS: fs, Log: "test", Now: func() time.Time { return l.now }, Config: func() *centre.Config { return config }, ClusterVersion: func() uint32 { return version },
+				Events: func(_ uint16, e id.Ref, from uint64, limit int) ([]journal.Event, error) {
+					return l.Events(e, from, limit)
+				},
+			})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -49,13 +49,13 @@ func TestFailedCommitLeavesNoRowInTheCache(t *testing.T) {
 	if err := b.Commit(); err != nil {
 		t.Fatal(err)
 	}
-	w := x.writer(1)
+	w := x.writer(1, nil)
 	w.add(1, &report.Measurement{Kind: damaged.kind})
 	w.workloads[agent] = &report.Workload{Seq: 7}
 	if err := w.commit(1); !errors.Is(err, report.ErrBlock) {
 		t.Fatalf("the error is %v", err)
 	}
-	load, err := x.writer(1).workload(agent)
+	load, err := x.writer(1, nil).workload(agent)
 	if err != nil || load.Seq != 0 {
 		t.Errorf("the workload is %v, %v", load, err)
 	}

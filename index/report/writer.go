@@ -15,8 +15,9 @@ import (
 
 // writer collects what some events change in a shard.
 type writer struct {
-	x     *Index
-	shard uint16
+	x      *Index
+	shard  uint16
+	events eventReader
 
 	progress  map[id.ID]*progress              // by conversation
 	contacts  map[id.ID]*report.ContactHistory // those that have changed, by contact
@@ -28,9 +29,13 @@ type writer struct {
 	numbered    []id.ID // those that get the next ordinals
 }
 
-func (x *Index) writer(shard uint16) *writer {
+// eventReader reads at most limit events of an entity of the shard.
+type eventReader func(e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
+
+func (x *Index) writer(shard uint16, events eventReader) *writer {
 	return &writer{
-		x: x, shard: shard, facts: map[day][]report.Fact{}, progress: map[id.ID]*progress{},
+		x: x, shard: shard, events: events,
+		facts: map[day][]report.Fact{}, progress: map[id.ID]*progress{},
 		contacts:  map[id.ID]*report.ContactHistory{},
 		workloads: map[id.ID]*report.Workload{},
 	}
@@ -154,6 +159,7 @@ func (w *writer) measure(conversation id.ID, p *progress, e *event.Event) error 
 			return err
 		}
 	}
+	wasMerged := p.IsMerged()
 	measured, changed := p.Apply(e)
 	if !changed {
 		return nil
@@ -170,6 +176,9 @@ func (w *writer) measure(conversation id.ID, p *progress, e *event.Event) error 
 	}
 	for _, m := range measured {
 		w.add(p.ordinal, m)
+	}
+	if p.IsMerged() != wasMerged {
+		return w.replaceOutcomes(conversation, p)
 	}
 	return nil
 }

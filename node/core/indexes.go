@@ -75,7 +75,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) error {
 	})
 	openIndex(&opening, &c.reports, report.Open, report.Options{
 		Dir: dir(report.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(report.Name),
-		Now: a.Now,
+		Now: a.Now, Events: events,
 	})
 	texts := search.Options{
 		Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, Restart: func() { c.Feed.Restart(search.Name) },

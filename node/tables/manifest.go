@@ -16,7 +16,7 @@ import (
 const manifestPath = "manifest.json"
 
 // layout numbers the columns and the rules by which they are filled. The files of another layout are written again.
-const layout = 1
+const layout = 2
 
 // manifest describes the result of a complete run.
 type manifest struct {

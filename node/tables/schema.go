@@ -123,6 +123,8 @@ var outcomeFields = []field[conversation]{
 	newField("bot_resolutions", integer, func(c *conversation) any { return c.BotResolutions }),
 	newField("bot_handovers", integer, func(c *conversation) any { return c.BotHandovers }),
 	newField("bot_rating", text, func(c *conversation) any { return unlessZero(c.BotRating) }),
+	newField("rating_asked_at", timestamp, func(c *conversation) any { return unlessZero(c.RatingAskedAt) }),
+	newField("merged_into", text, func(c *conversation) any { return unlessZero(c.MergedInto) }),
 }
 
 func attributeField(a protocol.TableAttribute) field[conversation] {

@@ -42,7 +42,8 @@ const maxListText = 200
 // maxListFilters is the largest number of labels, and of attributes, by which a list is filtered. Each is checked for every conversation.
 const maxListFilters = 100
 
-// detailsSince is the cluster version from which all nodes can add the durations to the rows of a list.
+// detailsSince is the cluster version from which all nodes can add the durations to the rows of a list,
+// and select merged conversations.
 const detailsSince = 6
 
 func list(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol.ListOK, *protocol.Error) {
@@ -65,7 +66,7 @@ func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol
 		return nil, nil, bad
 	case q.Deleted && !x.Caller.Can(service.ConversationDelete):
 		return nil, nil, x.Caller.Lacks(service.ConversationDelete)
-	case b.Details && x.Backend.ClusterVersion() < detailsSince: // older nodes would make each page partial
+	case (b.Details || q.GetMerged()) && x.Backend.ClusterVersion() < detailsSince: // older nodes would make each page partial
 		return nil, nil, service.Fault(entity.ErrClusterVersion)
 	case q.Now == 0:
 		q.Now = x.Now().UnixMilli()
@@ -120,7 +121,7 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		Column: service.Word(&r, "column", b.Column, columns), Descending: b.Descending,
 		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent, Figure: service.Word(&r, "figure", b.Figure, queueFigures),
 		Owners: r.Team(b.Team, config).GetMembers(), Sla: service.Word(&r, "sla", b.SLA, slaStates), Backlog: b.Backlog,
-		EndedSince: b.EndedSince, Commented: b.Commented, Durations: b.Details,
+		EndedSince: b.EndedSince, Commented: b.Commented, Durations: b.Details, Merged: b.Merged,
 	}
 	q.Attributes, q.Choices = readAttributeFilter(&r, b.Attributes, config)
 	if b.Rated {

@@ -21,6 +21,7 @@ func ListRow(r *listing.Row, c *centre.Config, now int64) protocol.ListRow {
 		StartedAt: times.Started, ActiveAt: times.Active, QueuedAt: v.QueuedAt, EndedAt: v.EndedAt, UnansweredSince: times.Unanswered,
 		Last: last(new(protocol.Line), v, c), Score: scores.at(v.Score), RatedAt: v.RatedAt, Comment: v.Comment, SnoozedUntil: v.SnoozedUntil, SnoozeEndedAt: v.SnoozeEndedAt, Priority: priorities.at(v.Rank.GetPriority()),
 		Labels: Labels(v.Labels), Kind: kinds.at(v.Kind), Subject: v.Subject, DeletedAt: v.DeletedAt, MailNext: v.MailNext, MailFailedAt: v.MailFailedAt,
+		MergedInto: id.Format(id.Conversation, id.FromBytes(v.MergedInto)), MergedIntoNumber: v.MergedIntoNumber,
 	}
 	reply, resolution := conversation.Clocks(v, c, zone.OrUTC)
 	row.ReplyWarn, row.ReplyDue, row.ResolveDue, row.Policy = reply.Near, reply.Due, resolution.Due, policyName(v, c)

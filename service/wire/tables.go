@@ -65,6 +65,7 @@ func TableConversation(
 		Priority: cmp.Or(priorities.at(v.Rank.GetPriority()), "normal"), Topic: v.Topic, Language: v.Language,
 		Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), Queue: id.Format(id.Queue, id.FromBytes(v.Queue)),
 		Agent: id.Format(id.Agent, id.FromBytes(v.LastAgent)), Deleted: v.DeletedAt != 0, Erased: v.ErasedAt != 0,
+		MergedInto: id.Format(id.Conversation, id.FromBytes(v.MergedInto)),
 	}
 	if !row.Erased {
 		row.Contact = id.Format(id.Contact, id.FromBytes(v.Contact))
@@ -121,6 +122,8 @@ func addToConversation(row *protocol.TableConversation, m *report.Measurement, t
 		row.RatedAt, row.BotRating = m.At, scores.at(int32(m.Value))
 	case report.Kind_RATED:
 		row.RatedAt = m.At
+	case report.Kind_RATING_ASKED:
+		row.RatingAskedAt = m.At
 	}
 }
 

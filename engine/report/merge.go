@@ -1,0 +1,31 @@
+package report
+
+import "parley/engine/msg/conv"
+
+// Merged counts the sources of merges. They have no outcomes: see Ledger.
+var Merged = &Metric{Name: "merged", Unit: Count, counts: Kind_MERGED,
+	Means: "conversations that were merged into another one, unless that was undone. " +
+		"By agent: who had the conversation last"}
+
+func closesAsMerged(body *conv.Event) bool {
+	return body.GetClosed().GetReason() == conv.CloseReason_MERGED
+}
+
+// IsMerged reports whether the conversation is merged into another one. When that changes, the
+// caller of Apply has to replace the earlier outcomes by those of a Ledger.
+func (p *Progress) IsMerged() bool { return p.Merge != nil }
+
+// merge interrupts the conversation. After an undo its waits continue, as its place in the queue
+// and its targets do. The undo is a reopening only if the conversation was resolved before.
+func (m *measuring) merge() {
+	m.release()
+	m.Merge = m.add(Kind_MERGED, 0)
+}
+
+func (m *measuring) unmerge(b *conv.Reopened) {
+	m.out = append(m.out, m.Merge.withValue(withdrawn))
+	if m.Ended {
+		m.reopened(b)
+	}
+	m.Merge = nil
+}
