@@ -50,6 +50,10 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
   // A conversation that was transferred or has overflowed counts in each of its queues.
   const inQueues = rows.reduce((n, row) => n + Number(row.split(',')[1]), 0);
   assert.ok(inQueues > volume && inQueues < 1.1 * volume, `${inQueues} in the queues, and ${volume} in all`);
+  const ratings = page.getByRole('region', { name: 'Ratings by channel' });
+  const channels = await saved(page, ratings.getByRole('button', { name: 'Export CSV' }));
+  assert.equal(channels[0], '\uFEFFChannel,Asked,Answered,Response rate,All ratings,Satisfaction');
+  assert.match(channels[1], /^Website,\d+,\d+,0\.\d+,\d+,0\.\d+$/);
   const conversations = await saved(page, page.getByRole('button', { name: 'Export conversations' }));
   assert.match(conversations[0], /,Wait time \(s\),.*,First reply \(s\),Handle time \(s\),Topic,Reason,/);
   assert.equal(conversations.length, 1 + volume);

@@ -70,7 +70,7 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
     const { metric, missed } = source.report;
     // A chat that missed the service level has a wait, and was either answered or abandoned.
     const waits = metric === 'service_level' && missed;
-    const ratings = metric?.endsWith('satisfaction');
+    const ratings = metric?.endsWith('satisfaction') || metric === 'rating_response';
     return {
       head: [
         'number',
@@ -168,7 +168,7 @@ function lacksDetails(error: unknown): boolean {
   return error instanceof Refusal && (error.code === 'cluster_version' || error.code === 'unknown_field');
 }
 
-/** The durations of the reports, the topic, and each attribute of conversations. Archived ones keep their values. */
+/** The durations of the reports, the topic, each attribute of conversations (also archived ones), and a merge. */
 function detailColumns(attributes: readonly Attribute[]): Column[] {
   const names = list('exportColumns');
   const seconds = (ms: number | undefined) => (ms === undefined ? '' : Math.floor(ms / 1000));
@@ -187,5 +187,6 @@ function detailColumns(attributes: readonly Attribute[]): Column[] {
     [names['handling']!, (r) => seconds(r.details?.handling_ms)],
     [names['topic']!, (r) => r.details?.topic ?? ''],
     ...attributes.filter((a) => a.subject === 'conversation').map(ofAttribute),
+    [names['mergedInto']!, (r) => r.merged_into_number ?? ''],
   ];
 }

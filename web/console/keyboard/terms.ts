@@ -50,6 +50,8 @@ export const TERMS: Readonly<Record<string, string>> = {
   'report.handling': 'aht, average handle time, chat duration',
   'report.waiting': 'asa, speed of answer',
   'report.abandoned': 'missed chats, queue abandonment',
+  'report.rating_response': 'survey response rate, surveys sent, ratings asked',
+  'report.merged': 'duplicates',
   'report.occupancy': 'utilization, utilisation',
   'report.states': 'agent activity, availability, timesheet',
   'inbox/install': 'snippet, embed code, installation, script, chat link',

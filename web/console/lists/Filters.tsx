@@ -38,6 +38,7 @@ const STATUSES: readonly (readonly [string, Key])[] = [
   ['answered', 'statusAnswered'],
   ['late', 'statusLate'],
   ['abandoned', 'statusAbandoned'],
+  ['merged', 'statusMergedAway'],
   ['rated', 'statusRated'],
   [DELETED, 'statusDeleted'],
 ];

@@ -82,3 +82,12 @@ test('the next day begins empty', async () => {
   done.follow(2 * TODAY, false);
   expect(unloaded(store.state)).toEqual([]);
 });
+
+test('a merged conversation is not finished work', async () => {
+  const { server, store, ask, pushShows } = desk(3);
+  await pushShows(3, 3);
+  expect(ask.mock.lastCall![1]).toMatchObject({ merged: false });
+  store.put('rows', 'c1', { ...server.get('c1')!, merged_into: 'c0' });
+  server.delete('c1');
+  await pushShows(2, 2);
+});

@@ -70,7 +70,7 @@ export class DoneToday {
   #query(): ListQuery {
     const today = this.#today;
     const since = Math.max(0, today - BEGAN_WITHIN_MS);
-    return { owner: this.#options.self, ended: true, ended_since: today, since };
+    return { owner: this.#options.self, ended: true, merged: false, ended_since: today, since };
   }
 
   /** Reports whether the server's list has a conversation, if its row is up to date. */
@@ -78,6 +78,7 @@ export class DoneToday {
     return (
       ended(row) &&
       !row.deleted_at &&
+      !row.merged_into &&
       row.owner?.id === this.#options.self &&
       (row.ended_at ?? 0) >= this.#today &&
       row.started_at >= this.#today - BEGAN_WITHIN_MS

@@ -13,6 +13,7 @@ const MORE_STATUSES: Readonly<Record<string, (at: Moment) => ListQuery>> = {
   answered: () => ({ figure: 'answered' }),
   late: () => ({ figure: 'late' }),
   abandoned: () => ({ figure: 'abandoned' }),
+  merged: () => ({ merged: true }),
   rated: ({ now, zone }) => ({ rated_since: todayOf(now, zone) }),
   /** For supervisors. */
   deleted: () => ({ deleted: true }),

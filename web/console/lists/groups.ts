@@ -122,7 +122,7 @@ export function groups(rows: Iterable<Row>, self: string, me: Me | null, today =
   const done: [number, Row][] = [];
   const told = new Map(me?.done?.map((d) => [d.conv, d.at]));
   for (const row of rows) {
-    if (row.deleted_at) continue;
+    if (row.deleted_at || row.merged_into) continue;
     if (mine(row, self)) (parked(row) ? later : needsAgent(row) ? reply : customer).push(row);
     else if (takesPart(row, self)) invited.push(row);
     // It was reopened or has another owner, so it is no longer done.

@@ -14,6 +14,7 @@ import type { Request } from './load';
 import { list, t } from './locales';
 import { HEAT, heatDays, heatOf, type MainFigure, mainFigures, metricsOf } from './overviewFigures';
 import { Part } from './Part';
+import { RatingsByChannel } from './RatingsByChannel';
 import { Reasons } from './Reasons';
 import { addressOf, type Choice, heightOf, momentsOf, type Report, scopeOf } from './report';
 import { useReports } from './useReports';
@@ -27,7 +28,7 @@ interface Props {
 
 /**
  * The main metrics against the previous period, why customers wrote, a heat map of the hours, and tables of inboxes,
- * queues and agents. Each card makes one request.
+ * queues, agents and ratings. Each card makes one request.
  */
 export function Overview(props: Props) {
   const { choice, zone } = props;
@@ -45,6 +46,7 @@ export function Overview(props: Props) {
       {inboxes.length > 0 && !choice.inbox && groups('inbox')}
       {groups('queue')}
       {groups('agent')}
+      <RatingsByChannel {...props} />
     </>
   );
 }

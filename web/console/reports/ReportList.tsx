@@ -6,7 +6,7 @@ import type { Metric } from './report';
 
 /** Each report but the overview is in one group. */
 export const REPORT_GROUPS = {
-  service: ['service_level', 'waiting', 'first_response', 'abandoned', 'satisfaction'],
+  service: ['service_level', 'waiting', 'first_response', 'abandoned', 'satisfaction', 'rating_response'],
   sla: ['sla_attainment', 'first_reply_target', 'next_reply_target', 'resolution_target'],
   conversations: [
     'volume',
@@ -14,6 +14,7 @@ export const REPORT_GROUPS = {
     'messages',
     'reopened',
     'repeat_contacts',
+    'merged',
     'transfers',
     'overflow_out',
     'overflow_in',

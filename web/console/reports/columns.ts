@@ -97,6 +97,12 @@ function presentColumns({ metric, by }: Pick<Choice, 'metric' | 'by'>, unit: Uni
       column('workHours', (row) => hours(row.of), format),
     ];
   }
+  if (metric === 'rating_response')
+    return [
+      { ...share, heading: list('columnNames')['responseRate']! },
+      column('count', (row) => row.count, number, 'answered'),
+      column('of', (row) => row.of ?? 0, number, 'asked'),
+    ];
   const all = [
     share,
     counted,

@@ -23,6 +23,7 @@ export const words = {
     text: 'النص',
     messages: 'الرسائل',
     wait: 'وقت الانتظار (ث)',
+    mergedInto: 'دُمجت في',
     abandonedAfter: 'متروكة بعد (ث)',
     firstReply: 'الرد الأول (ث)',
     handling: 'وقت المعالجة (ث)',

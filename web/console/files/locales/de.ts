@@ -24,6 +24,7 @@ export const words = {
     text: 'Text',
     messages: 'Nachrichten',
     wait: 'Wartezeit (s)',
+    mergedInto: 'Zusammengeführt mit',
     abandonedAfter: 'Abgebrochen nach (s)',
     firstReply: 'Erste Antwort (s)',
     handling: 'Bearbeitungszeit (s)',

@@ -24,6 +24,7 @@ export const words = {
     text: 'Text',
     messages: 'Messages',
     wait: 'Wait time (s)',
+    mergedInto: 'Merged into',
     abandonedAfter: 'Abandoned after (s)',
     firstReply: 'First reply (s)',
     handling: 'Handle time (s)',

@@ -23,6 +23,7 @@ export const words = {
     text: 'Texto',
     messages: 'Mensajes',
     wait: 'Tiempo de espera (s)',
+    mergedInto: 'Fusionada con',
     abandonedAfter: 'Abandonada tras (s)',
     firstReply: 'Primera respuesta (s)',
     handling: 'Tiempo de atención (s)',

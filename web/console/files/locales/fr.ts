@@ -23,6 +23,7 @@ export const words = {
     text: 'Texte',
     messages: 'Messages',
     wait: 'Temps d’attente (s)',
+    mergedInto: 'Fusionnée dans',
     abandonedAfter: 'Abandonnée après (s)',
     firstReply: 'Première réponse (s)',
     handling: 'Temps de traitement (s)',

@@ -23,6 +23,7 @@ export const words = {
     text: 'Tekst',
     messages: 'Wiadomości',
     wait: 'Czas oczekiwania (s)',
+    mergedInto: 'Scalono z',
     abandonedAfter: 'Porzucona po (s)',
     firstReply: 'Pierwsza odpowiedź (s)',
     handling: 'Czas obsługi (s)',

@@ -1,6 +1,7 @@
 export const words = {
   nameDeactivated: '{name}، حساب معطّل',
   anyStatus: 'أي حالة',
+  statusMergedAway: 'مدمجة في أخرى',
   statusAbandoned: 'انتهت دون موظف',
   statusAnswered: 'سُلّمت إلى موظف',
   statusLate: 'انتظرت موظفًا أكثر من اللازم',

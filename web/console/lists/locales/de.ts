@@ -1,6 +1,7 @@
 export const words = {
   nameDeactivated: '{name}, deaktiviert',
   anyStatus: 'Jeder Status',
+  statusMergedAway: 'Mit einem anderen zusammengeführt',
   statusAbandoned: 'Ohne Agenten beendet',
   statusAnswered: 'Einem Agenten übergeben',
   statusLate: 'Zu lange auf einen Agenten gewartet',

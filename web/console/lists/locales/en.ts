@@ -1,6 +1,7 @@
 export const words = {
   nameDeactivated: '{name}, deactivated',
   anyStatus: 'Any status',
+  statusMergedAway: 'Merged into another',
   statusAbandoned: 'Ended without an agent',
   statusAnswered: 'Got an agent',
   statusLate: 'Waited too long for an agent',

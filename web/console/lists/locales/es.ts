@@ -1,6 +1,7 @@
 export const words = {
   nameDeactivated: '{name}, cuenta desactivada',
   anyStatus: 'Cualquier estado',
+  statusMergedAway: 'Fusionadas con otra',
   statusAbandoned: 'Terminadas sin agente',
   statusAnswered: 'Entregadas a un agente',
   statusLate: 'Esperaron demasiado a un agente',

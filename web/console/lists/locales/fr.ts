@@ -1,6 +1,7 @@
 export const words = {
   nameDeactivated: '{name}, compte désactivé',
   anyStatus: 'Tous les statuts',
+  statusMergedAway: 'Fusionnées dans une autre',
   statusAbandoned: 'Terminées sans conseiller',
   statusAnswered: 'Remises à un conseiller',
   statusLate: 'Ont trop attendu un conseiller',

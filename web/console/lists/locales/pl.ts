@@ -1,6 +1,7 @@
 export const words = {
   nameDeactivated: '{name}, konto wyłączone',
   anyStatus: 'Każdy status',
+  statusMergedAway: 'Scalone z inną',
   statusAbandoned: 'Zakończone bez konsultanta',
   statusAnswered: 'Przekazane konsultantowi',
   statusLate: 'Za długo czekały na konsultanta',

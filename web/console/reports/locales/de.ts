@@ -87,6 +87,9 @@ export const words = {
   formerChoice: 'nicht mehr wählbar',
   unusableAttribute:
     'Berichte können nur Auswahl- und Kontrollkästchen-Attribute von Gesprächen verwenden. Wählen Sie ein anderes Attribut.',
+  ratingsByChannel: 'Bewertungen nach Kanal',
+  ratingsTableMeans:
+    'Eine Antwort zählt am Tag ihrer Anfrage und kann bis zu 14 Tage später kommen. „Alle Bewertungen“ zählt die im Zeitraum abgegebenen, auch ohne Anfrage.',
   repeatsNotFinal: 'Die letzten sieben Tage sind nicht endgültig, weil ihre Kunden noch einmal schreiben können.',
   statesTooLong: 'Der Status der Agenten wird für höchstens 31 Tage angezeigt. Einen kürzeren Zeitraum wählen.',
   offersOfDay: 'Anfragen',
@@ -112,6 +115,8 @@ export const words = {
     overflow_out: 'Überlauf hinaus',
     overflow_in: 'Überlauf herein',
     satisfaction: 'Zufriedenheit',
+    rating_response: 'Bewertungsquote',
+    merged: 'Zusammengeführt',
     deflected: 'Durch Artikel gelöst',
     sla_attainment: 'SLA-Erfüllung',
     first_reply_target: 'SLA der ersten Antwort',
@@ -150,6 +155,10 @@ export const words = {
     overflow_in: 'Gespräche, die durch den Überlauf einer anderen in eine Warteschlange kamen.',
     satisfaction:
       'Gute Bewertungen als Anteil an allen. Ein Gespräch zählt einmal, mit seiner letzten Bewertung, zur Zeit der ersten.',
+    rating_response:
+      'Der Anteil der Gespräche, die bewertet wurden, nachdem der Kunde gefragt wurde. Jedes zählt einmal, zur Zeit der ersten Anfrage; die letzten 14 Tage sind daher vorläufig. Fehlgeschlagene Anfragen und Bewertungen ohne Anfrage zählen nicht.',
+    merged:
+      'Gespräche, die mit einem anderen zusammengeführt wurden. Sie zählen weder als gelöst noch als abgebrochen und in keinem SLA. Rückgängig gemachte Zusammenführungen zählen nicht.',
     deflected:
       'Fragen, die ein vorgeschlagener Artikel gelöst hat, als Anteil an diesen und allen begonnenen Gesprächen. Eine Frage zählt in der Warteschlange ihres Posteingangs.',
     occupancy:
@@ -243,6 +252,11 @@ export const words = {
     notInTime: 'Zu spät oder abgebrochen',
     good: 'Gut',
     notGood: 'Nicht gut',
+    asked: 'Gefragt',
+    answered: 'Beantwortet',
+    responseRate: 'Antwortquote',
+    allRatings: 'Alle Bewertungen',
+    satisfaction: 'Zufriedenheit',
     targetMet: 'Eingehalten',
     targetMissed: 'Verletzt',
     share: 'Anteil',

@@ -83,6 +83,9 @@ export const words = {
   valueNo: 'No',
   formerChoice: 'no longer a choice',
   unusableAttribute: 'Reports can use only choice and checkbox attributes of conversations. Choose another attribute.',
+  ratingsByChannel: 'Ratings by channel',
+  ratingsTableMeans:
+    'An answer counts on the day of its request, and can come up to 14 days later. “All ratings” counts those given in the period, also without a request.',
   repeatsNotFinal: 'The last seven days are not final, because their customers may still write again.',
   statesTooLong: 'Agent status is shown for at most 31 days. Choose a shorter period.',
   offersOfDay: 'Offers',
@@ -108,6 +111,8 @@ export const words = {
     overflow_out: 'Overflow out',
     overflow_in: 'Overflow in',
     satisfaction: 'Satisfaction',
+    rating_response: 'Rating response rate',
+    merged: 'Merged',
     deflected: 'Solved by articles',
     sla_attainment: 'SLA attainment',
     first_reply_target: 'First reply SLA',
@@ -144,6 +149,10 @@ export const words = {
     overflow_in: 'Conversations that a queue received as overflow from another one.',
     satisfaction:
       'The share of ratings that are good. Each conversation counts once, with its latest rating, at the time of its first.',
+    rating_response:
+      'The share of conversations that were rated after the customer was asked. Each counts once, at the time of its first request, so the last 14 days are not final. Failed requests and ratings without a request do not count.',
+    merged:
+      'Conversations that were merged into another one. They count as neither resolved nor abandoned, and in no SLA. A merge that was undone does not count.',
     deflected:
       'Questions that a suggested article has solved, as a share of these and all conversations that began. A question counts in the queue of its inbox.',
     occupancy:
@@ -234,6 +243,11 @@ export const words = {
     notInTime: 'Late or abandoned',
     good: 'Good',
     notGood: 'Not good',
+    asked: 'Asked',
+    answered: 'Answered',
+    responseRate: 'Response rate',
+    allRatings: 'All ratings',
+    satisfaction: 'Satisfaction',
     targetMet: 'Met',
     targetMissed: 'Breached',
     share: 'Share',

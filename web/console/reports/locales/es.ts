@@ -84,6 +84,9 @@ export const words = {
   formerChoice: 'ya no es una opción',
   unusableAttribute:
     'Los informes solo pueden usar atributos de conversación de tipo opción o casilla. Elige otro atributo.',
+  ratingsByChannel: 'Valoraciones por canal',
+  ratingsTableMeans:
+    'Una respuesta cuenta el día de su solicitud y puede llegar hasta 14 días después. «Todas las valoraciones» cuenta las del periodo, también sin solicitud.',
   repeatsNotFinal: 'Los últimos siete días no son definitivos, porque sus clientes aún pueden volver a escribir.',
   statesTooLong: 'Los estados de los agentes se muestran para 31 días como máximo. Elige un período más corto.',
   offersOfDay: 'Solicitudes',
@@ -109,6 +112,8 @@ export const words = {
     overflow_out: 'Desbordamiento saliente',
     overflow_in: 'Desbordamiento entrante',
     satisfaction: 'Satisfacción',
+    rating_response: 'Tasa de valoración',
+    merged: 'Fusionadas',
     deflected: 'Resueltas por artículos',
     sla_attainment: 'Cumplimiento de SLA',
     first_reply_target: 'SLA de primera respuesta',
@@ -146,6 +151,10 @@ export const words = {
     overflow_in: 'Conversaciones que llegaron a una cola por el desbordamiento de otra.',
     satisfaction:
       'Valoraciones buenas como parte de todas. Una conversación cuenta una vez, con su última valoración, en el momento de la primera.',
+    rating_response:
+      'La proporción de conversaciones valoradas tras pedírselo al cliente. Cada una cuenta una vez, en el momento de su primera solicitud, por lo que los últimos 14 días no son definitivos. No cuentan las solicitudes fallidas ni las valoraciones sin solicitud.',
+    merged:
+      'Conversaciones que se fusionaron con otra. No cuentan como resueltas ni como abandonadas, ni en ningún SLA. Una fusión deshecha no cuenta.',
     deflected:
       'Preguntas que resolvió un artículo sugerido, como parte de estas y de todas las conversaciones iniciadas. Una pregunta cuenta en la cola de su bandeja de entrada.',
     occupancy:
@@ -239,6 +248,11 @@ export const words = {
     notInTime: 'Tarde o abandonadas',
     good: 'Buenas',
     notGood: 'No buenas',
+    asked: 'Solicitudes',
+    answered: 'Respuestas',
+    responseRate: 'Tasa de respuesta',
+    allRatings: 'Todas las valoraciones',
+    satisfaction: 'Satisfacción',
     targetMet: 'Cumplido',
     targetMissed: 'Incumplido',
     share: 'Parte',

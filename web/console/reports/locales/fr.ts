@@ -85,6 +85,9 @@ export const words = {
   formerChoice: 'n’est plus proposé',
   unusableAttribute:
     'Les rapports n’utilisent que les attributs de conversation de type choix ou case à cocher. Choisissez un autre attribut.',
+  ratingsByChannel: 'Évaluations par canal',
+  ratingsTableMeans:
+    'Une réponse compte le jour de sa demande et peut arriver jusqu’à 14 jours après. « Toutes les évaluations » compte celles de la période, même sans demande.',
   repeatsNotFinal: 'Les sept derniers jours ne sont pas définitifs, car leurs clients peuvent encore réécrire.',
   statesTooLong: 'Les statuts des conseillers sont affichés pour 31 jours au plus. Choisissez une période plus courte.',
   offersOfDay: 'Demandes',
@@ -110,6 +113,8 @@ export const words = {
     overflow_out: 'Débordement sortant',
     overflow_in: 'Débordement entrant',
     satisfaction: 'Satisfaction',
+    rating_response: 'Taux d’évaluation',
+    merged: 'Fusionnées',
     deflected: 'Résolues par des articles',
     sla_attainment: 'Respect des SLA',
     first_reply_target: 'SLA de première réponse',
@@ -147,6 +152,10 @@ export const words = {
     overflow_in: 'Conversations arrivées dans une file par le débordement d’une autre.',
     satisfaction:
       'Bonnes évaluations en part de toutes. Une conversation compte une fois, avec sa dernière note, au moment de la première.',
+    rating_response:
+      'La part des conversations évaluées après une demande au client. Chacune compte une fois, au moment de sa première demande, et les 14 derniers jours sont donc provisoires. Les demandes en échec et les évaluations sans demande ne comptent pas.',
+    merged:
+      'Les conversations fusionnées dans une autre. Elles ne comptent ni comme résolues, ni comme abandonnées, ni dans un SLA. Une fusion annulée ne compte pas.',
     deflected:
       'Questions résolues par un article proposé, en part de celles-ci et de toutes les conversations commencées. Une question compte dans la file d’attente de sa boîte de réception.',
     occupancy:
@@ -240,6 +249,11 @@ export const words = {
     notInTime: 'En retard ou abandonnées',
     good: 'Bonnes',
     notGood: 'Autres',
+    asked: 'Demandes',
+    answered: 'Réponses',
+    responseRate: 'Taux de réponse',
+    allRatings: 'Toutes les évaluations',
+    satisfaction: 'Satisfaction',
     targetMet: 'Respecté',
     targetMissed: 'Non respecté',
     share: 'Part',

@@ -83,6 +83,9 @@ export const words = {
   formerChoice: 'już niedostępna',
   unusableAttribute:
     'Raporty mogą używać tylko atrybutów rozmów typu lista wyboru lub pole wyboru. Wybierz inny atrybut.',
+  ratingsByChannel: 'Oceny według kanału',
+  ratingsTableMeans:
+    'Odpowiedź liczy się w dniu prośby i może nadejść do 14 dni później. „Wszystkie oceny” to oceny wystawione w tym okresie, także bez prośby.',
   repeatsNotFinal: 'Ostatnie siedem dni nie jest ostateczne, bo klienci mogą jeszcze napisać ponownie.',
   statesTooLong: 'Statusy konsultantów są pokazywane za najwyżej 31 dni. Wybierz krótszy okres.',
   offersOfDay: 'Zapytania',
@@ -108,6 +111,8 @@ export const words = {
     overflow_out: 'Przelew wychodzący',
     overflow_in: 'Przelew przychodzący',
     satisfaction: 'Zadowolenie',
+    rating_response: 'Odsetek ocenionych rozmów',
+    merged: 'Scalone',
     deflected: 'Rozwiązane przez artykuły',
     sla_attainment: 'Realizacja SLA',
     first_reply_target: 'SLA pierwszej odpowiedzi',
@@ -144,6 +149,10 @@ export const words = {
     overflow_out: 'Rozmowy, które opuściły kolejkę przez jej przelew.',
     overflow_in: 'Rozmowy, które trafiły do kolejki przez przelew z innej.',
     satisfaction: 'Dobre oceny jako część wszystkich. Rozmowa liczy się raz, z ostatnią oceną, w czasie pierwszej.',
+    rating_response:
+      'Odsetek rozmów ocenionych po prośbie o ocenę. Każda liczy się raz, w chwili pierwszej prośby, więc ostatnie 14 dni nie jest ostateczne. Niedostarczone prośby i oceny bez prośby się nie liczą.',
+    merged:
+      'Rozmowy scalone z inną rozmową. Nie liczą się jako rozwiązane ani porzucone i nie wchodzą do SLA. Cofnięte scalenie się nie liczy.',
     deflected:
       'Pytania rozwiązane przez zaproponowany artykuł jako część tych pytań i wszystkich rozpoczętych rozmów. Pytanie liczy się w kolejce swojej skrzynki.',
     occupancy:
@@ -237,6 +246,11 @@ export const words = {
     notInTime: 'Za późno lub porzucone',
     good: 'Dobre',
     notGood: 'Pozostałe',
+    asked: 'Prośby',
+    answered: 'Odpowiedzi',
+    responseRate: 'Odsetek odpowiedzi',
+    allRatings: 'Wszystkie oceny',
+    satisfaction: 'Zadowolenie',
     targetMet: 'Dotrzymane',
     targetMissed: 'Naruszone',
     share: 'Udział',
