@@ -1406,6 +1406,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/forward": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send an e-mail to a third party in a side conversation, which the customer never sees.
+         * @description Who: agent (conversation.forward).
+         */
+        post: operations["forward"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/give_email": {
         parameters: {
             query?: never;
@@ -8646,6 +8666,35 @@ export interface components {
              * @enum {string}
              */
             type?: "text" | "number" | "date" | "choice" | "checkbox" | "link";
+        };
+        Forward: {
+            bcc?: string[];
+            cc?: string[];
+            conv: string;
+            /** @description uploads, or files of the conversation's messages; at most 10, with 10 MiB together */
+            files?: components["schemas"]["File"][];
+            /** @description seqs of at most 100 messages or notes, which are quoted below the text without their files */
+            messages?: number[];
+            /**
+             * Format: int32
+             * @description the side conversation to continue; left out: a new one
+             */
+            side?: number;
+            /** @description one line of 1 to 200 characters. Left out with side: its subject */
+            subject?: string;
+            /** @description 1 to 10,000 characters unless there are files */
+            text?: string;
+            /** @description one address or a list; at most 20 together with cc and bcc. Left out with side: its to, and its cc unless cc has an address */
+            to?: string | string[];
+        };
+        ForwardOK: {
+            /**
+             * Format: int64
+             * @description of the message
+             */
+            seq: number;
+            /** Format: int32 */
+            side: number;
         };
         GiveEmail: {
             email: string;
@@ -17863,6 +17912,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    forward: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Forward"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ForwardOK"];
                 };
             };
             default: components["responses"]["Failure"];
