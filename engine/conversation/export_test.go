@@ -21,6 +21,10 @@ func Differ(a, b *State) string {
 	if !proto.Equal(x.rank, y.rank) {
 		return fmt.Sprintf("rank: %v and %v", x.rank, y.rank)
 	}
+	if !proto.Equal(&conv.View{Sides: x.sides}, &conv.View{Sides: y.sides}) {
+		return fmt.Sprintf("sides: %v and %v", x.sides, y.sides)
+	}
+	x.sides, y.sides = nil, nil
 	if !proto.Equal(&centre.ValueChange{Values: x.attributes}, &centre.ValueChange{Values: y.attributes}) {
 		return fmt.Sprintf("attributes: %v and %v", x.attributes, y.attributes)
 	}
