@@ -25,6 +25,7 @@ type Command struct {
 	Bots      bool        // bots may use it, for a conversation that they have
 	Needs     *Permission // of agents and programs; nil: they cannot use it
 	Or        *Permission // allows another use of it, such as for a contact or for another agent; the body decides which one is needed
+	NoAgents  bool        // of those who have the permission, only programs may use it
 	Keyed     bool        // it has an idempotency key
 	Summary   string      // for the reference pages
 	Body      reflect.Type

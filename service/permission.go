@@ -38,7 +38,7 @@ var (
 	ConversationReply   = permission(Permission{Name: "conversation.reply", Role: Agent, Summary: "Write to customers, and send transcripts."})
 	ConversationNote    = permission(Permission{Name: "conversation.note", Role: Agent, Summary: "Write internal notes."})
 	ConversationForward = permission(Permission{Name: "conversation.forward", Role: Agent, Since: 6, Summary: "Write to third parties in side conversations, and add people in CC or BCC."})
-	ConversationLabel   = permission(Permission{Name: "conversation.label", Role: Agent, Summary: "Set the labels, attributes, priority and required skills of conversations."})
+	ConversationLabel   = permission(Permission{Name: "conversation.label", Role: Agent, Summary: "Set the labels, attributes, priority and required skills of conversations. An API key can also submit ratings."})
 	ConversationAssign  = permission(Permission{Name: "conversation.assign", Role: Agent, Summary: "Assign and transfer conversations, and invite agents."})
 	ConversationResolve = permission(Permission{Name: "conversation.resolve", Role: Agent, Summary: "Resolve, reopen, park and mute conversations."})
 	ConversationDelete  = permission(Permission{Name: "conversation.delete", Role: Supervisor, Summary: "Delete and restore conversations."})
@@ -144,6 +144,8 @@ func (c *Command) Check(who *Caller) *protocol.Error {
 	switch {
 	case who.IsBot() && !c.Bots:
 		return protocol.NewError(protocol.Forbidden).Say("A bot can use only these commands: %s.", strings.Join(c.table.ofBots, ", "))
+	case c.NoAgents && who.Role >= Agent && who.Key == nil:
+		return protocol.NewError(protocol.Forbidden).Say("Only customers and API keys can use this command.")
 	case who.Role == Customer && c.Customers, who.Can(c.Needs), who.Can(c.Or):
 		return nil
 	case who.Role < Agent || c.Needs == nil:
@@ -169,7 +171,11 @@ func Access(c *Command) string {
 	if c.Customers {
 		text += ", "
 	}
-	text += c.Needs.Role.String() + " (" + c.Needs.Name
+	role := c.Needs.Role.String()
+	if c.NoAgents {
+		role = "API key"
+	}
+	text += role + " (" + c.Needs.Name
 	if c.Or != nil {
 		text += " or " + c.Or.Name
 	}

@@ -24,5 +24,8 @@ func (s *State) banned(c *ctc.Banned, in entity.Input, env *entity.Env) (out ent
 		out.Effects = append(out.Effects, toConversation(id.FromBytes(l.Conversation), &conv.Command{Body: &conv.Command_Banned{
 			Banned: &conv.Banned{Agent: c.Agent, Lifted: c.Lifted, Until: c.Until, Reason: c.Reason}}}))
 	}
+	if !c.Lifted {
+		s.cancelRatings(&out, env)
+	}
 	return out, nil
 }

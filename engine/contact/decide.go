@@ -72,6 +72,10 @@ func (s *State) decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		return s.takeOver(c.TakeOver, in, env)
 	case *ctc.Command_Banned:
 		return s.banned(c.Banned, in, env)
+	case *ctc.Command_ClaimRating:
+		return s.claimRating(c.ClaimRating, in, env)
+	case *ctc.Command_NoteRating:
+		return s.noteRating(c.NoteRating, in, env)
 	case *ctc.Command_Merge:
 		return s.merge(c.Merge, in, env)
 	case *ctc.Command_Separate:

@@ -27,6 +27,7 @@ func everyKind(t fataler) *card {
 	k.answered(k.last[0], "unknown_inbox", nil)
 	k.do(from(id.Conversation, first.Target.ID), startIn(shop, "k3", func(c *ctc.Start) { c.After = first.Target.ID.Bytes() }))
 	k.received("Hello")
+	k.do(from(id.Conversation, first.Target.ID), &ctc.Command{Body: &ctc.Command_ClaimRating{ClaimRating: &ctc.ClaimRating{}}})
 	k.do(event.Agent(ana), updateCard("Cyrus", "cyrus@example.org"))
 	k.do(event.Agent(ana), relabel(vip))
 	k.do(customer, since("2026-12-31"))

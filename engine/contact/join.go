@@ -36,6 +36,7 @@ func (s *State) join(c *ctc.Join, in entity.Input, env *entity.Env) (entity.Outc
 	}
 	out.Await = env.NextEffect
 	out.Effects = []entity.Send{s.handOver(into, env)}
+	shareRating(&out, s.ratingAsked, into, env)
 	return out, nil
 }
 

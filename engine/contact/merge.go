@@ -124,6 +124,8 @@ func (s *State) followed(a *entity.Answered, f *ctc.Follow, env *entity.Env) ent
 	out.Effects = append(out.Effects, same(all, env))
 	if len(f.Into) == 0 {
 		out.Effects = append(out.Effects, same([][]byte{other.Bytes()}, env))
+	} else {
+		shareRating(&out, s.ratingAsked, other, env)
 	}
 	return out
 }
@@ -179,6 +181,9 @@ func (s *State) follow(c *ctc.Follow, in entity.Input, env *entity.Env) (entity.
 	}
 	next.Asked = id.FromBytes(next.Into) != present
 	out := wrote(&ctc.Event{Body: &ctc.Event_Followed{Followed: next}})
+	if next.Asked {
+		shareRating(&out, s.ratingAsked, id.FromBytes(next.Into), env)
+	}
 	tell := s.conversations
 	if len(next.Into) > 0 && !next.Asked {
 		tell = s.newest()

@@ -147,6 +147,9 @@ func (s *State) ask(out entity.Outcome, conversation id.ID, f *filled, inbox *ce
 	if c.Created != nil {
 		start.Queue, start.Created = c.Created.Queue, c.Created
 	}
+	if inbox.RatingIntervalInChat {
+		start.RatingAskedAt = s.ratingAskedAt(env)
+	}
 	if c.Consent {
 		start.Consent = inbox.Consent
 	}

@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"parley/engine/centre"
+	"parley/engine/conversation"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -55,6 +56,8 @@ type State struct {
 	banImported bool
 	entered     bool // as in ctc.View
 
+	ratingAsked *ctc.RatingAsked // the last request for a rating; nil = none
+
 	dirty         map[id.ID]bool
 	dirtyReceived []id.ID
 }
@@ -89,7 +92,8 @@ func Type() entity.Type {
 			"signed_in": 3, "joined": 3, "taken_over": 3,
 			"merged": 3, "separated": 3, "followed": 3,
 			"erased": 3, "forgotten": 3,
-			"received": 4, "identified": IdentifiedSince,
+			"rating_asked": conversation.RatingRequestSince,
+			"received":     4, "identified": IdentifiedSince,
 		}),
 		Redact: entity.Redact,
 	}
@@ -133,6 +137,8 @@ func (s *State) Evolve(e *event.Event) {
 		s.applySignedIn(b.SignedIn, e.At.UnixMilli())
 	case *ctc.Event_Identified:
 		s.applyIdentified(b.Identified)
+	case *ctc.Event_RatingAsked:
+		s.ratingAsked = b.RatingAsked
 	case *ctc.Event_Joined:
 		s.joined, s.into = id.FromBytes(b.Joined.Into), nil
 	case *ctc.Event_TakenOver:
@@ -271,7 +277,7 @@ func (s *State) Head() []byte {
 	m := &ctc.State{Name: s.name, Email: s.email, Since: s.since, MaybeSame: id.ListBytes(s.same), Labels: id.ListBytes(s.labels), Attributes: s.attributes,
 		Verified: s.verified, SiteId: s.siteID, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
 		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt, External: s.external, Receiving: s.receiving.Bytes(),
-		Addresses: s.addresses, BanImported: s.banImported, Entered: s.entered}
+		Addresses: s.addresses, BanImported: s.banImported, Entered: s.entered, RatingAsked: s.ratingAsked}
 	m.ProtoReflect().SetUnknown(s.unknown)
 	return entity.EncodeRow(m)
 }
@@ -288,6 +294,7 @@ func (s *State) LoadHead(head []byte) error {
 	s.device, s.network, s.merged, s.into, s.erasedAt = m.Device, m.Network, m.Merged, m.Into, m.ErasedAt
 	s.external, s.receiving, s.addresses, s.banImported = m.External, id.FromBytes(m.Receiving), m.Addresses, m.BanImported
 	s.entered = m.Entered
+	s.ratingAsked = m.RatingAsked
 	s.unknown = m.ProtoReflect().GetUnknown()
 	return nil
 }

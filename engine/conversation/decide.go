@@ -22,6 +22,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	d.automate()
 	d.settleUnattended(&s.core)
 	d.releaseInvited(s.invitations)
+	d.settleRating()
 	d.sendReplies(s.seq)
 	d.planMail()
 	d.settleUnread()
@@ -159,6 +160,8 @@ func (d *draft) agent(cmd *conv.Command) error {
 		return d.setPriority(who, c.SetPriority)
 	case *conv.Command_SetSkills:
 		return d.setSkills(who, c.SetSkills)
+	case *conv.Command_Rate:
+		return d.rateByProgram(who, c.Rate)
 	case *conv.Command_Mute:
 		return d.mute(who, c.Mute)
 	case *conv.Command_Transcript:
@@ -194,6 +197,11 @@ func (d *draft) effect(cmd *conv.Command) error {
 		return d.ownerBack(idOf(c.OwnerBack.Agent))
 	case *conv.Command_Banned:
 		return d.banned(c.Banned)
+	case *conv.Command_Rate:
+		return d.rateByLink(c.Rate)
+	case *conv.Command_CancelRating:
+		d.cancelRating(c.CancelRating.Reason)
+		return nil
 	case *conv.Command_Link:
 		return d.link(c.Link)
 	case *conv.Command_Ticket:

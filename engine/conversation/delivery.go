@@ -30,6 +30,7 @@ const (
 	DeliveryUnreachable = "unreachable" // the channel could not be used for a day
 	DeliveryDeleted     = "deleted"     // it was deleted before it was sent
 	DeliveryBanned      = "banned"      // the customer was banned before it was sent
+	DeliveryCancelled   = "cancelled"   // it asks for a rating, and the conversation went on before it was sent
 	DeliveryChannelGone = "channel_gone"
 )
 
@@ -107,6 +108,9 @@ func (d *draft) advanceDelivery(known, news *conv.Delivery) {
 		to.Keys = news.Keys
 	}
 	d.emitDelivery(to)
+	if to.AsksRating && to.State == conv.DeliveryState_DELIVERY_FAILED {
+		d.ratingFailed()
+	}
 }
 
 // detailOf returns what another system has said about a failure, in at most n code points. It masks that, because the host masks only commands.
@@ -184,6 +188,7 @@ func (d *draft) resend(who *centre.Agent, c *conv.Resend) error {
 		return refusal
 	}
 	again := &conv.Delivery{Seq: c.Seq, Attempt: known.Attempt + 1, At: d.now(), Template: known.Template, PostedAt: known.PostedAt, FirstAttempt: known.FirstAttempt}
+	again.AsksRating = known.AsksRating
 	if known.Incomplete {
 		again.FirstAttempt = again.Attempt
 	}
@@ -204,6 +209,7 @@ const failureSeenAfter = 10 * time.Second
 func UndeliveredReplies(v *conv.View) (all []*conv.Delivery) {
 	for _, d := range v.Messaging.GetDeliveries() {
 		switch {
+		case d.AsksRating: // the customer does not wait for it, and it replaces no reply
 		case d.State == conv.DeliveryState_DELIVERY_SENT, d.State == conv.DeliveryState_DELIVERY_DELIVERED, d.State == conv.DeliveryState_DELIVERY_READ:
 			all = slices.DeleteFunc(all, func(failed *conv.Delivery) bool { return d.PostedAt-failed.PostedAt >= failureSeenAfter.Milliseconds() })
 		case Undelivered(d) && !slices.Contains(v.Deleted, d.Seq) && v.CloseReason != conv.CloseReason_BANNED:

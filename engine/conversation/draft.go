@@ -28,6 +28,8 @@ type draft struct {
 	readTo  uint64       // public number up to which the customer has read
 	actor   event.Author // of the events; zero = the sender of the input
 
+	finished bool // this decision resolved the conversation
+
 	sender         event.Author  // of the input; in.By is the rule while one acts
 	starting       *conv.Started // the first event, while rules can still change it
 	examined       int           // how many events the rules have seen

@@ -86,7 +86,8 @@ func (d *draft) finish(by conv.CloseReason, who event.Author) {
 	if by == conv.CloseReason_BY_BOT {
 		after = max(after, botResolvedFor)
 	}
-	survey := d.asksSurvey()
+	d.finished = true
+	survey := d.offersSurvey() && !d.surveyTooSoon()
 	resolved := &conv.Resolved{By: by, Survey: survey, R: r.Bytes(), Late: d.overdue}
 	if after > 0 && !d.muted {
 		resolved.CloseAt = d.after(after)
@@ -125,11 +126,4 @@ func (d *draft) shut(reason conv.CloseReason, survey bool) {
 // current one of the inbox.
 func (d *draft) closeAfter() time.Duration {
 	return d.env.Config.Inbox(d.inbox).CloseAfter(d.style)
-}
-
-// asksSurvey reports whether the customer is asked for a rating: the inbox has ratings, an agent or the bot that has the conversation
-// has written, and there is no rating yet (F22, F39). A messaging channel has no form for it.
-func (d *draft) asksSurvey() bool {
-	written := d.answered || d.withBot() && d.bot.Wrote
-	return written && d.score == 0 && !d.muted && d.messaging == nil && d.env.Config.Inbox(d.inbox).GetRating()
 }

@@ -111,6 +111,7 @@ func (c *core) applyErased(at int64) {
 	c.erasedAt = at
 	c.name, c.email, c.page, c.subject, c.comment = "", "", "", "", ""
 	c.messaging = nil
+	c.ratingState = nil
 	c.copies, c.copied, c.ruleState = nil, nil, nil
 	c.blindCopied, c.sides = nil, nil
 	c.dropSummary()

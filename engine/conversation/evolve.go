@@ -77,6 +77,10 @@ func (c *core) apply(e *event.Event) {
 		c.silentUntil = b.SilenceTimed.Until
 	case *conv.Event_Delivery:
 		c.applyDelivery(b.Delivery)
+	case *conv.Event_Rated:
+		c.applyRated(b.Rated, e.Key, at)
+	case *conv.Event_RatingRequest:
+		c.applyRatingRequest(b.RatingRequest, at)
 	case *conv.Event_Mail:
 		c.applyMail(b.Mail, at)
 	case *conv.Event_Banned:
@@ -205,11 +209,6 @@ func (c *core) applyStatus(body *conv.Event, by id.ID, at int64) {
 		c.deletedAt = 0
 	case *conv.Event_Erased:
 		c.applyErased(at)
-	case *conv.Event_Rated:
-		if c.ratedAt == 0 {
-			c.ratedAt = at
-		}
-		c.score, c.comment = b.Rated.Score, b.Rated.Comment
 	}
 }
 
@@ -237,6 +236,7 @@ func (c *core) applyStarted(b *conv.Started, at int64) {
 	c.number, c.startedAt, c.verified, c.queueByRule = b.Number, at, b.Verified, b.QueueByRule
 	c.status, c.route, c.activity = conv.Status_NEW, conv.Route_IDLE, conv.Activity_ACTIVE
 	c.topic, c.kind, c.subject, c.channel = b.Topic, b.Kind, b.Subject, b.Channel
+	c.ratingState = b.RatingState
 	if b.Origin != nil {
 		c.links = []*conv.Link{b.Origin}
 		if !b.Origin.ForSide { // otherwise the customer waits for no reply
@@ -287,6 +287,7 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	c.noteLastMessage(e)
 	if c.lastByCustomer {
 		c.applyPeople(b.People)
+		c.applyRatingFacts(b)
 		c.applyIncoming(b, at)
 		return
 	}

@@ -41,6 +41,10 @@ func Differ(a, b *State) string {
 		return fmt.Sprintf("messaging: %v and %v", x.messaging, y.messaging)
 	}
 	x.messaging, y.messaging = nil, nil
+	if !proto.Equal(x.ratingState, y.ratingState) {
+		return fmt.Sprintf("rating: %v and %v", x.ratingState, y.ratingState)
+	}
+	x.ratingState, y.ratingState = nil, nil
 	if !proto.Equal(x.bot, y.bot) {
 		return fmt.Sprintf("bot: %v and %v", x.bot, y.bot)
 	}

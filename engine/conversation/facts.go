@@ -173,12 +173,16 @@ func (c *core) presentOrLastAgent() id.ID {
 
 // render returns an automatic text in the customer's language, with its variables filled in for a reader.
 func (d *draft) render(r centre.Reader, text string) string {
+	return d.renderIn(d.language, r, text)
+}
+
+func (d *draft) renderIn(language string, r centre.Reader, text string) string {
 	if template.Plain(text) {
 		return text
 	}
 	c := d.env.Config
 	return clip(template.Render(text, template.Values{
-		Language: d.language, Customer: withoutMentions(d.name), Email: withoutMentions(d.email), Number: strconv.FormatUint(d.number, 10),
+		Language: language, Customer: withoutMentions(d.name), Email: withoutMentions(d.email), Number: strconv.FormatUint(d.number, 10),
 		Agent: r.AgentName(c.Agent(d.presentOrLastAgent())), Queue: c.Queue(d.queue).GetName(), Inbox: c.BrandName(c.Inbox(d.inbox)),
 	}), MaxText)
 }

@@ -100,6 +100,7 @@ func everyKind(t fataler) *talk {
 	k.do(event.Agent(sue), setStatus(conv.Status_SNOOZED, "tomorrow"))
 	k.do(event.Agent(sue), undoable)
 	k.do(event.Agent(sue), reopen)
+	k.cfg.Inboxes[inbox].RatingByEmail = true
 	k.do(event.Agent(sue), resolve)
 	k.do(event.Agent(sue), mute)
 	k.do(customer, say("Hello?"))

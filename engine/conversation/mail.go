@@ -158,6 +158,9 @@ func (d *draft) mailVerdict(a *entity.Answered, m *conv.Mail) {
 		return
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: end}})
+	if m.Kind == conv.MailKind_RATING && end.State != conv.MailState_MAIL_SENT {
+		d.ratingFailed()
+	}
 	if m.Again && end.Upto < m.Upto && !d.mailStopped() { // the replies did not fit into one e-mail
 		d.mailEffect(&conv.Mail{Kind: m.Kind, To: m.To, After: end.Upto, Upto: m.Upto, At: d.now(), Again: true}, d.env.Self.ID)
 	}
@@ -188,6 +191,9 @@ func (d *draft) mailFailed(c *conv.MailFailed) error {
 		m.Detail = "" // the timeline shows the first delay, and the attempts that an agent has asked for
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: m}})
+	if m.Why == MailReturned {
+		d.ratingMailReturned(m.To)
+	}
 	return nil
 }
 
@@ -279,6 +285,7 @@ func (c *core) applyMail(m *conv.Mail, at int64) {
 		l.failedAt, l.unsent = 0, nil
 	case m.State == conv.MailState_MAIL_REQUESTED && replies:
 		l.due, l.sending = 0, true
+	case m.Kind == conv.MailKind_RATING: // it does not count as a transcript
 	case m.State == conv.MailState_MAIL_REQUESTED:
 		l.transcripts = append(slices.Clone(l.transcripts[max(0, len(l.transcripts)+1-maxTranscripts):]), at)
 	case replies:

@@ -64,6 +64,7 @@ func (d *draft) addOrigin(e *conv.Posted, p *conv.Post) {
 	if p.GetFrom() == nil {
 		return
 	}
+	e.DetectedLanguage = d.detectedLanguage(p)
 	if !proto.Equal(p.From, d.messaging.GetCustomer()) {
 		e.From = p.From
 	}
@@ -75,7 +76,7 @@ func (d *draft) addOrigin(e *conv.Posted, p *conv.Post) {
 // applyMessaging applies a public message of a conversation in a messaging channel.
 func (c *core) applyMessaging(b *conv.Posted, e *event.Event, at int64) {
 	if !c.byCustomer(e.By) {
-		c.applyDelivery(&conv.Delivery{Seq: e.Seq, At: at, PostedAt: at, Template: b.Template != ""})
+		c.applyDelivery(&conv.Delivery{Seq: e.Seq, At: at, PostedAt: at, Template: b.Template != "", AsksRating: b.AsksRating})
 		return
 	}
 	if b.Notice { // it does not open the reply window

@@ -57,6 +57,9 @@ func (d *draft) banned(c *conv.Banned) error {
 		d.actor = d.env.Config.Author(agent)
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Banned{Banned: &conv.Banned{Lifted: c.Lifted, Until: c.Until, Reason: c.Reason}}})
+	if !c.Lifted {
+		d.cancelRating(RatingBanned)
+	}
 	if !c.Lifted && d.status != conv.Status_CLOSED {
 		d.shut(conv.CloseReason_BANNED, false)
 	}

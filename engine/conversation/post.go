@@ -62,7 +62,7 @@ func (d *draft) moveOn(p *conv.Post) {
 		kind = conv.Kind_KIND_TICKET
 	}
 	d.out.Await = d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Start{Start: &ctc.Start{
-		Inbox: d.inbox.Bytes(), Message: &conv.Post{Text: p.Text, Additions: p.Additions, Value: p.Value, Attachments: p.Attachments, Via: p.Via, Quoted: p.Quoted, Doubt: p.Doubt, MailId: p.MailId, People: p.People, Forward: p.Forward}, Key: d.in.Key.Bytes(),
+		Inbox: d.inbox.Bytes(), Message: &conv.Post{Text: p.Text, Additions: p.Additions, Value: p.Value, Attachments: p.Attachments, Via: p.Via, Quoted: p.Quoted, Doubt: p.Doubt, Automatic: p.Automatic, MailId: p.MailId, People: p.People, Forward: p.Forward}, Key: d.in.Key.Bytes(),
 		After: d.env.Self.ID.Bytes(), Beside: p.Beside, Language: d.language, Topic: d.topic, Kind: kind, Subject: d.subject,
 		LastAgent: d.lastAgentForNext(),
 	}}})

@@ -1,38 +1,150 @@
 package conversation
 
 import (
+	"slices"
 	"time"
 
+	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
 	"parley/engine/msg/conv"
 )
 
-// How long a customer may rate, and change their mind (F39).
+// How long a customer may rate in the chat, and change their mind (F39).
 const (
 	rateFor   = 24 * time.Hour
 	rateAgain = time.Hour
 )
 
-// rate records the customer's rating, when the survey was shown, until 24 h after the end. It can be changed for 1 h, and it
-// does not reopen the conversation.
+// RatingValidFor is how long the links and buttons of a request for a rating work.
+const RatingValidFor = 14 * 24 * time.Hour
+
+// maxPresses is how many presses of a rating's buttons are recognised when they come again.
+const maxPresses = 8
+
+// rate records the customer's rating. In the chat that is possible if the survey was shown, until
+// 24 h after the end. No rating reopens the conversation.
 //
 // Errors: ErrScore, ErrNotAsked, ErrRatingOver.
 func (d *draft) rate(c *conv.Rate) error {
-	now := d.now()
+	if c.ByButton {
+		return d.rateOnRequest(c)
+	}
+	if err := d.checkRating(c); err != nil {
+		return err
+	}
 	switch {
-	case c.Score < 1 || c.Score > 3 || !short(c.Comment, maxComment):
-		return ErrScore
-	case d.score > 0 && now > d.ratedAt+rateAgain.Milliseconds():
-		return ErrRatingOver
 	case d.score > 0:
 	case !d.survey:
 		return ErrNotAsked
-	case now > d.endedAt+rateFor.Milliseconds():
+	case d.now() > d.endedAt+rateFor.Milliseconds():
 		return ErrRatingOver
 	}
-	d.emit(&conv.Event{Body: &conv.Event_Rated{Rated: &conv.Rated{Score: c.Score, Comment: c.Comment}}})
-	d.answer()
+	d.recordRating(c, event.Author{})
 	return nil
 }
 
-// RatingValidFor is how long the links and buttons of a request for a rating work.
-const RatingValidFor = 14 * 24 * time.Hour
+// rateByLink records a rating from the page of a link, whose token the gateway has checked.
+//
+// Errors: entity.ErrForbidden, entity.ErrUnknownEntity, those of rateOnRequest.
+func (d *draft) rateByLink(c *conv.Rate) error {
+	switch {
+	case d.in.By != event.System || !c.ByLink:
+		return entity.ErrForbidden
+	case d.deletedAt != 0:
+		return entity.ErrUnknownEntity
+	}
+	return d.rateOnRequest(c)
+}
+
+// rateOnRequest records the answer to an e-mail or to buttons. The conversation may be open again,
+// because many customers write their thanks before they rate.
+//
+// Errors: ErrScore, ErrNotAsked, ErrRatingOver.
+func (d *draft) rateOnRequest(c *conv.Rate) error {
+	askedAt := d.ratingState.GetAskedAt()
+	switch {
+	case askedAt == 0 || d.unratable():
+		return ErrNotAsked
+	case d.now() > askedAt+RatingValidFor.Milliseconds():
+		return ErrRatingOver
+	case d.hasRating(c), slices.Contains(id.ListFromBytes(d.ratingState.Presses), d.in.Key):
+		return nil
+	}
+	if err := d.checkRating(c); err != nil {
+		return err
+	}
+	d.recordRating(c, event.Customer(d.contact))
+	return nil
+}
+
+// rateByProgram records a rating from a program's own survey.
+//
+// Errors: ErrNotAsked unless the conversation has ended, ErrNotMember, entity.ErrForbidden,
+// entity.ErrClusterVersion, those of checkRating.
+func (d *draft) rateByProgram(who *centre.Agent, c *conv.Rate) error {
+	switch {
+	case !d.in.By.IsProgram():
+		return entity.ErrForbidden
+	case !d.mayHandle(who):
+		return ErrNotMember
+	case d.env.ClusterVersion < RatingRequestSince:
+		return entity.ErrClusterVersion
+	case !d.ended() || d.unratable():
+		return ErrNotAsked
+	case d.hasRating(c):
+		return nil
+	}
+	if err := d.checkRating(c); err != nil {
+		return err
+	}
+	d.recordRating(c, event.Author{})
+	return nil
+}
+
+// unratable reports whether the conversation is an internal ticket, or was ended by a merge or a ban.
+func (c *core) unratable() bool {
+	internal := c.ticket() && c.messages == 0
+	return internal || c.reason == conv.CloseReason_MERGED || c.reason == conv.CloseReason_BANNED
+}
+
+func (c *core) hasRating(r *conv.Rate) bool {
+	return c.score > 0 && c.score == r.Score && c.comment == r.Comment
+}
+
+// checkRating checks a rating, and that an earlier one can still be changed.
+//
+// Errors: ErrScore, ErrRatingOver.
+func (d *draft) checkRating(c *conv.Rate) error {
+	switch {
+	case c.Score < 1 || c.Score > 3 || !short(c.Comment, maxComment):
+		return ErrScore
+	case d.score > 0 && d.now() > d.ratedAt+rateAgain.Milliseconds():
+		return ErrRatingOver
+	}
+	return nil
+}
+
+// recordRating emits a rating. by is zero for the sender of the input.
+func (d *draft) recordRating(c *conv.Rate, by event.Author) {
+	var key id.ID
+	if c.ByButton {
+		key = d.in.Key
+	}
+	rated := &conv.Rated{Score: c.Score, Comment: c.Comment}
+	d.emitAs(&conv.Event{Body: &conv.Event_Rated{Rated: rated}}, by, key)
+	d.answer()
+}
+
+func (c *core) applyRated(b *conv.Rated, key id.ID, at int64) {
+	if c.ratedAt == 0 {
+		c.ratedAt = at
+	}
+	c.score, c.comment = b.Score, b.Comment
+	if c.messaging == nil || c.ratingState.GetAskedAt() == 0 || key.IsZero() {
+		return
+	}
+	s := c.editRatingState()
+	s.Presses = append(s.Presses[max(0, len(s.Presses)+1-maxPresses):], key.Bytes())
+}

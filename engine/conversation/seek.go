@@ -166,7 +166,7 @@ func ignoresDone(s entity.Send) bool {
 	case *agt.Command:
 		return c.GetConfirm() != nil || c.GetRelease() != nil
 	case *ctc.Command:
-		return c.GetEnded() != nil
+		return c.GetEnded() != nil || c.GetNoteRating() != nil
 	case *hook.Delivery:
 		return true
 	}
@@ -200,6 +200,9 @@ func (d *draft) verdict(a *entity.Answered) error {
 			d.mailVerdict(a, body)
 		}
 	case *ctc.Command:
+		if body.GetClaimRating() != nil {
+			d.ratingClaimed(a)
+		}
 		if c := body.GetStart(); c.GetCreated() != nil {
 			return d.created(a, c.Created)
 		} else if c != nil {

@@ -109,6 +109,7 @@ func (d *draft) startedEvent(c *conv.Start, inbox *centre.Inbox, messaging bool)
 		started.Channel = channel.Of(c.Message.Via).ID
 	}
 	started.Verified = c.Verified && channel.SignsIn(started.Channel)
+	started.RatingState = d.firstRatingState(c)
 	started.AskEmail = c.Kind == conv.Kind_KIND_LIVE && inbox.GetAskEmail() && c.Email == "" && started.Proactive == "" && !messaging
 	return started, answered
 }

@@ -108,6 +108,7 @@ func Type() entity.Type {
 			"delivery":       4,
 			"original_kept":  4,
 			"skills_set":     4,
+			"rating_request": RatingRequestSince,
 
 			"bot_assigned": 4, "handed_over": 4, "message_redacted": RedactionSince,
 
@@ -133,7 +134,7 @@ func (s *State) Wake() time.Time {
 
 func (c *core) deadline() int64 {
 	var first int64
-	for _, d := range [...]int64{c.unreadAt, c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.reviewDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.deliveryDeadline(), c.replyDeadline(), c.silenceDeadline(), c.botDeadline(), c.eraseDeadline(), c.ruleDeadline(), c.targetDeadline()} {
+	for _, d := range [...]int64{c.unreadAt, c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.reviewDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.ratingDeadline(), c.deliveryDeadline(), c.replyDeadline(), c.silenceDeadline(), c.botDeadline(), c.eraseDeadline(), c.ruleDeadline(), c.targetDeadline()} {
 		if d != 0 && (first == 0 || d < first) {
 			first = d
 		}

@@ -10,7 +10,7 @@ import (
 )
 
 // deadlines is the number of deadlines that a state can have. One wake-up handles each of them at most twice.
-const deadlines = 19 + maxInvitations
+const deadlines = 20 + maxInvitations
 
 // wake handles all deadlines that have passed, the earliest first. Each step clears its deadline or ends the conversation;
 // the bound only limits the effect of a mistake in a rule.
@@ -57,6 +57,7 @@ func (d *draft) renewDeadlines() {
 		d.botWaitOver()
 	}
 	d.renewRuleTimers()
+	d.renewRatingDeadline()
 	if until := d.invitationUntil(); d.env.TooFar(until, inviteFor) {
 		d.invitationOver(until)
 	}
@@ -88,6 +89,8 @@ func (d *draft) expire(due int64) {
 		d.checkUnread()
 	case d.mail.due:
 		d.mailReplies()
+	case d.ratingDeadline():
+		d.ratingDue()
 	case d.deliveryDeadline():
 		d.deliveriesLate()
 	case d.replyDeadline():

@@ -111,6 +111,10 @@ func conversationType(e *conv.Event) string {
 		return "conversation.closed"
 	case *conv.Event_Rated:
 		return "conversation.rated"
+	case *conv.Event_RatingRequest:
+		if b.RatingRequest.GetState() != conv.RatingRequest_CHECKING {
+			return "conversation.rating_request"
+		}
 	case *conv.Event_Deleted:
 		return "conversation.deleted"
 	case *conv.Event_Restored:

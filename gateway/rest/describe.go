@@ -174,7 +174,7 @@ func (a *API) about(c *service.Command) huma.Operation {
 	if c.May(service.Customer) {
 		op.Security = append(op.Security, map[string][]string{"customer": {}})
 	}
-	if c.May(service.Administrator) {
+	if c.May(service.Administrator) || c.NoAgents {
 		op.Security = append(op.Security, map[string][]string{"agent": {}})
 	}
 	body := a.resolve(a.schema(c.Body))

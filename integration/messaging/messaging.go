@@ -138,6 +138,8 @@ func obsolete(v *conv.View, d *conv.Delivery) *conv.Delivery {
 		return failed(conversation.DeliveryDeleted, "")
 	case v.CloseReason == conv.CloseReason_BANNED:
 		return failed(conversation.DeliveryBanned, "")
+	case d.AsksRating && (!conversation.Ended(v) || v.CloseReason == conv.CloseReason_MERGED):
+		return failed(conversation.DeliveryCancelled, "")
 	}
 	return nil
 }

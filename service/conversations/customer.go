@@ -252,7 +252,7 @@ func rate(_ context.Context, _ *service.Exec, b *protocol.Rate) (service.Plan, *
 // newPost returns the message of a command. That of a Sender also has the fields that only its channel can know.
 func newPost(x *service.Exec, text string) *conv.Post {
 	if in := x.Inbound; in != nil {
-		return &conv.Post{Text: text, Additions: in.Additions, Note: in.Note, Attachments: in.Attachments, Via: in.Via, Quoted: in.Quoted, Doubt: in.Doubt, MailId: in.MailId, People: in.People, Forward: in.Forward}
+		return &conv.Post{Text: text, Additions: in.Additions, Note: in.Note, Attachments: in.Attachments, Via: in.Via, Quoted: in.Quoted, Doubt: in.Doubt, Automatic: in.Automatic, MailId: in.MailId, People: in.People, Forward: in.Forward}
 	}
 	return &conv.Post{Text: text}
 }

@@ -58,7 +58,7 @@ type IncomingFile struct {
 }
 
 // Receive adds a message to the customer's open conversation in a messaging channel, or begins one, and returns the conversation. A message
-// that has come before changes nothing and gets the same answer. It may block.
+// that has come before changes nothing and gets the same answer. The press of a rating's button is no message. It may block.
 //
 // Errors: banned; invalid, text_empty, text_too_long, too_many_attachments, too_large and file_refused for a message that will never be
 // accepted; and those of the backend, after which it should come again.
@@ -77,6 +77,11 @@ func (svc *Service) Receive(ctx context.Context, channel *centre.Integration, m 
 	if err != nil || start.Message.BeginsNothing() && open.IsZero() {
 		return id.ID{}, err
 	}
+	rated, score := conversation.ParseRatingValue(m.Value)
+	if score > 0 && len(m.Files) == 0 {
+		return rated, svc.pressRating(ctx, records, rated, id.FromBytes(start.Key), score)
+	}
+	svc.detectLanguage(start)
 	if err := svc.findQuoted(ctx, channel, open, m.RefersTo, start.Message); err != nil {
 		return id.ID{}, err
 	}

@@ -149,6 +149,9 @@ func archivedEvent(body *conv.Event, c *centre.Config) (a protocol.ArchivedEvent
 		a.Type, a.Value = "status_set", statuses.at(b.StatusSet.Status)
 	case *conv.Event_Resolved:
 		a.Type, a.Value = "resolved", closeReasons.at(b.Resolved.By)
+		a.Survey = b.Resolved.Survey
+	case *conv.Event_RatingRequest:
+		a.Type, a.Value = archivedRatingRequests.at(b.RatingRequest.State), b.RatingRequest.Via
 	case *conv.Event_Reopened:
 		if a.Type = "reopened"; b.Reopened.ByCustomer {
 			a.Value = "customer"

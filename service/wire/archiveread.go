@@ -109,6 +109,9 @@ func (n *ArchiveNames) Read(a *protocol.ArchivedConversation, customer id.ID, ca
 	c := &conv.Import{Started: s, StartedAt: a.StartedAt}
 	for i := range a.Events {
 		e := &a.Events[i]
+		if r.leavesOutRatingRequest(e) {
+			continue
+		}
 		c.Events = append(c.Events, &conv.PastEvent{At: e.At, Position: e.Position(), By: r.author(e), Event: r.event(e, s)})
 	}
 	if !a.More {
@@ -298,7 +301,9 @@ func (r *archiveReader) event(e *protocol.ArchivedEvent, s *conv.Started) *conv.
 	case "status_set":
 		out.Body = &conv.Event_StatusSet{StatusSet: &conv.StatusSet{Status: archivedWord(r, "status", parkedStatuses, e.Value)}}
 	case "resolved":
-		out.Body = &conv.Event_Resolved{Resolved: &conv.Resolved{By: archivedWord(r, "reason", closeReasons, e.Value)}}
+		out.Body = &conv.Event_Resolved{Resolved: &conv.Resolved{By: archivedWord(r, "reason", closeReasons, e.Value), Survey: e.Survey}}
+	case "rating_asked", "rating_failed":
+		out.Body = &conv.Event_RatingRequest{RatingRequest: r.ratingRequest(e)}
 	case "reopened":
 		sideReply := e.Value == "side_reply" && r.clusterVersion >= conversation.SidesSince
 		out.Body = &conv.Event_Reopened{Reopened: &conv.Reopened{ByCustomer: e.Value == "customer", SideReply: sideReply}}

@@ -74,6 +74,8 @@ func body(s *Scope, e *event.Event) (string, any) {
 		return "customer_disconnected", protocol.UntilBody{Until: b.CustomerDisconnected.GraceUntil}
 	case *conv.Event_CustomerLeft:
 		return "customer_left", protocol.Empty{}
+	case *conv.Event_RatingRequest:
+		return ratingRequestEvent(b.RatingRequest)
 	case *conv.Event_ContactSet:
 		c := b.ContactSet
 		if r := c.Record; len(r.GetContact()) > 0 {

@@ -269,6 +269,12 @@ func (t *taken) toGroup() bool {
 	return false
 }
 
+// fromProgram reports whether the customer is a program. Forms and groups pass on what people write.
+func (t *taken) fromProgram() bool {
+	m := t.mail
+	return m.Kind != receive.Person && t.from.Address == spelling.Email(m.From.Address) && !t.toGroup()
+}
+
 func isList(list, address string) bool {
 	return list != "" && list == strings.Replace(address, "@", ".", 1)
 }
@@ -362,6 +368,7 @@ func (t *taken) limit(text string) string { return receive.Limit(text, t.Service
 // post returns the message without files. Texts beyond the limits are in a file as well, so that nothing is lost.
 func (t *taken) post() (*conv.Post, []receive.File) {
 	p := &conv.Post{Text: t.limit(t.mail.Text), Quoted: receive.Limit(t.mail.Quoted, conversation.MaxText), Via: channel.Email.Via, Doubt: t.doubt}
+	p.Automatic = t.fromProgram()
 	if usableID.MatchString(t.mail.ID) {
 		p.MailId = t.mail.ID
 	}

@@ -11,6 +11,7 @@ const WHY_FAILED: Record<string, Key> = {
   unreachable: 'replyUnreachable',
   deleted: 'replyDeleted',
   banned: 'replyBanned',
+  cancelled: 'replyCancelled',
   channel_gone: 'replyChannelGone',
   reply_window_closed: 'replyOutsideWindow',
   text_too_long: 'replyTooLong',
@@ -57,7 +58,7 @@ export function DeliveryState({ conv, seq, delivery, deleted }: Props) {
         <Icon name={icon} />
         <bdi>{words}</bdi>
       </span>
-      {undelivered(delivery) && !deleted && allows('conversation.reply') && (
+      {undelivered(delivery) && !deleted && delivery.code !== 'cancelled' && allows('conversation.reply') && (
         <button type="button" className="link" onClick={resend}>
           {t('sendReplyAgain')}
         </button>

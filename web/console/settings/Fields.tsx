@@ -210,7 +210,7 @@ function Control({ of: key, f }: { of: Key; f: Field }) {
     case 'list':
       if (f.name === 'required_attributes') return <RequiredField of={key} name={f.name} />;
       if (f.name === 'zone') return <ZoneField of={key} />;
-      if (['greeting', 'reminder', 'handover_text'].includes(f.name))
+      if (['greeting', 'reminder', 'handover_text', 'rating_text'].includes(f.name))
         return <AutomaticTextField of={key} name={f.name} placeholder={f.none} />;
       return f.long ? <AreaField of={key} name={f.name} placeholder={f.none} /> : <TextField of={key} name={f.name} />;
     case 'opening':

@@ -34,8 +34,17 @@ export function FormPart({ of: key }: { of: Key }) {
       <Section id="end" title={t('inTheChat')}>
         <Controls of={key} names={['articles']} />
         <FallbackLanguage of={key} />
-        <Controls of={key} names={['ask_email', 'rating']} />
+        <Controls of={key} names={['ask_email']} />
       </Section>
+      <Section id="ratings" title={t('ratingsSection')}>
+        <Controls of={key} names={['rating', 'rating_by_email', 'rating_in_messengers']} />
+      </Section>
+      <Group
+        id="rating-options"
+        title={t('ratingOptions')}
+        of={key}
+        names={['rating_delay_ms', 'rating_interval_ms', 'rating_interval_in_chat', 'rating_text']}
+      />
       <Group id="topics" title={t('topics')} of={key} names={['topics']}>
         <Topics of={key} />
       </Group>

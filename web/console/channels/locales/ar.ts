@@ -11,6 +11,7 @@ export const words = {
   deleteInChannelAsk: 'حذف هذه الرسالة هنا؟ ستبقى في تطبيق العميل إن كانت قد أُرسلت. لا يمكن التراجع عن ذلك.',
   writtenAt: 'كُتبت {time}',
   replyBanned: 'حُظر العميل قبل إرساله',
+  replyCancelled: 'استؤنفت المحادثة',
   replyChannelGone: 'حُذفت خدمة المراسلة',
   replyOutsideWindow: 'كانت مهلة الرد منتهية',
   replyTooLong: 'إنه أطول مما تقبله خدمة المراسلة',

@@ -12,6 +12,7 @@ export const words = {
     'Diese Nachricht hier löschen? In der App des Kunden bleibt sie, außer sie wurde noch nicht gesendet. Das lässt sich nicht rückgängig machen.',
   writtenAt: 'Geschrieben {time}',
   replyBanned: 'der Kunde wurde vorher gesperrt',
+  replyCancelled: 'das Gespräch ging weiter',
   replyChannelGone: 'der Messenger wurde entfernt',
   replyOutsideWindow: 'das Antwortfenster war geschlossen',
   replyTooLong: 'sie ist zu lang für den Messenger',

@@ -13,6 +13,7 @@ export const words = {
     'Delete this message here? It stays in the customer’s app, unless it has not been sent yet. This cannot be undone.',
   writtenAt: 'Written {time}',
   replyBanned: 'the customer was banned first',
+  replyCancelled: 'the conversation has continued',
   replyChannelGone: 'the channel was deleted',
   replyOutsideWindow: 'the reply window was closed',
   replyTooLong: 'it is too long for the channel',

@@ -12,6 +12,7 @@ export const words = {
     '¿Eliminar este mensaje aquí? Seguirá en la aplicación del cliente, salvo que aún no se haya enviado. No se puede deshacer.',
   writtenAt: 'Escrito {time}',
   replyBanned: 'el cliente fue bloqueado antes',
+  replyCancelled: 'la conversación ha continuado',
   replyChannelGone: 'el servicio de mensajería se eliminó',
   replyOutsideWindow: 'el plazo de respuesta había terminado',
   replyTooLong: 'es demasiado larga para el servicio de mensajería',

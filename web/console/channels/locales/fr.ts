@@ -12,6 +12,7 @@ export const words = {
     'Supprimer ce message ici ? Il reste dans l’application du client, sauf s’il n’a pas encore été envoyé. C’est irréversible.',
   writtenAt: 'Écrit {time}',
   replyBanned: 'le client a été banni avant',
+  replyCancelled: 'la conversation a repris',
   replyChannelGone: 'la messagerie a été supprimée',
   replyOutsideWindow: 'le délai de réponse était écoulé',
   replyTooLong: 'elle est trop longue pour la messagerie',

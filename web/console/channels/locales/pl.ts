@@ -12,6 +12,7 @@ export const words = {
     'Usunąć tę wiadomość tutaj? Pozostanie w aplikacji klienta, chyba że nie została jeszcze wysłana. Tego nie można cofnąć.',
   writtenAt: 'Napisano {time}',
   replyBanned: 'klient został wcześniej zablokowany',
+  replyCancelled: 'rozmowa została wznowiona',
   replyChannelGone: 'komunikator został usunięty',
   replyOutsideWindow: 'okno odpowiedzi było zamknięte',
   replyTooLong: 'jest za długa dla komunikatora',

@@ -3,6 +3,7 @@ import { clock, moment } from '../../format/clock';
 import { type Key, t } from '../../i18n';
 import { overflowText } from '../overflow';
 import { rated as ratedText } from '../rows';
+import { ratingRequestText } from './ratingRequest';
 
 export interface ActivityItem {
   kind: 'act';
@@ -205,7 +206,12 @@ const HANDED_OVER: Record<string, Key> = {
 export const CUSTOMER: Named = { id: 'customer', name: '' };
 
 /** The line for all other events that are shown; connections of the customer are not. owner: the last owner. */
-export function activity(event: Event, self: string, owner: Named | undefined): ActivityItem | undefined {
+export function activity(
+  event: Event,
+  self: string,
+  owner: Named | undefined,
+  channel?: string,
+): ActivityItem | undefined {
   const { ev, seq, at, by, body } = event;
   const act = (icon: string, hand: Named | undefined, parts: Part[]): ActivityItem => ({
     kind: 'act',
@@ -256,7 +262,8 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
       if (body.by === 'customer') return act('stResolved', CUSTOMER, said('customerEnded'));
       if (body.by === 'timer') return act('stResolved', undefined, said('botUnanswered'));
       const done = by ? did(by, self, 'youResolved', 'nameResolved') : said('resolvedPlain');
-      return act('stResolved', by, body.survey ? together([done, said('ratingAsked')]) : done);
+      const sawForm = body.survey && channel !== 'email';
+      return act('stResolved', by, sawForm ? together([done, said('ratingAsked')]) : done);
     }
     case 'reopened':
       if (body.snooze_over) return act('stSnoozed', undefined, said('snoozeOver'));
@@ -289,8 +296,14 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
       return body.reason === 'trigger' && by
         ? act('stClosed', by, said('nameClosed', { name: by.name }))
         : act('stClosed', undefined, said(CLOSED[body.reason] ?? 'closedPlain'));
-    case 'rated':
-      return rated(body.score, body.comment ?? '', (icon, parts) => act(icon, undefined, parts));
+    case 'rated': {
+      const source = by?.program ? [' · ', ...said('ratingSubmittedBy', { name: by.program.name })] : [];
+      return rated(body.score, body.comment ?? '', (icon, parts) => act(icon, undefined, [...parts, ...source]));
+    }
+    case 'rating_request': {
+      const text = ratingRequestText(body);
+      return text ? act(body.via === 'email' ? 'mail' : 'chat', undefined, [text]) : undefined;
+    }
     case 'labelled':
     case 'attributes_set':
     case 'priority_set':
@@ -360,6 +373,7 @@ function mailed(
   }
   if (state === 'delayed')
     return detail ? { ...act('mail', [...said('mailDelayed', { to }), ` (${detail})`]), tone: 'bad' } : undefined;
+  if (state === 'sent' && kind === 'rating') return act('mail', said('ratingMailed', { to }));
   if (state === 'requested' && kind === 'transcript') return act('mail', said('transcriptAsked', { to }));
   return state === 'sent'
     ? act('mail', said(kind === 'transcript' ? 'transcriptSent' : 'unreadMailed', { to }))

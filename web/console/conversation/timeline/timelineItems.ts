@@ -257,7 +257,7 @@ function itemOf(
     event.by?.kind === 'system' || event.by?.kind === 'bot'
       ? { ...event, by: { ...event.by, name: authorName(event.by) } }
       : event;
-  const act = routing.take(named) ?? activity(named, look.self, routing.owner);
+  const act = routing.take(named) ?? activity(named, look.self, routing.owner, look.row?.channel);
   return act ? [act] : [];
 }
 

@@ -222,9 +222,29 @@ export const words = {
     'inbox.peek.doc':
       'Agenten sehen den Text eines Kunden, bevor er gesendet wird; das Formular weist darauf hin. Nicht jedes Land erlaubt das.',
     'inbox.rating': 'Zufriedenheitsbewertung (CSAT)',
-    'inbox.rating.hint': 'Kunden am Ende des Gesprächs um eine Bewertung bitten.',
+    'inbox.rating.hint': 'Kunden am Ende des Gesprächs im Chat um eine Bewertung bitten.',
     'inbox.rating.doc':
       'Kunden werden einmal gefragt, wie es war, mit drei Gesichtern und Platz für eine Bemerkung, wenn ein Agent geantwortet hat.',
+    'inbox.rating_by_email': 'Per E-Mail um Bewertungen bitten',
+    'inbox.rating_by_email.hint':
+      'Gelöste Tickets erhalten eine E-Mail mit drei Gesichtern. Braucht die öffentliche URL des Servers.',
+    'inbox.rating_by_email.doc':
+      'Der Kunde eines gelösten Tickets erhält eine E-Mail mit drei Gesichtern, wenn ein Agent geantwortet hat. Ihre Links brauchen die öffentliche URL des Servers.',
+    'inbox.rating_delay_ms': 'Bewertungs-E-Mail senden nach',
+    'inbox.rating_delay_ms.doc': 'Zählt ab dem Lösen des Tickets. Wird es wieder geöffnet, entfällt die E-Mail.',
+    'inbox.rating_in_messengers': 'In Messengern um Bewertungen bitten',
+    'inbox.rating_in_messengers.doc':
+      'WhatsApp und Konnektoren erhalten drei Schaltflächen, solange das Antwortfenster offen ist.',
+    'inbox.rating_text': 'Frage zur Bewertung',
+    'inbox.rating_text.hint': 'Steht in Messengern über den drei Schaltflächen.',
+    'inbox.rating_text.doc':
+      'Steht in Messengern über den drei Schaltflächen. Variablen und eine Fassung je Sprache sind möglich.',
+    'inbox.rating_interval_ms': 'Abstand zwischen Bewertungsanfragen',
+    'inbox.rating_interval_ms.hint': 'Ein Kunde wird in dieser Zeit höchstens einmal gefragt.',
+    'inbox.rating_interval_ms.doc':
+      'Ein Kunde wird in dieser Zeit höchstens einmal per E-Mail oder Messenger gefragt. Anfragen anderer Eingänge zählen mit.',
+    'inbox.rating_interval_in_chat': 'Bewertungsanfragen auch im Chat begrenzen',
+    'inbox.rating_interval_in_chat.doc': 'Der Abstand gilt auch für den Chat, der sonst immer fragt.',
     'inbox.greeting': 'Begrüßung',
     'inbox.greeting.hint': 'Wird zu Beginn gesendet, sofern die Warteschlange keine Begrüßung hat.',
     'inbox.greeting.doc':
@@ -869,6 +889,8 @@ export const words = {
   fieldText: 'Text',
   consent: 'Einwilligung',
   consentExample: 'Ich bin einverstanden, dass meine Daten verarbeitet werden, um meine Frage zu beantworten.',
+  ratingsSection: 'Bewertungen',
+  ratingOptions: 'Bewertungsanfragen',
   inTheChat: 'Im Chat',
   moveOneUp: '{name} nach oben',
   moveOneDown: '{name} nach unten',

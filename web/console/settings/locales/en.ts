@@ -245,6 +245,8 @@ export const words = {
   fieldText: 'Text',
   consent: 'Consent',
   consentExample: 'I agree that my data are processed to answer my question.',
+  ratingsSection: 'Ratings',
+  ratingOptions: 'Rating requests',
   inTheChat: 'In the chat',
   moveOneUp: 'Move {name} up',
   moveOneDown: 'Move {name} down',

@@ -220,9 +220,29 @@ export const words = {
     'inbox.peek.doc':
       'Los agentes ven el texto de un cliente antes de que lo envíe; el formulario lo avisa. No todos los países lo permiten.',
     'inbox.rating': 'Calificación de satisfacción (CSAT)',
-    'inbox.rating.hint': 'Pedir a los clientes que valoren la conversación al terminar.',
+    'inbox.rating.hint': 'Pedir a los clientes que valoren la conversación en el chat al terminar.',
     'inbox.rating.doc':
       'Se pregunta una vez al cliente qué tal fue, con tres caras y espacio para un comentario, si un agente ha respondido.',
+    'inbox.rating_by_email': 'Pedir valoraciones por correo',
+    'inbox.rating_by_email.hint':
+      'Los tickets resueltos reciben un correo con tres caras. Requiere la URL pública del servidor.',
+    'inbox.rating_by_email.doc':
+      'El cliente de un ticket resuelto recibe un correo con tres caras, si un agente ha respondido. Sus enlaces requieren la URL pública del servidor.',
+    'inbox.rating_delay_ms': 'Enviar el correo de valoración tras',
+    'inbox.rating_delay_ms.doc': 'Cuenta desde que se resuelve el ticket. Reabrirlo cancela el correo.',
+    'inbox.rating_in_messengers': 'Pedir valoraciones en servicios de mensajería',
+    'inbox.rating_in_messengers.doc':
+      'WhatsApp y los conectores reciben tres botones si la ventana de respuesta sigue abierta.',
+    'inbox.rating_text': 'Pregunta de valoración',
+    'inbox.rating_text.hint': 'Aparece sobre los tres botones en los servicios de mensajería.',
+    'inbox.rating_text.doc':
+      'Aparece sobre los tres botones en los servicios de mensajería. Admite variables y una versión por idioma.',
+    'inbox.rating_interval_ms': 'Tiempo entre solicitudes de valoración',
+    'inbox.rating_interval_ms.hint': 'Se pregunta a un cliente como máximo una vez en este tiempo.',
+    'inbox.rating_interval_ms.doc':
+      'Se pregunta a un cliente como máximo una vez en este tiempo, por correo o mensajería. También cuentan las solicitudes de otras bandejas.',
+    'inbox.rating_interval_in_chat': 'Limitar también las solicitudes de valoración en el chat',
+    'inbox.rating_interval_in_chat.doc': 'El tiempo también se aplica al chat, que de lo contrario pregunta siempre.',
     'inbox.greeting': 'Saludo',
     'inbox.greeting.hint': 'Se envía al empezar una conversación, salvo que su cola tenga saludo.',
     'inbox.greeting.doc':
@@ -868,6 +888,8 @@ export const words = {
   fieldText: 'Texto',
   consent: 'Consentimiento',
   consentExample: 'Acepto que se traten mis datos para responder a mi pregunta.',
+  ratingsSection: 'Valoraciones',
+  ratingOptions: 'Solicitudes de valoración',
   inTheChat: 'En el chat',
   moveOneUp: 'Subir {name}',
   moveOneDown: 'Bajar {name}',

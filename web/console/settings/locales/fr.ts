@@ -225,9 +225,29 @@ export const words = {
     'inbox.peek.doc':
       'Les conseillers voient le texte d’un client avant l’envoi ; le formulaire l’indique. Tous les pays ne l’autorisent pas.',
     'inbox.rating': 'Note de satisfaction (CSAT)',
-    'inbox.rating.hint': 'Demander aux clients de noter la conversation à la fin.',
+    'inbox.rating.hint': 'Demander aux clients de noter la conversation dans le chat, à la fin.',
     'inbox.rating.doc':
       'Les clients sont interrogés une fois, avec trois visages et un espace pour un commentaire, si un conseiller a répondu.',
+    'inbox.rating_by_email': 'Demander une évaluation par e-mail',
+    'inbox.rating_by_email.hint':
+      'Les tickets résolus reçoivent un e-mail avec trois visages. Nécessite l’URL publique du serveur.',
+    'inbox.rating_by_email.doc':
+      'Le client d’un ticket résolu reçoit un e-mail avec trois visages, si un conseiller a répondu. Ses liens nécessitent l’URL publique du serveur.',
+    'inbox.rating_delay_ms': 'Envoyer l’e-mail d’évaluation après',
+    'inbox.rating_delay_ms.doc': 'À compter de la résolution du ticket. Sa réouverture annule l’e-mail.',
+    'inbox.rating_in_messengers': 'Demander une évaluation dans les messageries',
+    'inbox.rating_in_messengers.doc':
+      'WhatsApp et les connecteurs reçoivent trois boutons si la fenêtre de réponse est ouverte.',
+    'inbox.rating_text': 'Question d’évaluation',
+    'inbox.rating_text.hint': 'Affichée au-dessus des trois boutons dans les messageries.',
+    'inbox.rating_text.doc':
+      'Affichée au-dessus des trois boutons dans les messageries. Elle peut avoir des variables et une version par langue.',
+    'inbox.rating_interval_ms': 'Délai entre les demandes d’évaluation',
+    'inbox.rating_interval_ms.hint': 'Un client est sollicité au plus une fois pendant ce délai.',
+    'inbox.rating_interval_ms.doc':
+      'Un client est sollicité au plus une fois pendant ce délai, par e-mail ou messagerie. Les demandes des autres boîtes comptent aussi.',
+    'inbox.rating_interval_in_chat': 'Limiter aussi les demandes d’évaluation dans le chat',
+    'inbox.rating_interval_in_chat.doc': 'Le délai s’applique aussi au chat, qui sinon demande à chaque fois.',
     'inbox.greeting': 'Message d’accueil',
     'inbox.greeting.hint': 'Envoyé au début d’une conversation, sauf si sa file a le sien.',
     'inbox.greeting.doc':
@@ -885,6 +905,8 @@ export const words = {
   fieldText: 'Texte',
   consent: 'Consentement',
   consentExample: 'J’accepte que mes données soient traitées pour répondre à ma question.',
+  ratingsSection: 'Évaluations',
+  ratingOptions: 'Demandes d’évaluation',
   inTheChat: 'Dans le chat',
   moveOneUp: 'Monter {name}',
   moveOneDown: 'Descendre {name}',

@@ -216,9 +216,29 @@ export const words = {
     'inbox.peek.doc':
       'Konsultanci widzą tekst klienta przed wysłaniem; formularz o tym informuje. Nie każdy kraj na to pozwala.',
     'inbox.rating': 'Ocena satysfakcji (CSAT)',
-    'inbox.rating.hint': 'Proś klientów o ocenę po zakończeniu rozmowy.',
+    'inbox.rating.hint': 'Proś klientów o ocenę w czacie po zakończeniu rozmowy.',
     'inbox.rating.doc':
       'Klienci są raz pytani o wrażenia, z trzema buźkami i miejscem na uwagę, jeśli konsultant odpowiedział.',
+    'inbox.rating_by_email': 'Proś o oceny e-mailem',
+    'inbox.rating_by_email.hint':
+      'Po rozwiązaniu zgłoszenia wysyłany jest e-mail z trzema buźkami. Wymaga publicznego adresu serwera.',
+    'inbox.rating_by_email.doc':
+      'Po rozwiązaniu zgłoszenia klient dostaje e-mail z trzema buźkami, jeśli konsultant odpowiedział. Linki wymagają publicznego adresu serwera.',
+    'inbox.rating_delay_ms': 'Wyślij e-mail z prośbą o ocenę po',
+    'inbox.rating_delay_ms.doc': 'Liczone od rozwiązania zgłoszenia. Ponowne otwarcie anuluje e-mail.',
+    'inbox.rating_in_messengers': 'Proś o oceny w komunikatorach',
+    'inbox.rating_in_messengers.doc':
+      'WhatsApp i konektory dostają trzy przyciski, jeśli okno odpowiedzi jest otwarte.',
+    'inbox.rating_text': 'Pytanie o ocenę',
+    'inbox.rating_text.hint': 'Widoczne w komunikatorach nad trzema przyciskami.',
+    'inbox.rating_text.doc':
+      'Widoczne w komunikatorach nad trzema przyciskami. Może mieć zmienne i wersję dla każdego języka.',
+    'inbox.rating_interval_ms': 'Odstęp między prośbami o ocenę',
+    'inbox.rating_interval_ms.hint': 'W tym czasie klient jest pytany najwyżej raz.',
+    'inbox.rating_interval_ms.doc':
+      'W tym czasie klient jest pytany e-mailem lub w komunikatorze najwyżej raz. Liczą się też prośby z innych skrzynek.',
+    'inbox.rating_interval_in_chat': 'Ogranicz prośby o ocenę także w czacie',
+    'inbox.rating_interval_in_chat.doc': 'Odstęp dotyczy też czatu, który inaczej pyta zawsze.',
     'inbox.greeting': 'Powitanie',
     'inbox.greeting.hint': 'Wysyłane na początku rozmowy, chyba że kolejka ma własne powitanie.',
     'inbox.greeting.doc':
@@ -847,6 +867,8 @@ export const words = {
   fieldText: 'Tekst',
   consent: 'Zgoda',
   consentExample: 'Zgadzam się na przetwarzanie moich danych w celu udzielenia odpowiedzi.',
+  ratingsSection: 'Oceny',
+  ratingOptions: 'Prośby o ocenę',
   inTheChat: 'W czacie',
   moveOneUp: '{name}: w górę',
   moveOneDown: '{name}: w dół',
