@@ -53,6 +53,7 @@ var allowed = map[string]string{
 	"put_bot": "d", "bots": "d", "handover": "asd", "request_agent": "c",
 	"put_embeddings": "d", "embeddings": "d", "test_embeddings": "d",
 	"end_wrap_up": "asd", "offers": "sd",
+	"merge_conversations": "asd", "unmerge_conversation": "asd",
 	"ban": "asd", "unban": "sd", "bans": "sd",
 	"sign_in_settings": "d", "put_sign_in": "d", "test_sso": "d", "link_sso": "asd", "unlink_sso": "d",
 	"account": "asd", "end_session": "asd", "begin_second_factor": "asd", "set_second_factor": "asd", "remove_second_factor": "asd",
@@ -105,6 +106,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.OfSiteID{Inbox: inbox} // without a user id, so that none is created
 	case "merge_contacts":
 		return protocol.MergeContacts{Contact: contact, With: contact}
+	case "merge_conversations":
+		return protocol.MergeConversations{Conv: conv, Into: conv}
 	case "separate_contacts":
 		return protocol.SeparateContacts{Contact: contact, From: contact}
 	case "export_contact":

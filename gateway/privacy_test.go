@@ -528,10 +528,13 @@ var walkSteps = map[string]func(w *walk, c, a *walker){
 		}
 		main, with := w.contact(c), w.contact(other)
 		w.boss().ask("merge_contacts", protocol.MergeContacts{Contact: main, With: with})
+		w.boss().ask("merge_conversations", protocol.MergeConversations{Conv: other.conv, Into: c.conv})
 		w.pass(time.Second)
+		other.ask("send", protocol.Send{Conv: other.conv, Text: other.text()})
 		for _, one := range []*walker{c, other} {
 			one.ask("history", protocol.History{Conv: one.conv})
 		}
+		w.boss().ask("unmerge_conversation", protocol.OfConv{Conv: other.conv})
 		w.boss().ask("separate_contacts", protocol.SeparateContacts{Contact: main, From: with})
 		w.pass(time.Second)
 	},

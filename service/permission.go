@@ -40,7 +40,7 @@ var (
 	ConversationForward = permission(Permission{Name: "conversation.forward", Role: Agent, Since: 6, Summary: "Write to third parties in side conversations, and add people in CC or BCC."})
 	ConversationLabel   = permission(Permission{Name: "conversation.label", Role: Agent, Summary: "Set the labels, attributes, priority and required skills of conversations. An API key can also submit ratings."})
 	ConversationAssign  = permission(Permission{Name: "conversation.assign", Role: Agent, Summary: "Assign and transfer conversations, and invite agents."})
-	ConversationResolve = permission(Permission{Name: "conversation.resolve", Role: Agent, Summary: "Resolve, reopen, park and mute conversations."})
+	ConversationResolve = permission(Permission{Name: "conversation.resolve", Role: Agent, Summary: "Resolve, reopen, park, mute and merge conversations."})
 	ConversationDelete  = permission(Permission{Name: "conversation.delete", Role: Supervisor, Summary: "Delete and restore conversations."})
 	ConversationErase   = permission(Permission{Name: "conversation.erase", Role: Supervisor, Summary: "Erase conversations permanently."})
 	MessageDelete       = permission(Permission{Name: "message.delete", Role: Agent, Summary: "Delete one's own messages; with the role supervisor, any message."})

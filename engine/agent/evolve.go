@@ -138,6 +138,9 @@ func (m *Machine) released(ev *agt.Released, at int64) {
 	if row.Ask != agt.Ask_TAKE_PART {
 		m.head.IdleSince = at
 	}
+	if ev.Why == agt.ReleaseWhy_MERGED { // the work goes on in the target
+		return
+	}
 	slot := byte(m.head.Done % maxDone)
 	m.done[slot] = &agt.Done{Conversation: row.Conversation, At: at}
 	m.head.Done++

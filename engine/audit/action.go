@@ -21,7 +21,8 @@ func DeedNoted(e *event.Event, agent id.ID) *Entry {
 		kind = EntryKind_OBSERVED
 	case *agt.AuditAction_TakenOver:
 		kind = EntryKind_TAKE_OVER
-	case *agt.AuditAction_Resolved, *agt.AuditAction_Transferred, *agt.AuditAction_Assigned:
+	case *agt.AuditAction_Resolved, *agt.AuditAction_Transferred, *agt.AuditAction_Assigned,
+		*agt.AuditAction_Merged, *agt.AuditAction_Unmerged:
 		kind = EntryKind_INTERVENTION
 	case *agt.AuditAction_PanelButton_:
 		kind = EntryKind_PANEL

@@ -55,7 +55,9 @@ func (s *State) decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	case *ctc.Command_CreateTicket:
 		return s.createTicket(c.CreateTicket, in, env)
 	case *ctc.Command_Ended:
-		return s.ended(id.FromBytes(c.Ended.Conversation), in)
+		return s.ended(c.Ended, in)
+	case *ctc.Command_Resumed:
+		return s.resumed(c.Resumed, in)
 	case *ctc.Command_Update:
 		return s.update(c.Update, in, env)
 	case *ctc.Command_Put:
@@ -96,15 +98,28 @@ func (s *State) decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 }
 
 // ended records the end of a conversation, so that the next one in that inbox can start.
-func (s *State) ended(conversation id.ID, in entity.Input) (entity.Outcome, error) {
+func (s *State) ended(c *ctc.Ended, in entity.Input) (entity.Outcome, error) {
 	if in.By.Kind != event.Actor_ENTITY {
 		return entity.Outcome{}, entity.ErrForbidden
 	}
-	l := s.find(conversation)
+	l := s.find(id.FromBytes(c.Conversation))
 	if l == nil || l.Ended {
 		return entity.Outcome{}, nil
 	}
-	return wrote(endedEvent(conversation)), nil
+	e := endedEvent(id.FromBytes(c.Conversation))
+	e.GetConversationEnded().Merged = c.Merged
+	return wrote(e), nil
+}
+
+// resumed records that a conversation is open again, because its merge was undone.
+func (s *State) resumed(c *ctc.Resumed, in entity.Input) (entity.Outcome, error) {
+	if in.By.Kind != event.Actor_ENTITY {
+		return entity.Outcome{}, entity.ErrForbidden
+	}
+	if !s.find(id.FromBytes(c.Conversation)).GetEnded() {
+		return entity.Outcome{}, nil
+	}
+	return wrote(&ctc.Event{Body: &ctc.Event_Resumed{Resumed: c}}), nil
 }
 
 // update handles an agent's changes to the card, and the e-mail address that a customer gives in the chat (F9). Empty fields remain

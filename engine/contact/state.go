@@ -90,7 +90,7 @@ func Type() entity.Type {
 		Since: entity.SinceOf(&ctc.Event{}, map[protoreflect.Name]uint32{
 			"labelled": 3, "attributes_set": 3,
 			"signed_in": 3, "joined": 3, "taken_over": 3,
-			"merged": 3, "separated": 3, "followed": 3,
+			"merged": 3, "separated": 3, "followed": 3, "resumed": 6,
 			"erased": 3, "forgotten": 3,
 			"rating_asked": conversation.RatingRequestSince,
 			"received":     4, "identified": IdentifiedSince,
@@ -125,7 +125,15 @@ func (s *State) Evolve(e *event.Event) {
 		s.applyReceived(b.Received, e.Seq, e.At.UnixMilli())
 	case *ctc.Event_ConversationEnded:
 		if old := s.find(id.FromBytes(b.ConversationEnded.Conversation)); old != nil {
-			s.put(&ctc.Line{Conversation: old.Conversation, Inbox: old.Inbox, At: old.At, Key: old.Key, Ended: true})
+			line := event.Clone(old)
+			line.Ended, line.Merged = true, b.ConversationEnded.Merged
+			s.put(line)
+		}
+	case *ctc.Event_Resumed:
+		if old := s.find(id.FromBytes(b.Resumed.Conversation)); old != nil {
+			line := event.Clone(old)
+			line.Ended, line.Merged = false, false
+			s.put(line)
 		}
 	case *ctc.Event_Updated:
 		s.rename(b.Updated.Name, b.Updated.Email)

@@ -164,6 +164,10 @@ func (d *draft) agent(cmd *conv.Command) error {
 		return d.rateByProgram(who, c.Rate)
 	case *conv.Command_Mute:
 		return d.mute(who, c.Mute)
+	case *conv.Command_Merge:
+		return d.merge(who, c.Merge)
+	case *conv.Command_Unmerge:
+		return d.unmerge(who)
 	case *conv.Command_Transcript:
 		return d.transcript(who, c.Transcript)
 	case *conv.Command_Resend:
@@ -206,6 +210,11 @@ func (d *draft) effect(cmd *conv.Command) error {
 		return d.link(c.Link)
 	case *conv.Command_Ticket:
 		return d.becomeTicket(c.Ticket)
+	case *conv.Command_AddSource, *conv.Command_UpdateSource, *conv.Command_RemoveSource,
+		*conv.Command_ReleaseSource, *conv.Command_Relay:
+		return d.mergeCommand(cmd)
+	case *conv.Command_DeleteMessage:
+		return d.deleteMessage(c.DeleteMessage)
 	case *conv.Command_CustomerAttributes:
 		d.copyCustomerAttributes(c.CustomerAttributes.Values, c.CustomerAttributes.Labels)
 		return nil
@@ -217,6 +226,9 @@ func (d *draft) effect(cmd *conv.Command) error {
 	case *conv.Command_Erase:
 		return d.eraseFor(c.Erase.Why)
 	case *conv.Command_RedactMessage:
+		if by := c.RedactMessage.AskedBy; len(by) > 0 {
+			d.registerRedaction(by, c.RedactMessage)
+		}
 		return d.redactMessage(c.RedactMessage)
 	case *conv.Command_Announce:
 		return d.announce(c.Announce)

@@ -24,7 +24,7 @@ const maxDeleted = 1000
 // Errors: ErrNotAuthor, ErrDeleteOver, ErrTooManyDeleted, entity.ErrForbidden for messages of others to customers,
 // entity.ErrClusterVersion.
 func (d *draft) deleteMessage(c *conv.MessageRef) error {
-	leads := false
+	leads := d.in.By == event.System // for the other copy of a message to a merged chat
 	if d.in.By.IsStaff() {
 		who, err := d.agentInput()
 		if err != nil {

@@ -128,7 +128,8 @@ func (d *draft) leaveQueue(queued uint64, why que.LeftWhy) {
 }
 
 func (d *draft) contactEnded() {
-	d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Ended{Ended: &ctc.Ended{Conversation: d.env.Self.ID.Bytes()}}})
+	ended := &ctc.Ended{Conversation: d.env.Self.ID.Bytes(), Merged: d.isMerged()}
+	d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Ended{Ended: ended}})
 }
 
 // renewedWait bounds how often a conversation asks its queue whether somebody serves it, which may not be the case all night.

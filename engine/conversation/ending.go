@@ -109,16 +109,27 @@ func (d *draft) finish(by conv.CloseReason, who event.Author) {
 
 // shut closes the conversation from any status and releases its reservations.
 func (d *draft) shut(reason conv.CloseReason, survey bool) {
+	sources := d.merged
+	d.closeWith(&conv.Closed{Reason: reason, Survey: survey, Late: d.overdue && d.queuedN != 0})
+	if reason == conv.CloseReason_ABANDONED || reason == conv.CloseReason_MAX_WAIT {
+		d.releaseUnanswered(sources)
+	}
+}
+
+// closeWith is shut for a given event.
+func (d *draft) closeWith(closed *conv.Closed) {
 	queued, owner, r := d.queuedN, d.owner, d.r
-	if d.route == conv.Route_OFFERED {
-		d.endOffer(conv.OfferEnd_CONVERSATION_ENDED)
+	released, left := agt.ReleaseWhy_ENDED, que.LeftWhy_ENDED
+	if closed.Reason == conv.CloseReason_MERGED { // there is no wrap-up, and nobody has abandoned it
+		released, left = agt.ReleaseWhy_MERGED, que.LeftWhy_MERGED
 	}
+	d.endOffer(conv.OfferEnd_CONVERSATION_ENDED)
 	d.endSeek("ended")
-	d.emit(&conv.Event{Body: &conv.Event_Closed{Closed: &conv.Closed{Reason: reason, Survey: survey, Late: d.overdue && queued != 0}}})
+	d.emit(&conv.Event{Body: &conv.Event_Closed{Closed: closed}})
 	if !owner.IsZero() {
-		d.release(owner, r, agt.ReleaseWhy_ENDED)
+		d.release(owner, r, released)
 	}
-	d.leaveQueue(queued, que.LeftWhy_ENDED)
+	d.leaveQueue(queued, left)
 	d.contactEnded()
 }
 

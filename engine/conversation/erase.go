@@ -83,6 +83,9 @@ func (d *draft) passed() []*entity.EntityRef {
 	if !d.previous.IsZero() {
 		all = append(all, &entity.EntityRef{Kind: uint32(id.Conversation), Id: d.previous.Bytes()})
 	}
+	for _, other := range d.relayedBy {
+		all = append(all, &entity.EntityRef{Kind: uint32(id.Conversation), Id: other.Bytes()})
+	}
 	for _, l := range d.links {
 		all = append(all, &entity.EntityRef{Kind: uint32(id.Conversation), Id: l.Conversation})
 	}

@@ -29,6 +29,13 @@ var (
 
 	ErrSnooze = entity.Refuse("snooze_invalid", "a conversation is snoozed until a time in the future, at most a year ahead")
 
+	ErrMerged        = entity.Refuse("conversation_merged", "it is merged into another conversation")
+	ErrMerging       = entity.Refuse("merge_in_progress", "it is being merged at this moment")
+	ErrNotMerged     = entity.Refuse("not_merged", "it is not merged into another conversation")
+	ErrMuted         = entity.Refuse("conversation_muted", "a muted conversation cannot be merged")
+	ErrTargetClosed  = entity.Refuse("target_closed", "the target of the merge is closed")
+	ErrTooManyMerged = entity.Refuse("too_many_merged", "50 conversations are merged into it")
+
 	ErrTaken        = entity.Refuse("taken", "somebody else has the conversation")
 	ErrOwnerChanged = entity.Refuse("owner_changed", "another agent than the expected one has the conversation")
 	ErrLapsed       = entity.Refuse("offer_lapsed", "the offer has lapsed or ended")

@@ -98,6 +98,7 @@ func (c *core) apply(e *event.Event) {
 		c.applyStatus(body, e.By.ID, at)
 		c.applySession(body)
 		c.applyInvitation(body)
+		c.applyMerge(body)
 	}
 	if withBot && !c.withBot() {
 		c.changeBot(func(s *conv.BotState) { s.Until = e.Seq })
@@ -115,7 +116,8 @@ func (c *core) apply(e *event.Event) {
 		c.snoozeEndedAt = 0
 	}
 	// The message of a program was the reply. A note of somebody in copy is not the last message, and the next event reopens the conversation.
-	if c.last.exists && !c.lastByCustomer && (c.ended() || c.parked()) && !body.GetPosted().GetNote() {
+	if c.last.exists && !c.lastByCustomer && (c.ended() || c.parked()) && !body.GetPosted().GetNote() &&
+		c.reason != conv.CloseReason_MERGED {
 		c.unansweredSince = 0
 	}
 	if c.unansweredSince == 0 || len(c.awaiting) == 0 {
@@ -124,6 +126,7 @@ func (c *core) apply(e *event.Event) {
 	if c.unansweredSince == 0 || c.status != conv.Status_OPEN {
 		c.replyUntil, c.unattendedN = 0, 0
 	}
+	c.settleSources()
 }
 
 // applyRouting applies events about the queue, offers and the owner.
@@ -200,7 +203,9 @@ func (c *core) applyStatus(body *conv.Event, by id.ID, at int64) {
 		if b.Reopened.FollowUp {
 			c.snoozeEndedAt = at
 		}
-		c.rank = c.reranked(func(r *conv.Rank) { r.SinceMs, r.AheadMs, r.Head = at, 0, false })
+		if !b.Reopened.Unmerged || b.Reopened.Resolved { // otherwise it keeps its place
+			c.rank = c.reranked(func(r *conv.Rank) { r.SinceMs, r.AheadMs, r.Head = at, 0, false })
+		}
 	case *conv.Event_Closed:
 		c.applyClosed(b.Closed, at)
 	case *conv.Event_Deleted:
@@ -254,7 +259,10 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 		c.applySide(b, e.Seq, at)
 		return
 	}
-	if b.Note && b.People.GetInCopy() { // it changes neither the last message nor the copies of a reply, which the customer can read
+	if b.MergedFrom != nil {
+		c.applyRelayed(b.MergedFrom)
+	}
+	if b.Note && (b.People.GetInCopy() || b.MergedFrom != nil && !b.Notice) { // it changes neither the last message nor the copies of a reply, which the customer can read
 		c.applyIncoming(b, at)
 		return
 	}

@@ -49,6 +49,10 @@ func Differ(a, b *State) string {
 		return fmt.Sprintf("bot: %v and %v", x.bot, y.bot)
 	}
 	x.bot, y.bot = nil, nil
+	if !proto.Equal(&conv.View{Merged: x.merged, Merging: x.merging}, &conv.View{Merged: y.merged, Merging: y.merging}) {
+		return fmt.Sprintf("merges: %v, %v and %v, %v", x.merged, x.merging, y.merged, y.merging)
+	}
+	x.merged, y.merged, x.merging, y.merging = nil, nil, nil, nil
 	if len(x.labels)+len(y.labels) == 0 { // empty or nil
 		x.labels, y.labels = nil, nil
 	}

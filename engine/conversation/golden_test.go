@@ -88,6 +88,7 @@ func everyKind(t fataler) *talk {
 	k.do(event.Agent(sue), reopen)
 	r, _ = k.reserve()
 	k.do(fromAgent, offer(r, sue, 9))
+	merges(k)
 	mails(k)
 	sides(k)
 	k.rules(later(time.Second, on(rules.Trigger_ATTRIBUTE, when("attribute.since present"), reply("Welcome back"))), policy(when(), time.Hour, time.Hour, time.Minute))

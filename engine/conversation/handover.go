@@ -82,7 +82,7 @@ var agentWords = strings.Fields(spelling.Phrase("agent human person Mensch Mitar
 // asksForAgent reports whether a message stands for the button that asks for a person, which only the chat has: a typed word in a messaging
 // channel, or any e-mail.
 func (d *draft) asksForAgent(p *conv.Post) bool {
-	if !channel.Of(p.Via).Live {
+	if !channel.Of(p.Via).Live || p.Note { // a bot reads no note
 		return true
 	}
 	if d.messaging == nil || p.Value != "" || slices.ContainsFunc(p.Additions, func(a *conv.Addition) bool { return a.Kind == conv.Addition_FORM }) {

@@ -38,6 +38,9 @@ func (d *draft) importHistory(c *conv.Import) (entity.Outcome, error) {
 		return entity.Outcome{}, entity.ErrClusterVersion
 	case d.in.By != event.System, d.seq > 0 && !TakesImport(d.view(nil)):
 		return entity.Outcome{}, entity.ErrForbidden
+	case c.Merged != nil:
+		err := d.importMerge(c.Merged)
+		return d.out, err
 	case c.End != nil && c.End.Revision == d.imported.GetRevision():
 		if d.importContact(c.Started) {
 			d.out.Events[0].Past.Imported.Revision = c.End.Revision

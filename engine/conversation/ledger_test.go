@@ -62,6 +62,9 @@ func (l *ledger) post(t fataler, effects []entity.Send, s *conversation.State) {
 			if c.GetEnded() != nil {
 				l.ended++
 			}
+			if c.GetResumed() != nil {
+				l.ended--
+			}
 		}
 	}
 	held := map[id.ID]bool{}

@@ -27,6 +27,8 @@ func (d *draft) receive(c *conv.Receive) error {
 		return nil
 	case d.reason == conv.CloseReason_BANNED:
 		return ErrBanned
+	case d.relays():
+		return d.relay(c.Message, idOf(c.Key))
 	case d.status == conv.Status_CLOSED && c.Message.BeginsNothing():
 		return nil
 	case d.status == conv.Status_CLOSED:

@@ -20,11 +20,14 @@ import (
 // Errors: what CheckPost returns, entity.ErrForbidden for any other note, ErrEnded.
 func (d *draft) customerPost(p *conv.Post) error {
 	switch {
-	case !p.GetNote():
+	case !p.GetNote(), p.MergedFrom != nil:
 	case !p.People.GetInCopy() || d.env.ClusterVersion < 4:
 		return entity.ErrForbidden
-	case d.status == conv.Status_CLOSED:
+	case d.status == conv.Status_CLOSED && !d.relays():
 		return ErrEnded
+	}
+	if d.relays() {
+		return d.relay(p, d.in.Key)
 	}
 	if err := CheckPost(p); err != nil {
 		return err
@@ -62,7 +65,7 @@ func (d *draft) moveOn(p *conv.Post) {
 		kind = conv.Kind_KIND_TICKET
 	}
 	d.out.Await = d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Start{Start: &ctc.Start{
-		Inbox: d.inbox.Bytes(), Message: &conv.Post{Text: p.Text, Additions: p.Additions, Value: p.Value, Attachments: p.Attachments, Via: p.Via, Quoted: p.Quoted, Doubt: p.Doubt, Automatic: p.Automatic, MailId: p.MailId, People: p.People, Forward: p.Forward}, Key: d.in.Key.Bytes(),
+		Inbox: d.inbox.Bytes(), Message: &conv.Post{Text: p.Text, Additions: p.Additions, Value: p.Value, Attachments: p.Attachments, Via: p.Via, Quoted: p.Quoted, Doubt: p.Doubt, Automatic: p.Automatic, MailId: p.MailId, People: p.People, Forward: p.Forward, MergedFrom: p.MergedFrom}, Key: d.in.Key.Bytes(),
 		After: d.env.Self.ID.Bytes(), Beside: p.Beside, Language: d.language, Topic: d.topic, Kind: kind, Subject: d.subject,
 		LastAgent: d.lastAgentForNext(),
 	}}})

@@ -38,10 +38,15 @@ func (d *draft) redactByHand(who *centre.Agent, r *conv.Redaction) error {
 	if !d.mayHandle(who) {
 		return ErrNotMember
 	}
-	d.out.Effects = append(d.out.Effects, erasures.Record(&era.Erasure{
-		Conversation: d.env.Self.ID.Bytes(), Number: d.number, At: d.now(), By: who.Id, Since: r.Message.GetAt(), Redaction: r,
-	}))
+	d.registerRedaction(who.Id, r)
 	return d.redactMessage(r)
+}
+
+func (d *draft) registerRedaction(by []byte, r *conv.Redaction) {
+	d.out.Effects = append(d.out.Effects, erasures.Record(&era.Erasure{
+		Conversation: d.env.Self.ID.Bytes(), Number: d.number, At: d.now(), By: by,
+		Since: r.Message.GetAt(), Redaction: r,
+	}))
 }
 
 // redactMessage masks the state's copies of a message with its event, and the log by an effect. The answer waits for that effect.

@@ -29,7 +29,7 @@ func (d *draft) runRules() {
 		return
 	}
 	react := func(why cause) { d.react(set, why) }
-	for d.deletedAt == 0 && !d.muted && d.reason != conv.CloseReason_BANNED {
+	for d.deletedAt == 0 && !d.muted && d.reason != conv.CloseReason_BANNED && !d.isMerged() {
 		switch {
 		case d.examined < len(d.out.Events):
 			e := d.out.Events[d.examined]

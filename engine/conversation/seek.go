@@ -193,6 +193,8 @@ func (d *draft) verdict(a *entity.Answered) error {
 		}
 	case *hook.Delivery:
 		d.botVerdict(a, body)
+	case *conv.Command:
+		d.mergeCommandVerdict(a, body)
 	case *conv.Delivery:
 		d.deliveryVerdict(a, body)
 	case *conv.Mail:

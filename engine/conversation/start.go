@@ -177,5 +177,6 @@ func (d *draft) startReply() *conv.Reply {
 func posted(p *conv.Post) *conv.Event {
 	return &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{
 		Text: p.GetText(), Attachments: p.GetAttachments(), Note: p.GetNote(), Via: p.GetVia(), Quoted: p.GetQuoted(), Doubt: p.GetDoubt(), MailId: p.GetMailId(), To: p.GetTo(),
+		MergedFrom: p.GetMergedFrom(),
 	}}}
 }

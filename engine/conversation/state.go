@@ -110,6 +110,9 @@ func Type() entity.Type {
 			"skills_set":     4,
 			"rating_request": RatingRequestSince,
 
+			"merging": MergeSince, "merge_failed": MergeSince, "source_updated": MergeSince,
+			"merged": MergeSince, "unmerged": MergeSince,
+
 			"bot_assigned": 4, "handed_over": 4, "message_redacted": RedactionSince,
 
 			"rule_scheduled": 4, "rule_acted": 4, "customer_attributes_set": 4, "targets_set": 4,

@@ -73,7 +73,12 @@ func Clocks(v *conv.View, c *centre.Config, zone func(string) *time.Location) (r
 		reply = clock(target, since, from, ofPolicy, ofQueue)
 	}
 	began := max(v.StartedAt, v.ReopenedAt, v.Bot.GetHandedOverAt())
-	return reply, clock(conv.Target_RESOLUTION, began, began, policy.GetResolveMs(), q.ResolveTarget())
+	resolution = clock(conv.Target_RESOLUTION, began, began, policy.GetResolveMs(), q.ResolveTarget())
+	for _, s := range v.Merged {
+		reply = reply.orEarlier(s.Reply, s.At, v.Targets.GetPauses())
+		resolution = resolution.orEarlier(s.Resolution, s.At, v.Targets.GetPauses())
+	}
+	return reply, resolution
 }
 
 // elapsed returns when so much time will have passed since from, within the hours and outside the pauses; 0 = not soon, or not before the
@@ -97,6 +102,9 @@ func elapsed(hours centre.Hours, from int64, length time.Duration, pauses []int6
 
 // settleTargets chooses the policy, and records the clocks and their results. It reports whether something has changed.
 func (d *draft) settleTargets() bool {
+	if d.reason == conv.CloseReason_MERGED { // its clocks go on in the target, and here again if the merge is undone
+		return false
+	}
 	set, was := d.env.Config.ActiveRules(), d.targets
 	change := &conv.TargetsSet{}
 	if set.Has(rules.Trigger_POLICY) || set.Has(rules.Trigger_TARGET_NEAR) || set.Has(rules.Trigger_TARGET_MISSED) {
@@ -105,7 +113,7 @@ func (d *draft) settleTargets() bool {
 		}
 		now := &conv.Targets{Policy: d.policy(set), Pauses: d.pauses(), Reply: was.GetReply()}
 		reply, resolution := Clocks(&conv.View{
-			Queue: d.queue[:], Status: d.status, Kind: d.kind, Answered: d.answered, Targets: now, Bot: d.bot,
+			Queue: d.queue[:], Status: d.status, Kind: d.kind, Answered: d.answered, Targets: now, Bot: d.bot, Merged: d.merged,
 			StartedAt: d.startedAt, ReopenedAt: d.reopenedAt, AssignedAt: d.assignedAt, UnansweredSince: d.unansweredSince,
 		}, d.env.Config, d.env.Location)
 		now.Reply = d.advance(was.GetReply(), reply, d.unansweredSince == 0 && !d.lastByCustomer && !d.lastByBot(), change)
@@ -191,6 +199,9 @@ func (d *draft) advance(was *conv.Clock, c Clock, fulfilled bool, change *conv.T
 
 // targetDeadline is when the next target is near or missed.
 func (c *core) targetDeadline() (first int64) {
+	if c.reason == conv.CloseReason_MERGED {
+		return 0
+	}
 	for _, clock := range [...]*conv.Clock{c.targets.GetReply(), c.targets.GetResolution()} {
 		at := clock.GetNearAt()
 		if clock.GetResult() == conv.Result_NEAR {

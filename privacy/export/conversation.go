@@ -70,7 +70,11 @@ func (c *collector) addEvent(out *protocol.DataConversation, scope *wire.Scope, 
 			out.Messages = append(out.Messages, protocol.DataMessage{At: at, From: "system", Text: b.Proactive})
 		}
 	case protocol.MessageBody:
-		if !b.Note || c.Notes {
+		// A note of the customer is a message that they have sent to a merged conversation.
+		p := e.Body.(*conv.Event).GetPosted()
+		path := p.MergedFrom.GetPath()
+		own := len(path) > 0 && c.begun[id.FromBytes(path[0])] && !p.People.GetInCopy()
+		if !b.Note || c.Notes || own {
 			out.Messages = append(out.Messages, c.message(&b, at))
 		}
 	case protocol.PublicRated:

@@ -99,8 +99,10 @@ func importProblem(err *protocol.Error) string {
 }
 
 func (svc *Service) importConversations(ctx context.Context, x *service.Exec, b *protocol.ImportConversations) (*protocol.ImportOK, *protocol.Error) {
-	return svc.importEach(x, "conversations", len(b.Conversations), b.Version, func(i int, names *wire.ArchiveNames, result *protocol.ImportResult) *protocol.Error {
+	imports := make([]*conversationImport, len(b.Conversations))
+	ok, err := svc.importEach(x, "conversations", len(b.Conversations), b.Version, func(i int, names *wire.ArchiveNames, result *protocol.ImportResult) *protocol.Error {
 		m := &conversationImport{Exec: x, svc: svc, names: names, from: &b.Conversations[i], result: result}
+		imports[i] = m
 		err := m.check(ctx)
 		if o := result.Outcome; err == nil && !b.Check && (o == protocol.ImportCreated || o == protocol.ImportUpdated) {
 			return m.write(ctx)
@@ -109,6 +111,15 @@ func (svc *Service) importConversations(ctx context.Context, x *service.Exec, b 
 		}
 		return err
 	})
+	if err != nil || b.Check {
+		return ok, err
+	}
+	for _, m := range imports { // one at a time, so that each sees the links before it
+		if err := m.importMerges(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return ok, nil
 }
 
 // conversationImport is the import of one conversation.
@@ -147,6 +158,8 @@ func (m *conversationImport) check(ctx context.Context) (err *protocol.Error) {
 		return service.Invalid("started_at")
 	case m.from.Revision == "":
 		return service.Invalid("revision")
+	case len(m.from.Merged) > conversation.MaxSources:
+		return service.TooMany("merged", conversation.MaxSources)
 	case len(m.from.Events) > maxImportedEvents:
 		return service.TooMany("events", maxImportedEvents)
 	}

@@ -106,6 +106,16 @@ func (svc *Service) Commands() []*service.Command {
 			Summary: "Set which conversations of a queue come first."}, setPriority),
 		service.NewWrite[protocol.SetSkills, protocol.SetSkillsOK](service.Command{Name: "set_skills", Needs: service.ConversationLabel, Scope: service.ByEntity,
 			Summary: "Set the skills that an agent needs to be offered a conversation."}, setSkills),
+		service.NewWrite[protocol.MergeConversations, protocol.Empty](service.Command{
+			Name: "merge_conversations", Needs: service.ConversationResolve, Scope: service.OnConversation,
+			Since:   conversation.MergeSince,
+			Summary: "End a conversation as a duplicate of another one of the same customer, which gets its later messages.",
+		}, mergeConversations),
+		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{
+			Name: "unmerge_conversation", Needs: service.ConversationResolve, Scope: service.OnConversation,
+			Since:   conversation.MergeSince,
+			Summary: "Undo the merge of a conversation, unless its target is closed.",
+		}, unmergeConversation),
 		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{Name: "mute", Needs: service.ConversationResolve, Scope: service.ByEntity,
 			Summary: "Resolve a conversation that the customer's messages do not reopen. The customer is not told."},
 			plain(&conv.Command{Body: &conv.Command_Mute{Mute: &conv.Mute{}}})),

@@ -36,7 +36,10 @@ func deleteMessage(ctx context.Context, x *service.Exec, b *protocol.OfMessage) 
 	if ref.Files, err = filesOnlyOf(ctx, x.Env, &events[0], v); err != nil {
 		return service.Plan{}, service.Fault(err)
 	}
-	return service.Plan{Target: target, Body: &conv.Command{Body: &conv.Command_DeleteMessage{DeleteMessage: ref}}}, nil
+	return service.Plan{
+		Target: target, Body: &conv.Command{Body: &conv.Command_DeleteMessage{DeleteMessage: ref}},
+		Then: changeOtherCopy(x, &events[0], deleteCopy(x)),
+	}, nil
 }
 
 // filesOnlyOf returns the hashes of a message's attachments that no other message has, and of the original of its e-mail.

@@ -45,7 +45,10 @@ func redactMessage(ctx context.Context, x *service.Exec, b *protocol.RedactMessa
 		return service.Plan{}, service.Invalid("seq").Say("Only supervisors can mask a deleted message.")
 	}
 	parts.Message.WithSubject = conversation.RemovesSubject(&events[0], v, parts, x.Backend.ClusterVersion())
-	return service.Plan{Target: target, Body: &conv.Command{Body: &conv.Command_RedactMessage{RedactMessage: parts}}}, checkRedaction(&events[0], parts)
+	return service.Plan{
+		Target: target, Body: &conv.Command{Body: &conv.Command_RedactMessage{RedactMessage: parts}},
+		Then: changeOtherCopy(x, &events[0], redactCopy(x, parts.Ranges)),
+	}, checkRedaction(&events[0], parts)
 }
 
 func checkRedaction(message *event.Event, parts *conv.Redaction) *protocol.Error {

@@ -36,6 +36,10 @@ func Archived(v *conv.View, customer protocol.ArchivedCustomer, c *centre.Config
 		Snoozed: v.Status == conv.Status_SNOOZED, SnoozedUntil: v.SnoozedUntil, Muted: v.Muted,
 	}
 	a.Customer.Name, a.Customer.Email = cmp.Or(a.Customer.Name, v.Name), cmp.Or(a.Customer.Email, v.Email)
+	a.MergedInto = conversationID(v.MergedInto)
+	for _, s := range v.Merged {
+		a.Merged = append(a.Merged, conversationID(s.Conversation))
+	}
 	if v.Score != 0 {
 		a.Rating = &protocol.ArchivedRating{Score: scores.at(v.Score), Comment: v.Comment}
 	}
@@ -86,6 +90,9 @@ func AddArchived(to *protocol.ArchivedConversation, e *event.Event, v *conv.View
 	if s := body.GetStarted(); s != nil {
 		to.Queue, to.Kind, to.Style, to.Consent = c.Queue(id.FromBytes(s.Queue)).GetName(), kinds.at(s.Kind), archivedStyles.at(s.Style), s.Consent
 	}
+	if body.GetPosted().GetCopyOf() != nil { // the target of its merge has the message
+		return
+	}
 	a := archivedEvent(body, c)
 	if a.Type == "" || e.Imported != nil && e.Imported.Position == 0 || slices.Contains(v.Deleted, e.Seq) {
 		return
@@ -116,6 +123,9 @@ func archivedEvent(body *conv.Event, c *centre.Config) (a protocol.ArchivedEvent
 	case *conv.Event_Posted:
 		a.Type, a.Text, a.Quoted, a.Files, agent = "message", withNames(b.Posted, c), b.Posted.Quoted, files(b.Posted.Attachments), b.Posted.To
 		a.OriginalText, a.Doubt, a.Failed = b.Posted.OriginalText, b.Posted.Doubt, b.Posted.Failed
+		if from := b.Posted.MergedFrom; len(from.GetPath()) > 0 && (from.Number != 0 || b.Posted.Note) {
+			a.MergedFrom = conversationID(from.Path[0])
+		}
 		if !b.Posted.People.Forwarded() || b.Posted.Side != nil { // the other centre must not take it as a proof of the customer's address
 			a.Via = b.Posted.Via
 		}
@@ -157,6 +167,9 @@ func archivedEvent(body *conv.Event, c *centre.Config) (a protocol.ArchivedEvent
 			a.Value = "customer"
 		} else if b.Reopened.SideReply {
 			a.Value = "side_reply"
+		}
+		if b.Reopened.Unmerged {
+			a.Value = "unmerged"
 		}
 	case *conv.Event_Closed:
 		a.Type, a.Value = "closed", closeReasons.at(b.Closed.Reason)

@@ -18,6 +18,8 @@ const archived = `
 	State.addresses State.ban_imported State.entered State.joined State.since
 	Posted.text Posted.attachments Posted.note Posted.by Posted.via Posted.quoted Posted.doubt Posted.original_text Posted.to Posted.failed Posted.from
 	Posted.additions Posted.side
+	Posted.merged_from Posted.copy_of
+	Event.merged Event.unmerged Event.merging Event.merge_failed
 	Event.started Event.posted Event.queued Event.assigned Event.unassigned Event.transferred Event.bot_assigned Event.handed_over Event.kind_set
 	Event.status_set Event.resolved Event.reopened Event.closed Event.rated Event.labelled Event.attributes_set Event.priority_set Event.skills_set
 	Event.muted Event.contact_set Event.banned Event.message_redacted`
@@ -38,7 +40,7 @@ var notArchived = map[string]string{
 	"invitations":       "Event.invited Event.invitation_ended Event.joined Event.left",
 	"links":             "Event.linked",
 	"targets and other deadlines": `Event.targets_set Event.resolve_scheduled Event.resolve_cancelled Event.unattended Event.silence_timed Event.unread_checked
-		Posted.reply_until Posted.awaits Posted.unread_at Posted.silent_until`,
+		Posted.reply_until Posted.awaits Posted.unread_at Posted.silent_until Event.source_updated`,
 	"what rules have done": "Event.rule_scheduled Event.rule_acted Event.action_refused Event.customer_attributes_set",
 }
 

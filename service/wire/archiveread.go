@@ -307,8 +307,12 @@ func (r *archiveReader) event(e *protocol.ArchivedEvent, s *conv.Started) *conv.
 	case "reopened":
 		sideReply := e.Value == "side_reply" && r.clusterVersion >= conversation.SidesSince
 		out.Body = &conv.Event_Reopened{Reopened: &conv.Reopened{ByCustomer: e.Value == "customer", SideReply: sideReply}}
+		out.GetReopened().Unmerged = e.Value == "unmerged" && r.supportsMerges()
 	case "closed":
 		out.Body = &conv.Event_Closed{Closed: &conv.Closed{Reason: archivedWord(r, "reason", closeReasons, e.Value)}}
+		if e.Value == "merged" && !r.supportsMerges() {
+			out.GetClosed().Reason = conv.CloseReason_BY_AGENT
+		}
 	case "rated":
 		out.Body = &conv.Event_Rated{Rated: r.rated(e.Value, e.Text)}
 	default:
@@ -326,6 +330,12 @@ func (r *archiveReader) posted(e *protocol.ArchivedEvent) *conv.Posted {
 		r.fail("doubt", e.Doubt)
 	}
 	p.Failed = e.Failed && r.supports("the marks of failed replies")
+	if e.MergedFrom != "" && r.supportsMerges() {
+		p.MergedFrom = &conv.MergedFrom{}
+		if source, err := id.Parse(id.Conversation, e.MergedFrom); err == nil {
+			p.MergedFrom.Path = [][]byte{source.Bytes()}
+		}
+	}
 	if len(e.Additions) > 0 && r.supports("the marks of what a channel has added to messages") {
 		p.Additions = r.additions(e)
 	}

@@ -130,6 +130,10 @@ func addAction(out *protocol.AuditEntry, d *agt.AuditAction, c *centre.Config) {
 		of = b.TakenOver
 	case *agt.AuditAction_Resolved:
 		out.Did, of = "resolved", b.Resolved
+	case *agt.AuditAction_Merged:
+		out.Did, of = "merged", b.Merged
+	case *agt.AuditAction_Unmerged:
+		out.Did, of = "unmerged", b.Unmerged
 	case *agt.AuditAction_Transferred:
 		out.Did, of, out.To = "transferred", b.Transferred, new(scope.queue(b.Transferred.To))
 	case *agt.AuditAction_Assigned:
@@ -155,6 +159,9 @@ func addAction(out *protocol.AuditEntry, d *agt.AuditAction, c *centre.Config) {
 	}
 	if of != nil {
 		out.Conv, out.Number, out.Owner = id.Format(id.Conversation, id.FromBytes(of.Id)), of.Number, scope.agentOrNone(of.Owner)
+	}
+	if of.GetToNumber() != 0 {
+		out.Into = &protocol.MergedConversation{Conv: conversationID(of.To), Number: of.ToNumber}
 	}
 	if m := d.GetMessageDeleted(); m != nil && c.Principal(id.FromBytes(m.Owner)) == nil { // the customer wrote it
 		out.Owner = nil

@@ -49,6 +49,7 @@ func (d *Differ) Conv(before, after *conv.View, c *centre.Config, own *conv.Mark
 func sameNames(a, b *conv.View) bool {
 	return a.Route == b.Route && a.Route != conv.Route_OFFERED && slices.EqualFunc(a.Labels, b.Labels, bytes.Equal) &&
 		slices.Equal(a.Sides, b.Sides) &&
+		bytes.Equal(a.MergedInto, b.MergedInto) && slices.Equal(a.Merged, b.Merged) &&
 		slices.Equal(a.Attributes, b.Attributes) && slices.Equal(a.Links, b.Links) && slices.Equal(a.Invitations, b.Invitations) &&
 		slices.Equal(a.Rank.GetSkills(), b.Rank.GetSkills()) && bytes.Equal(a.Id, b.Id) && bytes.Equal(a.Inbox, b.Inbox) && bytes.Equal(a.Queue, b.Queue) && bytes.Equal(a.Previous, b.Previous) &&
 		bytes.Equal(a.Bot.GetId(), b.Bot.GetId()) && bytes.Equal(listing.Owner(a), listing.Owner(b)) && bytes.Equal(conversation.Customer(a).Contact, conversation.Customer(b).Contact)

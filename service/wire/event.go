@@ -148,6 +148,10 @@ func body(s *Scope, e *event.Event) (string, any) {
 		return "left", left
 	case *conv.Event_Transferred:
 		return "transferred", protocol.TransferredBody{Queue: s.queue(b.Transferred.Queue)}
+	case *conv.Event_Merged:
+		return "merged", mergedBody(b.Merged)
+	case *conv.Event_Unmerged:
+		return "unmerged", mergedBody(b.Unmerged)
 	case *conv.Event_Delivery:
 		return "delivery", delivery(b.Delivery, s.View)
 	case *conv.Event_MailPlanned:
@@ -170,6 +174,7 @@ func body(s *Scope, e *event.Event) (string, any) {
 func messageBody(s *Scope, e *event.Event, p *conv.Posted) protocol.MessageBody {
 	m := protocol.MessageBody{PublicMessage: message(s, e, p), Note: p.Note, To: s.agentOrNone(p.To), Via: p.Via, Doubt: p.Doubt, SentAt: p.SentAt, Notice: p.Notice}
 	m.SentBy, m.Failed = s.agentOrNone(p.SentBy), p.Failed
+	m.MergedFrom = p.MergedFrom.GetNumber()
 	switch {
 	case !m.Deleted || s.Original:
 		m.Mentions, m.Quoted, m.People = mentions(s, p), p.Quoted, mailPeople(p.People)

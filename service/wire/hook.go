@@ -77,6 +77,10 @@ func convData(e *event.Event, v *conv.View, c *centre.Config) protocol.ConvData 
 		data.Body = body
 	case protocol.QueuedBody:
 		data.Body = protocol.TransferredBody{Queue: body.Queue, Overflow: body.Overflow}
+	case protocol.MergedBody:
+		data.Body = protocol.MergedHook{
+			Source: body.Conv, SourceNumber: body.Number, Into: body.Into, IntoNumber: body.IntoNumber,
+		}
 	case protocol.PublicNothing: // it is of no use to the console
 		data.Body, data.Actor = protocol.Empty{}, nil
 	}

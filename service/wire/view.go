@@ -91,6 +91,7 @@ func nameRow(r *protocol.Row, v *conv.View, c *centre.Config) {
 	r.Conv, r.Contact = id.Format(id.Conversation, s.Conv), id.Format(id.Contact, id.FromBytes(conversation.Customer(v).Contact))
 	r.Inbox, r.Queue, r.Owner = id.Format(id.Inbox, id.FromBytes(v.Inbox)), s.queue(v.Queue), s.agentOrNone(listing.Owner(v))
 	r.Previous, r.Bot = id.Format(id.Conversation, id.FromBytes(v.Previous)), botOrNone(v.Bot.GetId(), c)
+	r.MergedInto, r.Merged = conversationID(v.MergedInto), mergedSources(v)
 	r.Labels, r.Attributes, r.Skills = Labels(v.Labels), Values(v.Attributes), Requirements(v.Rank.GetSkills())
 	r.Sides, r.ForwardDomains = sides(v.Sides), c.Inbox(id.FromBytes(v.Inbox)).GetForwardDomains()
 	for _, l := range v.Links {

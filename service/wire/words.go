@@ -69,6 +69,7 @@ var closeReasons = words[conv.CloseReason]{
 	conv.CloseReason_BY_AGENT: "agent", conv.CloseReason_BY_CUSTOMER: "customer", conv.CloseReason_BY_TRIGGER: "trigger",
 	conv.CloseReason_BY_TIMER: "timer", conv.CloseReason_ABANDONED: "abandoned", conv.CloseReason_BANNED: "banned",
 	conv.CloseReason_TICKET: "ticket", conv.CloseReason_MAX_WAIT: "max_wait", conv.CloseReason_BY_BOT: "bot",
+	conv.CloseReason_MERGED: "merged",
 }
 
 var kinds = words[conv.Kind]{conv.Kind_KIND_LIVE: "live", conv.Kind_KIND_TICKET: "ticket"}

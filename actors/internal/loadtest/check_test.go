@@ -18,8 +18,13 @@ import (
 // design.
 func (s *loadRound) check() {
 	s.AtRest()
+	s.checkMerges()
 	owned := map[string]int{}
-	for _, c := range s.people {
+	people := slices.Clone(s.people)
+	for _, d := range s.duplicates {
+		people = append(people, d.customer)
+	}
+	for _, c := range people {
 		list := s.history(s.Nodes[0], c.where)
 		for _, n := range s.Nodes[1:] {
 			if other := s.history(n, c.where); !sameEvents(list, other) {

@@ -44,9 +44,10 @@ type loadRound struct {
 		sync.Mutex
 		acked map[string]id.Ref // acknowledged messages and their conversations
 	}
-	recorders []*recorder // guarded by the gate
-	people    []*customer
-	agents    []*simulatedAgent
+	recorders  []*recorder // guarded by the gate
+	people     []*customer
+	duplicates []*duplicate
+	agents     []*simulatedAgent
 }
 
 // TestStorm runs a contact centre on three nodes, and on five nodes whose shards move, under every fault that is possible in a
@@ -69,7 +70,7 @@ func TestStorm(t *testing.T) {
 		}
 	}
 	t.Log(seen)
-	for _, kind := range slices.Concat(faultNames, degradations, []string{"refused as busy"}) {
+	for _, kind := range slices.Concat(faultNames, degradations, mergeOutcomes, []string{"refused as busy"}) {
 		if *roundsFlag >= 10 && seen[kind] == 0 {
 			t.Errorf("never happened: %s", kind)
 		}
@@ -104,6 +105,7 @@ func (s *loadRound) play() {
 	s.Nodes[0].Seed(agents)
 	s.Settle()
 	var talking, serving sync.WaitGroup
+	s.startMerging(&serving)
 	for i := range agents {
 		d := newDesk(s, i)
 		s.agents = append(s.agents, d)

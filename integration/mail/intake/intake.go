@@ -196,7 +196,11 @@ func (t *taken) deliver(ctx context.Context) (string, error) {
 		}
 	}
 	envelope.Answered = answered
-	if t.doubt == "" && answered != nil && !t.joins(answered) {
+	closed, err := t.isClosed(ctx, answered)
+	if err != nil {
+		return "", err
+	}
+	if t.doubt == "" && answered != nil && !t.joins(answered, closed) {
 		t.doubt = "other_sender"
 	}
 	var refusal *protocol.Error
@@ -205,7 +209,7 @@ func (t *taken) deliver(ctx context.Context) (string, error) {
 		return "", failure(refusal)
 	}
 	switch joins, muted := t.doubt == "" && answered != nil, t.sender.Muted; {
-	case muted != nil && (!joins || answered.Status == conv.Status_CLOSED):
+	case muted != nil && (!joins || closed):
 		return "reply", t.once(ctx, muted)
 	case joins:
 		return "reply", t.once(ctx, answered)

@@ -72,6 +72,8 @@ type trace struct {
 	messages []uint64 // their seqs
 	keys     []id.ID  // their keys
 	complete bool     // nothing is left to do
+
+	formerTargets []id.ID // of merges that were undone; they keep what was passed on
 }
 
 // traceIn looks for the e-mail in a conversation. A message whose key depends on the Message-ID alone counts if it has the same content.
@@ -88,6 +90,8 @@ func (t *taken) traceIn(ctx context.Context, v *conv.View) (found trace, _ error
 		switch p := body.GetPosted(); {
 		case body.GetOriginalKept() != nil:
 			found.complete = found.complete || e.Key == t.originalKey()
+		case body.GetUnmerged() != nil:
+			found.formerTargets = append(found.formerTargets, id.FromBytes(body.GetUnmerged().Into))
 		case p == nil:
 		case e.Key == start, bytes.HasPrefix(e.Key[:], first[:len(first)-1]),
 			p.Note && p.Via != "" && slices.Contains(found.messages, e.Seq-1): // what an agent has written above a forwarded e-mail
@@ -162,7 +166,7 @@ func (t *taken) repeated(ctx context.Context, to *conv.View, customer id.ID) (bo
 	}
 	t.posted = map[id.ID][]id.ID{}
 	for _, v := range candidates {
-		found, err := t.traceIn(ctx, v)
+		_, found, err := t.traceInChain(ctx, v)
 		if found.complete || len(found.messages) > 0 {
 			t.joined = id.FromBytes(v.Id)
 			t.posted[t.joined] = found.keys

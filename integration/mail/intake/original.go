@@ -19,11 +19,11 @@ func (t *taken) keepOriginal(ctx context.Context) error {
 	if err != nil || v == nil || v.ErasedAt != 0 {
 		return err
 	}
-	found, err := t.traceIn(ctx, v)
+	in, found, err := t.traceInChain(ctx, v)
 	if err != nil || found.complete || len(found.messages) == 0 {
 		return err
 	}
-	return failure(t.Service.KeepOriginal(ctx, t.originalKey(), t.joined, found.messages, bytes.NewReader(t.raw)))
+	return failure(t.Service.KeepOriginal(ctx, t.originalKey(), in, found.messages, bytes.NewReader(t.raw)))
 }
 
 // Display implements integrations.Intake.

@@ -129,8 +129,8 @@ func (i *Intake) agentAt(address string) (found *centre.Agent) {
 
 // joins reports whether the sender may write into a conversation: as its customer, or as somebody who has been in copy. A closed conversation
 // would be followed by one that begins with the message, so it takes only what its customer may read.
-func (t *taken) joins(c *conv.View) bool {
-	return c.Email == t.from.Address || slices.Contains(c.Copied, t.from.Address) && (c.Status != conv.Status_CLOSED || t.wentTo(c.Email))
+func (t *taken) joins(c *conv.View, closed bool) bool {
+	return c.Email == t.from.Address || slices.Contains(c.Copied, t.from.Address) && (!closed || t.wentTo(c.Email))
 }
 
 // wentTo reports whether To or Cc of the e-mail has an address, which is normalised.

@@ -1920,6 +1920,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/merge_conversations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * End a conversation as a duplicate of another one of the same customer, which gets its later messages.
+         * @description Who: agent (conversation.resolve).
+         */
+        post: operations["merge_conversations"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/mute": {
         parameters: {
             query?: never;
@@ -4185,6 +4205,26 @@ export interface paths {
          * @description Who: administrator (sign_in.manage).
          */
         post: operations["unlink_sso"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/unmerge_conversation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Undo the merge of a conversation, unless its target is closed.
+         * @description Who: agent (conversation.resolve).
+         */
+        post: operations["unmerge_conversation"];
         delete?: never;
         options?: never;
         head?: never;
@@ -11280,6 +11320,12 @@ export interface components {
             /** @description take the name of the other record */
             name?: boolean;
             with: string;
+        };
+        MergeConversations: {
+            /** @description the source, which ends */
+            conv: string;
+            /** @description the target: another conversation of the same customer that is not closed */
+            into: string;
         };
         MergedBody: {
             /** @description the source */
@@ -18688,6 +18734,37 @@ export interface operations {
             default: components["responses"]["Failure"];
         };
     };
+    merge_conversations: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MergeConversations"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
     mute: {
         parameters: {
             query?: never;
@@ -22109,6 +22186,37 @@ export interface operations {
         requestBody?: {
             content: {
                 "application/json": components["schemas"]["OfAccount"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    unmerge_conversation: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfConv"];
             };
         };
         responses: {

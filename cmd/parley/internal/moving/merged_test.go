@@ -1,0 +1,47 @@
+package moving_test
+
+import (
+	"testing"
+	"time"
+
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/gateway/protocol"
+)
+
+func TestMergesHoldAfterTheMove(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		a, b := newRig(t), newOtherRig(t)
+		row := func(r *rig, c string) protocol.Row {
+			return ask[protocol.RowOK](r, "view", object{"conv": c}).Row
+		}
+		customer := id.ID{1: 9}
+		chat := a.node.Begin(customer, "Cy", "Where is my tent?")
+		source := id.Format(id.Conversation, chat)
+		target := a.mails("Shop", "cy@example.org", "My tent").Conv
+		ask[any](a, "merge_contacts", object{"contact": row(a, target).Contact, "with": row(a, source).Contact})
+		merge := object{"conv": source, "into": target}
+		ask[any](a, "merge_conversations", merge)
+		later := &conv.Command_Post{Post: &conv.Post{Text: "The green one"}}
+		a.node.Converse(event.Customer(customer), chat, &conv.Command{Body: later})
+		move := func() {
+			time.Sleep(time.Second)
+			folder, _ := a.export()
+			b.imports(folder, "problems: 0")
+			b.imports(folder, "conversations: 2 unchanged", "problems: 0")
+		}
+		move()
+		equal(t, []any{row(b, source).MergedInto, row(b, target).Merged[0].Conv}, []any{target, source})
+		has(t, b.exported(), `"merged_from":"`+source)
+
+		ask[any](a, "unmerge_conversation", object{"conv": source})
+		move()
+		equal(t, []any{row(b, source).MergedInto, len(row(b, target).Merged)}, []any{"", 0})
+
+		ask[any](a, "merge_conversations", merge)
+		move()
+		ask[any](b, "unmerge_conversation", object{"conv": source})
+		equal(t, []any{row(b, source).Status, len(row(b, target).Merged)}, []any{"new", 0})
+	})
+}

@@ -1,0 +1,240 @@
+package conversation
+
+import (
+	"slices"
+
+	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+)
+
+// This file has a merge as its source sees it. mergetarget.go has the other side.
+
+// MergeSince is the cluster version from which conversations can be merged.
+const MergeSince = 6
+
+func (c *core) isMerged() bool { return !c.mergedInto.IsZero() }
+
+// merge asks the target to take this conversation, and awaits its verdict. Until then the
+// conversation goes on as before. The service has checked that the target has the same customer,
+// and that the sender may read it.
+//
+// Errors: ErrMerged, ErrMerging, ErrEnded, ErrMuted, ErrNotOwner, ErrNotMember, entity.ErrInvalid,
+// entity.ErrClusterVersion.
+func (d *draft) merge(who *centre.Agent, c *conv.Merge) error {
+	into, assignee := idOf(c.Into), d.assignee()
+	switch {
+	case d.env.ClusterVersion < MergeSince:
+		return entity.ErrClusterVersion
+	case into.IsZero() || into == d.env.Self.ID:
+		return entity.Invalid("into")
+	case d.isMerged() || d.source(into) != nil:
+		return ErrMerged
+	case d.merging != nil:
+		return ErrMerging
+	case d.status == conv.Status_CLOSED:
+		return ErrEnded
+	case d.muted:
+		return ErrMuted
+	case !d.mayHandle(who):
+		return ErrNotMember
+	case !assignee.IsZero() && assignee != d.in.By.ID && !d.leads(who):
+		return ErrNotOwner.With(&conv.Reply{Agent: assignee.Bytes()})
+	}
+	merging := &conv.Merging{Into: c.Into, By: d.in.By.ID.Bytes(), Attempt: d.seq + 1}
+	d.emit(&conv.Event{Body: &conv.Event_Merging{Merging: merging}})
+	add := &conv.Command_AddSource{AddSource: &conv.AddSource{
+		Source: d.asSource(), Audience: d.audience(),
+	}}
+	d.out.Await = d.send(id.Conversation, into, &conv.Command{Body: add})
+	return nil
+}
+
+// asSource returns what a target takes over from this conversation.
+func (d *draft) asSource() *conv.MergeSource {
+	s := &conv.MergeSource{
+		Conversation: d.env.Self.ID.Bytes(), Number: d.number, At: d.now(),
+		Attempt: d.merging.GetAttempt(), By: d.merging.GetBy(), Priority: d.rank.Priority,
+	}
+	if d.status == conv.Status_RESOLVED {
+		return s
+	}
+	s.UnansweredSince = d.unansweredSince
+	if d.withBot() && d.bot.Owes {
+		s.UnansweredSince = d.bot.OwedSince
+	}
+	v := d.view(nil)
+	if d.isMerged() { // its clocks go on in the target
+		v.Status = conv.Status_NEW
+	}
+	reply, resolution := Clocks(v, d.env.Config, d.env.Location)
+	s.Reply, s.Resolution = reply.running(), resolution.running()
+	return s
+}
+
+// mergeVerdict ends the conversation if the target has taken it. The reply is void if that comes
+// too late, because the conversation has closed meanwhile.
+func (d *draft) mergeVerdict(a *entity.Answered, asked *conv.MergeSource) {
+	var target conv.Reply
+	taken := a.Code == "" && target.UnmarshalVT(a.Reply) == nil
+	current := d.merging.GetAttempt() == asked.Attempt
+	switch {
+	case current && d.isMerged():
+		return
+	case current && taken && d.status != conv.Status_CLOSED && !d.muted:
+		d.endAsMerged(asked, &target)
+		return
+	case current:
+		d.failMerge()
+	}
+	if taken || a.Code == entity.CodeParked { // a parked request may have arrived
+		d.leaveTarget(a.Effect.Target.ID, asked.Attempt, id.ID{})
+		d.out.Reply = &conv.Reply{Void: true}
+	}
+}
+
+func (d *draft) failMerge() {
+	d.emit(&conv.Event{Body: &conv.Event_MergeFailed{MergeFailed: d.merging}})
+}
+
+// endAsMerged closes the conversation, and tells the target what has changed since it was asked.
+func (d *draft) endAsMerged(asked *conv.MergeSource, target *conv.Reply) {
+	now, had := d.asSource(), d.assignee()
+	wrote := d.seq > asked.Attempt && d.customerWroteSince(asked.At)
+	d.actor = d.env.Config.Author(idOf(asked.By))
+	d.emit(&conv.Event{Body: &conv.Event_Merged{Merged: &conv.Merged{
+		Conversation: asked.Conversation, Number: d.number,
+		Into: d.merging.Into, IntoNumber: target.Number,
+	}}})
+	closed := &conv.Closed{Reason: conv.CloseReason_MERGED, ByEmail: target.ByEmail}
+	if target.Shared {
+		closed.ContinuesIn = d.merging.Into
+	}
+	d.closeWith(closed)
+	if wrote || now.Priority != asked.Priority || now.UnansweredSince != asked.UnansweredSince {
+		d.updateTarget(now)
+	}
+	noted := &agt.AuditAction{Body: &agt.AuditAction_Merged{Merged: d.auditActionOfMerge(had)}}
+	d.noteAuditAction(idOf(asked.By), id.ID{}, noted)
+}
+
+func (c *core) customerWroteSince(at int64) bool {
+	return c.lastByCustomer && c.lastAt >= at || len(c.awaiting) > 0 && slices.Max(c.awaiting) >= at
+}
+
+func (d *draft) auditActionOfMerge(had id.ID) *agt.AuditAction_Conversation {
+	action := d.auditActionOf(had, d.mergedInto)
+	action.ToNumber = d.mergedIntoNumber
+	return action
+}
+
+func (d *draft) updateTarget(s *conv.MergeSource) {
+	update := &conv.Command_UpdateSource{UpdateSource: s}
+	d.send(id.Conversation, d.mergedInto, &conv.Command{Body: update})
+}
+
+// leaveTarget asks a target to forget an attempt, and returns the number of the effect. by is who
+// undoes the merge, or zero if it has failed.
+func (d *draft) leaveTarget(target id.ID, attempt uint64, by id.ID) uint64 {
+	remove := &conv.Command_RemoveSource{RemoveSource: &conv.MergeSource{
+		Conversation: d.env.Self.ID.Bytes(), Attempt: attempt, By: by.Bytes(),
+	}}
+	return d.send(id.Conversation, target, &conv.Command{Body: remove})
+}
+
+// unmerge asks the target to give this conversation back, and awaits its verdict.
+//
+// Errors: ErrNotMerged, ErrNotMember.
+func (d *draft) unmerge(who *centre.Agent) error {
+	me := d.in.By.ID
+	switch {
+	case !d.isMerged():
+		return ErrNotMerged
+	case !d.mayHandle(who) && me != d.lastAgent && me != idOf(d.merging.GetBy()):
+		return ErrNotMember
+	}
+	d.out.Await = d.leaveTarget(d.mergedInto, d.merging.GetAttempt(), me)
+	return nil
+}
+
+func (d *draft) unmergeVerdict(a *entity.Answered, asked *conv.MergeSource) {
+	if a.Code != "" || !d.isMerged() || d.merging.GetAttempt() != asked.Attempt {
+		return
+	}
+	action := d.auditActionOfMerge(d.lastAgent)
+	noted := &agt.AuditAction{Body: &agt.AuditAction_Unmerged{Unmerged: action}}
+	d.noteAuditAction(idOf(asked.By), id.ID{}, noted)
+	d.actor = d.env.Config.Author(idOf(asked.By))
+	d.resume()
+}
+
+// releasedByTarget handles a target that has closed without serving this conversation. That news
+// can overtake the verdict on the merge.
+func (d *draft) releasedByTarget(c *conv.MergeSource) {
+	d.actor = event.System
+	switch {
+	case idOf(d.merging.GetInto()) != d.in.By.ID || d.merging.GetAttempt() != c.Attempt:
+	case d.isMerged():
+		d.resume()
+	default:
+		d.failMerge()
+	}
+}
+
+// resume undoes the merge. The conversation returns to its last agent, or to its place in the queue.
+func (d *draft) resume() {
+	reopened := &conv.Reopened{Unmerged: true, Resolved: d.merging.GetResolved()}
+	hadBot := d.endedWithBot()
+	d.emit(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: &conv.Merged{
+		Conversation: d.env.Self.ID.Bytes(), Number: d.number,
+		Into: d.mergedInto.Bytes(), IntoNumber: d.mergedIntoNumber,
+	}}})
+	if d.deletedAt != 0 {
+		return
+	}
+	d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: reopened}})
+	resumed := &ctc.Command_Resumed{Resumed: &ctc.Resumed{Conversation: d.env.Self.ID.Bytes()}}
+	d.send(id.Contact, d.contact, &ctc.Command{Body: resumed})
+	if hadBot { // it was told that the conversation is over
+		d.leaveBot(conv.Handover_HANDOVER_AGENT, event.Author{})
+	}
+	if !d.ticket() && d.messaging == nil && d.activity != conv.Activity_CUSTOMER_GONE {
+		// Closing has ended the sessions. Those that still exist connect again.
+		grace := &conv.CustomerDisconnected{GraceUntil: d.after(d.env.Config.CustomerGrace())}
+		d.emit(&conv.Event{Body: &conv.Event_CustomerDisconnected{CustomerDisconnected: grace}})
+	}
+	d.returns = true
+	d.seekReturn()
+}
+
+// applyMerge applies the events of merges, on both sides.
+func (c *core) applyMerge(body *conv.Event) {
+	switch b := body.GetBody().(type) {
+	case *conv.Event_Merging:
+		c.merging = b.Merging
+	case *conv.Event_MergeFailed:
+		c.merging = nil
+	case *conv.Event_SourceUpdated:
+		c.putSource(b.SourceUpdated)
+	case *conv.Event_Merged:
+		if b.Merged.Source != nil {
+			c.putSource(b.Merged.Source)
+			return
+		}
+		c.mergedInto, c.mergedIntoNumber = idOf(b.Merged.Into), b.Merged.IntoNumber
+		c.merging = &conv.Merging{
+			Into: b.Merged.Into, By: c.merging.GetBy(), Attempt: c.merging.GetAttempt(),
+			Resolved: c.status == conv.Status_RESOLVED,
+		}
+	case *conv.Event_Unmerged:
+		if b.Unmerged.Source != nil {
+			c.dropSource(idOf(b.Unmerged.Conversation))
+			return
+		}
+		c.mergedInto, c.mergedIntoNumber, c.merging = id.ID{}, 0, nil
+	}
+}

@@ -1,0 +1,183 @@
+package conversation
+
+import (
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+)
+
+// MaxSources bounds the conversations that are merged directly into one.
+const MaxSources = 50
+
+// mergeCommand handles what the other conversation of a merge sends.
+//
+// Errors: entity.ErrForbidden, entity.ErrClusterVersion, and those of the command.
+func (d *draft) mergeCommand(cmd *conv.Command) error {
+	switch {
+	case d.in.By.Kind != event.Actor_ENTITY:
+		return entity.ErrForbidden
+	case d.env.ClusterVersion < MergeSince:
+		return entity.ErrClusterVersion
+	}
+	switch c := cmd.Body.(type) {
+	case *conv.Command_AddSource:
+		return d.addSource(c.AddSource)
+	case *conv.Command_RemoveSource:
+		return d.removeSource(c.RemoveSource)
+	case *conv.Command_Relay:
+		return d.takeRelayed(c.Relay)
+	case *conv.Command_UpdateSource:
+		d.updateSource(c.UpdateSource)
+	case *conv.Command_ReleaseSource:
+		d.releasedByTarget(c.ReleaseSource)
+	}
+	return nil
+}
+
+// mergeCommandVerdict handles the answer of the other conversation of a merge.
+func (d *draft) mergeCommandVerdict(a *entity.Answered, cmd *conv.Command) {
+	switch c := cmd.Body.(type) {
+	case *conv.Command_AddSource:
+		d.mergeVerdict(a, c.AddSource.Source)
+	case *conv.Command_RemoveSource:
+		d.unmergeVerdict(a, c.RemoveSource)
+	case *conv.Command_Relay:
+		d.relayVerdict(a, c.Relay)
+	}
+}
+
+// addSource takes a conversation that is being merged into this one.
+//
+// A conversation that is merging takes no other, so no cycle can form. The exception is two that
+// ask each other: the one with the lower id accepts, and its own request will be refused.
+//
+// Errors: ErrMerged, ErrMerging, ErrTargetClosed, ErrMuted, ErrTooManyMerged.
+func (d *draft) addSource(c *conv.AddSource) error {
+	source := idOf(c.Source.Conversation)
+	yields := idOf(d.merging.GetInto()) == source && compareIDs(d.env.Self.ID, source) < 0
+	switch {
+	case d.isMerged(), d.source(source).GetAttempt() > c.Source.Attempt:
+		return ErrMerged
+	case d.status == conv.Status_CLOSED:
+		return ErrTargetClosed
+	case d.merging != nil && !yields:
+		return ErrMerging
+	case d.muted:
+		return ErrMuted
+	case len(d.merged) >= MaxSources:
+		return ErrTooManyMerged
+	}
+	by, agent := idOf(c.Source.By), d.presentOrLastAgent()
+	d.actor = d.env.Config.Author(by)
+	d.wakeFor(c.Source)
+	taken := d.withOwnValues(c.Source)
+	d.emit(&conv.Event{Body: &conv.Event_Merged{Merged: d.mergeOf(taken)}})
+	d.notifyAgent(agent, by, ReasonMerged)
+	d.takeOverFrom(taken)
+	d.out.Reply = &conv.Reply{Number: d.number, ByEmail: d.ticket(), Shared: d.shares(c.Audience)}
+	return nil
+}
+
+func (d *draft) mergeOf(s *conv.MergeSource) *conv.Merged {
+	return &conv.Merged{
+		Conversation: s.Conversation, Number: s.Number,
+		Into: d.env.Self.ID.Bytes(), IntoNumber: d.number, Source: s,
+	}
+}
+
+// wakeFor gets the conversation an agent if the customer of a source waits for an answer.
+func (d *draft) wakeFor(s *conv.MergeSource) {
+	switch {
+	case s.UnansweredSince == 0 || d.muted:
+	case d.withBot(): // a bot cannot read the source
+		d.handOver(conv.Handover_HANDOVER_AGENT, id.ID{})
+	case d.status == conv.Status_RESOLVED || d.parked():
+		d.comeBack(&conv.Reopened{})
+	case d.lost:
+		d.giveUpOwner()
+		d.seekReturn()
+	}
+}
+
+// takeOverFrom raises the priority to that of a source, and starts the owner's time for a reply.
+func (d *draft) takeOverFrom(s *conv.MergeSource) {
+	d.changePriority(higherPriority(d.rank.Priority, s.Priority))
+	if d.status != conv.Status_OPEN || s.UnansweredSince == 0 {
+		return
+	}
+	until := d.replyBy(d.queue)
+	if until != 0 && d.replyUntil == 0 && d.unattendedN == 0 {
+		d.emit(&conv.Event{Body: &conv.Event_Unattended{Unattended: &conv.Unattended{Until: until}}})
+	}
+}
+
+func (d *draft) changePriority(to int32) {
+	if to == d.rank.Priority {
+		return
+	}
+	d.emit(&conv.Event{Body: &conv.Event_PrioritySet{PrioritySet: &conv.PrioritySet{Priority: to}}})
+	if d.route == conv.Route_QUEUED {
+		d.enqueue(enqueueOptions{again: true})
+	}
+}
+
+// updateSource takes over what has happened in a source while it was being merged.
+func (d *draft) updateSource(c *conv.MergeSource) {
+	known := d.source(idOf(c.Conversation))
+	if known == nil || known.Attempt != c.Attempt {
+		return
+	}
+	if d.status == conv.Status_CLOSED && !d.isMerged() {
+		if c.UnansweredSince != 0 && d.reason != conv.CloseReason_BANNED {
+			d.releaseSource(known)
+		}
+		return
+	}
+	d.actor = event.System
+	d.wakeFor(c)
+	taken := d.withOwnValues(c)
+	d.emit(&conv.Event{Body: &conv.Event_SourceUpdated{SourceUpdated: taken}})
+	d.takeOverFrom(taken)
+	if d.isMerged() {
+		d.updateTarget(d.asSource())
+	}
+}
+
+// removeSource gives a source back. A merge that has failed is forgotten in every status.
+//
+// Errors: ErrMerged, ErrTargetClosed.
+func (d *draft) removeSource(c *conv.MergeSource) error {
+	known := d.source(idOf(c.Conversation))
+	switch {
+	case known == nil || known.Attempt != c.Attempt:
+		return nil
+	case len(c.By) == 0:
+		d.actor = event.System
+	case d.isMerged():
+		return ErrMerged
+	case d.status == conv.Status_CLOSED:
+		return ErrTargetClosed
+	default:
+		d.actor = d.env.Config.Author(idOf(c.By))
+	}
+	d.emit(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: d.mergeOf(known)}})
+	d.changePriority(d.priorityWithout(known))
+	return nil
+}
+
+// releaseUnanswered undoes the merges whose customer still waits, after this conversation has
+// closed without an agent. Otherwise an e-mail would be lost with the chat that its sender has left.
+func (d *draft) releaseUnanswered(sources []*conv.MergeSource) {
+	for _, s := range sources {
+		if s.UnansweredSince != 0 {
+			d.releaseSource(s)
+		}
+	}
+}
+
+func (d *draft) releaseSource(s *conv.MergeSource) {
+	d.emitAs(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: d.mergeOf(s)}}, event.System, id.ID{})
+	release := &conv.Command_ReleaseSource{ReleaseSource: s}
+	d.send(id.Conversation, idOf(s.Conversation), &conv.Command{Body: release})
+}

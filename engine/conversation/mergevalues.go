@@ -1,0 +1,169 @@
+package conversation
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+)
+
+// This file has the values that a target takes over from its sources. Each source keeps the
+// target's own values too, so that merges can be undone in any order.
+
+// source returns a conversation that is merged into this one, or nil.
+func (c *core) source(other id.ID) *conv.MergeSource {
+	for _, s := range c.merged {
+		if idOf(s.Conversation) == other {
+			return s
+		}
+	}
+	return nil
+}
+
+// withOwnValues returns a source as the state keeps it.
+func (d *draft) withOwnValues(s *conv.MergeSource) *conv.MergeSource {
+	s = event.Clone(s)
+	s.At, s.By = d.now(), nil
+	s.OwnPriority, s.OwnUnansweredSince = d.rank.Priority, d.unansweredSince
+	for _, other := range d.merged {
+		if other.Priority == d.rank.Priority {
+			s.OwnPriority = other.OwnPriority
+		}
+		if other.UnansweredSince != 0 {
+			s.OwnUnansweredSince = other.OwnUnansweredSince
+		}
+	}
+	return s
+}
+
+func higherPriority(a, b int32) int32 {
+	const normal = 3 // it is stored as 0
+	if cmp.Or(b, normal) < cmp.Or(a, normal) {
+		return b
+	}
+	return a
+}
+
+// priorityWithout returns the priority after a source has left. One that was set since then stays.
+func (c *core) priorityWithout(gone *conv.MergeSource) int32 {
+	priority := gone.OwnPriority
+	for _, s := range c.merged {
+		priority = higherPriority(priority, s.Priority)
+	}
+	if c.rank.Priority != gone.Priority || higherPriority(priority, gone.Priority) == priority {
+		return c.rank.Priority
+	}
+	return priority
+}
+
+// earlierTime returns the earlier of two times, of which 0 is none.
+func earlierTime(a, b int64) int64 {
+	if a == 0 || b == 0 {
+		return max(a, b)
+	}
+	return min(a, b)
+}
+
+func (c *core) putSource(s *conv.MergeSource) {
+	c.dropSource(idOf(s.Conversation))
+	c.merged = append(slices.Clip(c.merged), s)
+	if s.UnansweredSince == 0 || c.muted {
+		return
+	}
+	c.staysOpen()
+	c.moveUnanswered(earlierTime(c.unansweredSince, s.UnansweredSince))
+	c.awaiting = append(slices.Clone(c.awaiting), s.UnansweredSince)
+	slices.Sort(c.awaiting)
+	c.awaiting = c.awaiting[:min(len(c.awaiting), maxAwaiting)]
+}
+
+func (c *core) dropSource(other id.ID) {
+	gone := c.source(other)
+	if gone == nil {
+		return
+	}
+	var rest []*conv.MergeSource
+	since := gone.OwnUnansweredSince
+	for _, s := range c.merged {
+		if s != gone {
+			rest = append(rest, s)
+			since = earlierTime(since, s.UnansweredSince)
+		}
+	}
+	c.merged = rest
+	if gone.UnansweredSince == 0 {
+		return
+	}
+	if i := slices.Index(c.awaiting, gone.UnansweredSince); i >= 0 {
+		c.awaiting = slices.Delete(slices.Clone(c.awaiting), i, i+1)
+	}
+	if len(c.awaiting) > 0 { // the customer may have written since the merge
+		since = earlierTime(since, c.awaiting[0])
+	}
+	c.moveUnanswered(since)
+}
+
+// moveUnanswered changes since when the customer waits, without a message. The recorded clock
+// moves too, because a clock with another start would count as met or missed.
+func (c *core) moveUnanswered(since int64) {
+	c.unansweredSince = since
+	if c.targets.GetReply() == nil {
+		return
+	}
+	c.targets = event.Clone(c.targets)
+	c.targets.Reply.Since = max(since, c.reopenedAt)
+	if since == 0 {
+		c.targets.Reply = nil
+	}
+}
+
+// settleSources forgets the clocks of sources that a reply or the resolution has stopped.
+func (c *core) settleSources() {
+	resolved := c.status == conv.Status_RESOLVED
+	answered := c.unansweredSince == 0 || resolved
+	for i, s := range c.merged {
+		stops := answered && s.UnansweredSince != 0 || resolved && s.Resolution != nil
+		if !stops {
+			continue
+		}
+		s = event.Clone(s)
+		s.UnansweredSince, s.OwnUnansweredSince, s.Reply = 0, 0, nil
+		if resolved {
+			s.Resolution = nil
+		}
+		c.merged = slices.Clone(c.merged)
+		c.merged[i] = s
+	}
+}
+
+// running returns the clock as a message, or nil if it is not due at any time.
+func (c Clock) running() *conv.Clock {
+	if c.Due == 0 {
+		return nil
+	}
+	return &conv.Clock{Target: c.Target, Since: c.Since, NearAt: c.Near, Due: c.Due}
+}
+
+// orEarlier returns the clock with the times of a source, if that is due first. Pauses since the
+// merge put those times off.
+func (c Clock) orEarlier(source *conv.Clock, mergedAt int64, pauses []int64) Clock {
+	if source == nil {
+		return c
+	}
+	putOff := func(at int64) int64 {
+		if at <= mergedAt {
+			return at
+		}
+		return elapsed(centre.Hours{}, mergedAt, time.Duration(at-mergedAt)*time.Millisecond, pauses)
+	}
+	due := putOff(source.Due)
+	if earlierTime(c.Due, due) == c.Due {
+		return c
+	}
+	c.Target, c.Near, c.Due = cmp.Or(c.Target, source.Target), putOff(source.NearAt), due
+	return c
+}

@@ -1,0 +1,148 @@
+package conversation
+
+import (
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+)
+
+// This file has the way of a customer's message from a merged conversation to the end of its chain.
+// Each conversation awaits the next one, so the first one answers a repetition by its key.
+
+// maxRelayedBy bounds the conversations that an erasure finds by the field relayedBy.
+const maxRelayedBy = 200
+
+// relays reports whether the customer's messages go to the target.
+func (c *core) relays() bool { return c.isMerged() && c.deletedAt == 0 }
+
+func (c *core) audience() *conv.Audience {
+	return &conv.Audience{
+		Contact: c.contact.Bytes(), Inbox: c.inbox.Bytes(),
+		Channel: c.messaging.GetCustomer().GetChannel(),
+	}
+}
+
+// shares reports whether the customer of another conversation reads this one in the same way.
+// Merged records do not count, because agents merge them by addresses that anybody can type.
+func (c *core) shares(other *conv.Audience) bool {
+	internal := c.ticket() && c.messages == 0
+	return !internal && proto.Equal(c.audience(), other)
+}
+
+// relay sends a message of this conversation's customer to the target.
+//
+// Errors: what CheckPost returns.
+func (d *draft) relay(p *conv.Post, key id.ID) error {
+	if err := CheckPost(p); err != nil {
+		return err
+	}
+	d.passOn(d.mergedInto, &conv.Relay{
+		Message: p, Key: key.Bytes(), Audience: d.audience(),
+		From: &conv.MergedFrom{Number: d.number, Path: [][]byte{d.env.Self.ID.Bytes()}},
+	})
+	return nil
+}
+
+func (d *draft) passOn(to id.ID, r *conv.Relay) {
+	d.out.Await = d.send(id.Conversation, to, &conv.Command{Body: &conv.Command_Relay{Relay: r}})
+}
+
+// takeRelayed handles a message that a merged conversation has passed on.
+//
+// Errors: those of relayedAfterEnd and customerPost.
+func (d *draft) takeRelayed(c *conv.Relay) error {
+	c = event.Clone(c)
+	d.in.Key = idOf(c.Key)
+	if d.status != conv.Status_CLOSED {
+		return d.postRelayed(c)
+	}
+	c.From.Path = append(c.From.Path, d.env.Self.ID.Bytes())
+	// Merges that are undone and reversed meanwhile can lead a message back.
+	again := slices.Contains(id.ListFromBytes(c.From.Path[:len(c.From.Path)-1]), d.env.Self.ID)
+	if d.isMerged() && !again {
+		d.passOn(d.mergedInto, c)
+		return nil
+	}
+	return d.relayedAfterEnd(c)
+}
+
+// relayedAfterEnd begins a follow-up for the customer who has sent the message.
+//
+// Errors: ErrEnded for a note, and in a messaging channel, where the contact begins the follow-up.
+func (d *draft) relayedAfterEnd(c *conv.Relay) error {
+	first := idOf(c.From.Path[0])
+	switch {
+	case c.Message.BeginsNothing():
+	case c.Message.Note || c.Message.From != nil:
+		return ErrEnded
+	case first == d.env.Self.ID || d.shares(c.Audience) && d.deletedAt == 0:
+		c.Message.MergedFrom = &conv.MergedFrom{Path: c.From.Path}
+		d.moveOn(c.Message)
+	default:
+		c.Returned = true
+		d.passOn(first, c)
+	}
+	return nil
+}
+
+// postRelayed adds a message at the end of its chain. It is a note unless its sender is the one
+// who reads this conversation.
+func (d *draft) postRelayed(c *conv.Relay) error {
+	back := idOf(c.From.Path[0]) == d.env.Self.ID
+	shared := back || d.shares(c.Audience)
+	p := centre.Masked(d.env.Config, d.inbox, c.Message) // the host masks no effects
+	p.MergedFrom = c.From
+	if !shared { // replies must neither go to its address nor refer to it
+		p.Note, p.From, p.MailId = true, nil, ""
+	}
+	customer := event.Customer(d.contact)
+	d.in.By, d.sender, d.actor = customer, customer, customer
+	post := d.customerPost
+	if p.Notice || p.Reaction && d.ended() {
+		post = d.postNotice
+	}
+	if err := post(p); err != nil {
+		return err
+	}
+	r := d.out.Reply.(*conv.Reply)
+	r.Conversation, r.Number = d.env.Self.ID.Bytes(), d.number
+	r.Shared, r.Moved = shared, shared && !back
+	return nil
+}
+
+// relayVerdict passes the answer back. A customer who cannot read the target learns nothing of it.
+// Their chat keeps a copy of the message, which would otherwise vanish from their screen.
+func (d *draft) relayVerdict(a *entity.Answered, c *conv.Relay) {
+	r := &conv.Reply{}
+	if r.UnmarshalVT(a.Reply) != nil {
+		return
+	}
+	if a.Code != "" || len(c.From.Path) > 1 || r.Moved || r.Shared {
+		d.out.Reply = r
+		return
+	}
+	d.out.Reply = &conv.Reply{At: r.At}
+	if c.Message.Via != "" || d.erasedAt != 0 {
+		return
+	}
+	e := posted(c.Message)
+	e.GetPosted().Notice = true
+	e.GetPosted().CopyOf = &conv.MessageCopy{Conversation: r.Conversation, Seq: r.Seq}
+	d.emitAs(e, event.Customer(d.contact), idOf(c.Key))
+	d.answer()
+}
+
+func (c *core) applyRelayed(from *conv.MergedFrom) {
+	for _, other := range id.ListFromBytes(from.Path) {
+		if !slices.Contains(c.relayedBy, other) {
+			kept := c.relayedBy[max(0, len(c.relayedBy)+1-maxRelayedBy):]
+			c.relayedBy = append(slices.Clone(kept), other)
+		}
+	}
+}

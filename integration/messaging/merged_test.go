@@ -1,0 +1,43 @@
+package messaging_test
+
+import (
+	"testing"
+	"time"
+
+	"parley/gateway/protocol"
+)
+
+func TestMessagesToAMergedConversationReachItsTarget(t *testing.T) {
+	inRig(t, unlimited, func(r *rig) {
+		otherPhone := message("from another phone")
+		otherPhone.From.ID = "43"
+		source, target := r.receive(message("one")), r.receive(otherPhone)
+		records := protocol.MergeContacts{Contact: r.row(target).Contact, With: r.row(source).Contact}
+		done[any](r, "merge_contacts", records)
+		merge := protocol.MergeConversations{Conv: source, Into: target}
+		done[any](r, "merge_conversations", merge)
+		r.expect(time.Second)
+
+		later := message("two")
+		later.Files = []protocol.InlineFile{file("a receipt")}
+		r.receive(later)
+		r.receive(later)
+		r.expectMessages(target, "from another phone", "two")
+		hash := r.events(target, "message")[1].Body.Files[0].Hash
+		if w := r.get(r.admin, "/api/v1/files/"+target+"/"+hash); w.Body.String() != "a receipt" {
+			t.Errorf("the file: %d %s", w.Code, w.Body)
+		}
+		r.reply(target, "Hello")
+		if to := r.expect(time.Second, "Hello")[0].Data.To; to != "43" {
+			t.Errorf("the reply goes to %s", to)
+		}
+
+		done[any](r, "unmerge_conversation", protocol.OfConv{Conv: source})
+		r.receive(message("three"))
+		r.expectMessages(source, "one", "three")
+
+		done[any](r, "merge_conversations", merge)
+		r.close(target)
+		r.expectMessages(r.receive(message("four")), "four")
+	})
+}
