@@ -2,6 +2,7 @@ package gatewaytest
 
 import (
 	"context"
+	"time"
 
 	"parley/actors"
 	"parley/engine/entity"
@@ -23,6 +24,7 @@ func SendingAccount() protocol.PutMail {
 func DiscardMail() []actors.Handler {
 	return []actors.Handler{{
 		Kind: id.Mail, Command: func() event.Message { return &conv.Mail{} },
+		Retry: actors.RetryPolicy{Timeout: time.Minute, First: time.Minute, Most: time.Minute, Deadline: time.Hour},
 		Do: func(context.Context, id.Ref, uint64, entity.Send) (event.Message, error) {
 			return &conv.Mail{State: conv.MailState_MAIL_SENT}, nil
 		},
