@@ -61,7 +61,9 @@ func forwardOK(reply event.Message) any {
 // recipients of a reply, so that a repetition is the same command.
 func readForward(x *service.Exec, b *protocol.Forward) (*conv.SidePost, *protocol.Error) {
 	var r service.Reader
-	r.LimitList("messages", len(b.Messages), conversation.MaxQuoted)
+	if len(b.Messages) > 0 {
+		r.LimitList("messages", len(b.Messages), conversation.MaxQuoted)
+	}
 	people := &conv.MailPeople{
 		To:  readAddresses(&r, "to", b.To),
 		Cc:  readAddresses(&r, "cc", b.Cc),

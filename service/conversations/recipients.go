@@ -19,7 +19,9 @@ import (
 
 // readAddresses returns e-mail addresses in their normal form.
 func readAddresses(r *service.Reader, field string, addresses []string) (normal []string) {
-	r.LimitList(field, len(addresses), conversation.MaxRecipients)
+	if len(addresses) > 0 {
+		r.LimitList(field, len(addresses), conversation.MaxRecipients)
+	}
 	if r.Err != nil {
 		return nil
 	}
