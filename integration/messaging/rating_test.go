@@ -138,6 +138,21 @@ func TestMergedRecordsShareTheInterval(t *testing.T) {
 	}
 }
 
+func TestAMergedConversationIsNotRated(t *testing.T) {
+	inRig(t, unlimited, func(r *rig) {
+		r.askForRatings(nil)
+		other := message("From my other phone")
+		other.From.ID = "43"
+		source, target := r.answered(message("Hello")), r.answered(other)
+		done[any](r, "merge_contacts", protocol.MergeContacts{Contact: r.row(target).Contact, With: r.row(source).Contact})
+		synctest.Wait()
+		done[any](r, "merge_conversations", map[string]any{"conv": source, "into": target})
+		r.expect(time.Minute)
+		r.refused(r.call(r.admin, "rate", protocol.Rate{Conv: source, Score: "good"}), "rating_not_asked")
+		r.expectRequests(r.resolve(target), "asked")
+	})
+}
+
 func TestTheTimelineSaysWhyNoButtonsWereSent(t *testing.T) {
 	for reason, limits := range map[string]protocol.Capabilities{
 		"window_closed": {WindowMS: time.Minute.Milliseconds()},

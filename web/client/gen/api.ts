@@ -2790,8 +2790,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Rate a conversation after its end.
-         * @description Who: customer.
+         * Rate a conversation after its end. A program submits the result of its own survey.
+         * @description Who: customer, API key (conversation.label).
          */
         post: operations["rate"];
         delete?: never;
