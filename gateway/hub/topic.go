@@ -27,6 +27,7 @@ type topic struct {
 		marks   map[string]marks // by participant
 		visits  []protocol.VisitedPage
 		read    *conv.Mark // the customer's own mark; nil if there is none
+		merged  bool       // whether the last known view was closed by a merge
 		follows []*Follow
 	}
 }
@@ -121,6 +122,7 @@ func (t *topic) opened(m event.Message) {
 	t.customerRead(v.Marks.GetOf()[wire.CustomerMark])
 	t.mu.waiting.update(v)
 	t.watch()
+	t.reportMerge()
 	for _, f := range t.mu.follows {
 		f.sub.Lock()
 		f.Stale = f.Stale || missed
@@ -237,6 +239,7 @@ func (t *topic) changed(before *conv.View) {
 	v := t.mu.view
 	t.mu.waiting.update(v)
 	t.watch()
+	t.reportMerge()
 	moved := owner(before) != owner(v) || offerOf(before) != offerOf(v) || !bytes.Equal(before.Queue, v.Queue) || !slices.Equal(before.Invitations, v.Invitations)
 	if moved || !conversation.SameReaders(before, v) {
 		for _, f := range t.mu.follows {
@@ -255,6 +258,20 @@ func (t *topic) changed(before *conv.View) {
 	}
 	if before.CustomerConnected != v.CustomerConnected {
 		t.push(t.onlinePush(), func(f *Follow) bool { return f.agent })
+	}
+}
+
+// reportMerge tells the sessions when the conversation is closed by a merge, and when it continues
+// after an undo. The lock must be held.
+func (t *topic) reportMerge() {
+	v := t.mu.view
+	merged := v.Status == conv.Status_CLOSED && (t.mu.merged || v.CloseReason == conv.CloseReason_MERGED)
+	if merged == t.mu.merged {
+		return
+	}
+	t.mu.merged = merged
+	for _, f := range t.mu.follows {
+		f.sub.Changed(f)
 	}
 }
 

@@ -209,8 +209,7 @@ func (s *Session) leave() {
 	}
 }
 
-// pairs appends the entities that must know that this session is connected. It forgets closed conversations, which have no sessions and
-// never open again.
+// pairs appends the entities that must know that this session is connected. It forgets closed conversations, which have no sessions.
 func (s *Session) pairs(into []actors.SessionPair) []actors.SessionPair {
 	s.state.Lock()
 	defer s.state.Unlock()

@@ -100,6 +100,7 @@ func (s *Session) refreshSelf() {
 			marked := distinct(s.state.self.refresh.takeMarked())
 			s.showPublic(marked)
 			s.dropHidden(marked)
+			s.followMerges(marked)
 		} else if v := listener.Agent(); v != nil {
 			s.followWork(v)
 		} else {

@@ -54,7 +54,12 @@ func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
 	case *conv.Event_Reopened:
 		return "reopened", protocol.PublicReopened{ByCustomer: b.Reopened.ByCustomer}
 	case *conv.Event_Closed:
-		return "closed", protocol.PublicClosed{Reason: closeReason(e, b.Closed), Survey: b.Closed.Survey}
+		return "closed", protocol.PublicClosed{
+			Reason:      closeReason(e, b.Closed),
+			Survey:      b.Closed.Survey,
+			ContinuesIn: id.Format(id.Conversation, id.FromBytes(b.Closed.ContinuesIn)),
+			ByEmail:     b.Closed.ByEmail,
+		}
 	case *conv.Event_Rated:
 		return "rated", protocol.PublicRated{Score: scores.at(b.Rated.Score), Comment: b.Rated.Comment}
 	case *conv.Event_Joined:

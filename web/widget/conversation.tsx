@@ -13,6 +13,7 @@ import { later } from './later';
 import { lines } from './lines';
 import { Log } from './log';
 import { Menu } from './menu';
+import { ContinueButton, mergeOf } from './merged';
 import type { Session } from './session';
 import { Strip } from './strip';
 import { waitsForAgent } from './waiting';
@@ -34,6 +35,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
   const title = inbox?.centre || inbox?.name || t('chat');
   const [ending, setEnding] = useState<'' | 'asked' | 'going' | 'failed'>('');
   const over = conv !== null && ended(conv);
+  const merge = mergeOf(session);
   /**
    * Whether to show the messages instead of the rating, because the conversation is open or rated, or has an unsent
    * draft or files.
@@ -111,11 +113,12 @@ export function ConversationView({ session, back }: { session: Session; back?: (
     save(`${title} ${conv?.number ?? ''}.txt`, new Blob([text], { type: 'text/plain;charset=utf-8' }));
   }
 
-  const sub = over
-    ? t('endedAt', { when: when(endOf(conv), session.connection.now()) })
-    : waiting
-      ? session.wait.title
-      : (conv && inbox?.centre) || '';
+  const sub =
+    over && !merge
+      ? t('endedAt', { when: when(endOf(conv), session.connection.now()) })
+      : waiting
+        ? session.wait.title
+        : (conv && inbox?.centre) || '';
   return (
     <>
       <Head
@@ -208,6 +211,9 @@ export function ConversationView({ session, back }: { session: Session; back?: (
         {conv?.bot && conv.status !== 'closed' && (
           <AskPerson key={conv.conv} session={session} conv={conv.conv} pressed={focusLog} />
         )}
+        {merge?.body.continues_in && (
+          <ContinueButton session={session} from={merge.conv} to={merge.body.continues_in} />
+        )}
         {asks ? (
           <Rating
             key={conv.conv}
@@ -228,7 +234,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
             )}
             <Composer
               session={session}
-              hint={over ? t('writeAgain') : waiting ? t('addSomething') : t('writeMessage')}
+              hint={over && !merge ? t('writeAgain') : waiting ? t('addSomething') : t('writeMessage')}
             />
           </>
         )}

@@ -2,6 +2,7 @@ import type { ArticleCard, Choice, Conv, Event, FileRef, Item, Named, Sent, Who 
 import type { Streamed } from '../client/streamed';
 import { daysBetween, format } from './format';
 import { t, errorText } from './i18n';
+import { mergedText } from './mergedTexts';
 
 /** Messages of one sender within this time are grouped. */
 const GROUP_MS = 120_000;
@@ -83,6 +84,7 @@ export function lines({
   let today = '';
   let agent: Named | undefined;
   let over = false;
+  let merged = false;
   let here = ''; // id of the agent whom the customer was last told about
   const date = (at: number) => {
     const word = day(at, now);
@@ -145,8 +147,14 @@ export function lines({
       greet(event.body.greeting, event.at);
       continue;
     }
+    if (event.ev === 'reopened' && merged) {
+      date(event.at);
+      out.push({ kind: 'note', key: `note ${event.seq}`, text: mergedText('undone'), at: event.at });
+      merged = false;
+    }
+    if (event.ev === 'closed') merged = event.body.reason === 'merged';
     if (event.ev === 'resolved' || event.ev === 'reopened') over = event.ev === 'resolved';
-    if (event.ev === 'resolved' || event.ev === 'unassigned') here = '';
+    if (event.ev === 'resolved' || event.ev === 'unassigned' || merged) here = '';
     const former = agent;
     const passedOn = here !== '';
     if (event.ev === 'assigned') {
@@ -278,6 +286,7 @@ function said({ ev, body }: Event, agent: Named | undefined, former: Named | und
       if (body.by === 'timer') return [t('hasEnded')];
       return [body.by === 'customer' ? t('youEnded') : t('markedSolved', body.program ?? { name })];
     case 'closed':
+      if (body.reason === 'merged') return [mergedText(body.by_email ? 'byEmail' : 'elsewhere')];
       return [t(CLOSED[body.reason] ?? 'closed')];
     case 'rated':
       return [t('youRated', { score: t(body.score) })];

@@ -108,6 +108,16 @@ export class Conversation {
     return this.ended && this.#view.survey;
   }
 
+  /**
+   * Where the answer comes, if an agent has merged this conversation into another one. `into` is the id of that one, if
+   * the customer may read it. This is known once the newest events are loaded.
+   */
+  get merged(): { into: string | null; byEmail: boolean } | null {
+    const closed = this.events.filter((event) => event.ev === 'closed').at(-1)?.body;
+    if (this.status !== 'closed' || closed?.reason !== 'merged') return null;
+    return { into: closed.continues_in ?? null, byEmail: closed.by_email ?? false };
+  }
+
   get score(): Score | null {
     return this.#view.score ?? null;
   }
@@ -153,7 +163,7 @@ export class Conversation {
 
   /**
    * Sends a message. It is kept and repeated until the server has answered, also over a restart of the app; only files
-   * need a connection at once. Returns the conversation that has the message, which is a new one if this one is closed.
+   * need a connection at once. Returns the conversation that has the message, which may be another if this one is closed.
    * Errors: Refusal.
    */
   async send(text: string, { files = [] }: { files?: readonly Upload[] } = {}): Promise<Conversation> {
