@@ -28,6 +28,7 @@ export type Namespace =
   | 'reports'
   | 'settings'
   | 'meaning'
+  | 'merging'
   | 'signin'
   | 'supervise'
   | 'privacy'

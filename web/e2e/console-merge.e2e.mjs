@@ -46,7 +46,7 @@ test('ci: two records become one customer', async () => {
   const { page } = marta;
   const card = page.getByRole('region', { name: 'Customer card' });
   await card.getByText('May be the same person').waitFor();
-  await card.getByRole('button', { name: 'Merge…' }).click();
+  await card.getByRole('button', { name: 'Merge customers…' }).click();
   const sheet = page.getByRole('dialog', { name: 'Merge two customers' });
   const names = sheet.getByRole('group', { name: 'Name' });
   await names.getByRole('radio', { name: ANNA.name }).check();
@@ -74,7 +74,7 @@ test('ci: the customer’s page undoes it', async () => {
   await merged.getByRole('button', { name: 'Undo' }).click();
   await merged.waitFor({ state: 'detached' });
   await page.getByRole('heading', { level: 1, name: 'Anna V.' }).waitFor();
-  await page.getByRole('button', { name: 'Merge…' }).first().click();
+  await page.getByRole('button', { name: 'Merge customers…' }).first().click();
   await page.getByRole('dialog').getByRole('button', { name: ANNA.name }).waitFor();
   await shoot('merge-search');
   await page.keyboard.press('Escape');

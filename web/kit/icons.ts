@@ -43,6 +43,7 @@ export const logo =
   '<path d="M4 11.5C4 7.4 7.4 4.5 12 4.5s8 2.9 8 7-3.4 7-8 7c-.9 0-1.7-.1-2.5-.3L5 20l.9-3.6C4.7 15.1 4 13.4 4 11.5z" fill="currentColor" stroke="none"/><path d="M8.5 11.6h.01M12 11.6h.01M15.5 11.6h.01" stroke="var(--logo-dot,var(--surface))" stroke-width="2.4"/>';
 export const mail = '<path d="M3.5 6h17v12h-17zM4 7l8 6 8-6"/>';
 export const meh = '<path d="M12 20.5a8.5 8.5 0 1 0 0-17 8.5 8.5 0 0 0 0 17zM8.5 15h7M9 9.7v.6M15 9.7v.6"/>';
+export const merge = '<path d="M4 6h3.5l5 6H20M4 18h3.5l5-6M17 9l3 3-3 3"/>';
 export const moon = '<path d="M19.5 14.5A8 8 0 0 1 9.5 4.5a8 8 0 1 0 10 10z"/>';
 export const note = '<path d="M5 4.5h14v10L14.5 19.5H5zM14.5 19.5v-5H19M8.5 9h7M8.5 12.5h4"/>';
 export const oct = '<path d="M8.3 3.5h7.4l4.8 4.8v7.4l-4.8 4.8H8.3l-4.8-4.8V8.3zM12 8v5M12 16v.2"/>';

@@ -13,6 +13,7 @@ import { moment, time } from '../format/clock';
 import { oneLine } from '../format/text';
 import { usePrefs } from '../keyboard/KeyListener';
 import { t } from '../lists/locales';
+import { DuplicateNotice } from '../merging/DuplicateNotice';
 import { languageName } from '../offers/Offers';
 import { useLive, useLiveState } from '../session/context';
 import { allows, allowsSupervisor, hidesQueues, masksContacts } from '../session/role';
@@ -186,6 +187,7 @@ export const Card = memo(function Card({
             )}
           </div>
         </div>
+        <DuplicateNotice key={row.conv} row={row} card={card} />
         <dl className="kv" style={{ marginTop: 14 }}>
           <dt>{t('email')}</dt>
           <dd>{email ? <Mail address={email} /> : t('noEmail')}</dd>

@@ -2,6 +2,7 @@ import type { Row } from '@parley/client';
 import { type DragEvent, memo, Suspense, useEffect, useRef, useState } from 'react';
 import { t } from '../i18n';
 import { mine, resolved, takesPart, ticketsToPick } from '../lists/groups';
+import { MergedBanner } from '../merging/lazyMerging';
 import { useLive, useLiveState } from '../session/context';
 import { allows } from '../session/role';
 import { Strips } from '../shell/Strips';
@@ -88,6 +89,11 @@ export const Conversation = memo(function Conversation({ row, found, toggleCard 
       {row.kind === 'ticket' && row.owner?.id === live.session.agent.id && resolved(row) && <NextTicket />}
       <Timeline key={found} conv={row.conv} row={row} found={found} />
       <Writing conv={row.conv} />
+      {row.merged_into && (
+        <Suspense>
+          <MergedBanner row={row} into={row.merged_into} />
+        </Suspense>
+      )}
       {row.deleted_at ? (
         <Suspense>
           <Deleted conv={row.conv} at={row.deleted_at} />

@@ -8,6 +8,7 @@ import { command } from '../keyboard/commands';
 import { CommandKeys, perform, useCommand, useTip } from '../keyboard/KeyListener';
 import { useFilter } from '../lists/FilterButton';
 import { heldByOther, LIVE, parked, resolved, takes, takesPart } from '../lists/groups';
+import { MergeSheet } from '../merging/lazyMerging';
 import { address as root } from '../root';
 import { useLive, useLiveState, useNow } from '../session/context';
 import type { Live } from '../session/live';
@@ -45,6 +46,7 @@ const IN_MORE = new Set([
   'leave',
   'ticket',
   'label',
+  'merge',
   'resolveFor',
   'unassign',
   'mute',
@@ -95,6 +97,7 @@ const SHEETS = {
     () => import('./TranscriptSheets'),
     (m) => m.SendSheet,
   ),
+  merge: MergeSheet,
   mute: lazySheet(
     'lists',
     () => import('./MuteSheet'),
@@ -461,6 +464,7 @@ function useActs(row: Row, own: boolean, write: () => void) {
         ? () => void loaded().then((p) => p.assignTo(live, row, live.session.agent, write))
         : null,
     unassign: own || (leads && held) || (row.status === 'bot' && may) ? run(unassignRow) : null,
+    merge: handles && row.status !== 'closed' ? () => setSheet('merge') : null,
     mute: (leads || kept) && !row.muted && row.status !== 'closed' ? () => setSheet('mute') : null,
     unmute: (leads || kept) && row.muted ? run(muteRow) : null,
     ban: leads || kept ? () => setSheet('ban') : null,

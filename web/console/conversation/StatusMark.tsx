@@ -14,10 +14,13 @@ const LOOK: Record<Status, { icon: IconName; word: Key; tone: string }> = {
   closed: { icon: 'stClosed', word: 'statusClosed', tone: 's-park' },
 };
 
-type Standing = Pick<Row, 'status' | 'resolve_at' | 'deleted_at'> & Partial<Pick<Row, 'route'>>;
+const MERGED = { icon: 'merge', word: 'statusMerged', tone: 's-park' } as const;
+
+type Standing = Pick<Row, 'status' | 'resolve_at' | 'deleted_at' | 'merged_into'> & Partial<Pick<Row, 'route'>>;
 
 export function statusWord(row: Standing): string {
   if (row.deleted_at) return t('isDeleted');
+  if (row.merged_into) return t(MERGED.word);
   if (row.resolve_at !== undefined) return t('statusResolved');
   if (row.status === 'new' && row.route === 'offered') return t('statusOffered');
   return t((LOOK[row.status] ?? LOOK.open).word);
@@ -25,7 +28,7 @@ export function statusWord(row: Standing): string {
 
 /** The status of a conversation as an icon and a word, so that it does not depend on colour. */
 export function StatusMark({ row, bare = false }: { row: Standing; bare?: boolean }) {
-  const look = LOOK[row.resolve_at === undefined ? row.status : 'resolved'] ?? LOOK.open;
+  const look = row.merged_into ? MERGED : (LOOK[row.resolve_at === undefined ? row.status : 'resolved'] ?? LOOK.open);
   if (bare)
     return (
       <>

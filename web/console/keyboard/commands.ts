@@ -51,6 +51,7 @@ export const COMMANDS: readonly Command[] = [
   { id: 'leave', name: 'cmdLeave', group: 'conversation', key: '', icon: 'power' },
   { id: 'ticket', name: 'cmdTicket', group: 'conversation', key: '', icon: 'note' },
   { id: 'resolveFor', name: 'cmdResolveFor', group: 'conversation', key: '', icon: 'check' },
+  { id: 'merge', name: 'cmdMerge', group: 'conversation', key: '', icon: 'merge' },
   { id: 'takeOver', name: 'takeOver', group: 'conversation', key: '', icon: 'swap' },
   { id: 'unassign', name: 'cmdGiveBack', group: 'conversation', key: '', icon: 'stNew' },
   { id: 'mute', name: 'cmdMute', group: 'conversation', key: '', icon: 'moon' },

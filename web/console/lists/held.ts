@@ -14,8 +14,12 @@ export interface Held {
 const NONE: ReadonlyMap<string, string> = new Map();
 
 /** Why a row is no longer in the list, shown below the faded row. */
-export function reason(row: Pick<Row, 'status' | 'owner' | 'resolve_at'> | undefined, self: string): string {
+export function reason(
+  row: Pick<Row, 'status' | 'owner' | 'resolve_at' | 'merged_into'> | undefined,
+  self: string,
+): string {
   if (!row) return t('goneNow');
+  if (row.merged_into) return t('statusMerged');
   if (row.status === 'closed') return t('closedNow');
   if (resolved(row)) return t('resolvedNow');
   if (row.status === 'bot') return t('statusBot');

@@ -1,7 +1,8 @@
 import type { Refusal, Row } from '@parley/client';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, Suspense, useState } from 'react';
 import { nameOf } from '../conversation/rows';
 import { useFilter } from '../lists/FilterButton';
+import { RemainingSources } from '../merging/lazyMerging';
 import { useLive } from '../session/context';
 import { refusal } from '../session/errorText';
 import { Sheet } from '../ui/Sheet';
@@ -94,7 +95,19 @@ export function EraseSheet({ row, close }: { row: Row; close: () => void }) {
     live.toast(t('convErased', { number }), { action: { name: t('showReceipt'), run: () => live.go('/erasures') } });
   };
   return (
-    <EraseAsk title={t('eraseConvAsk', { number })} of="conversation" erase={erase} close={close}>
+    <EraseAsk
+      title={t('eraseConvAsk', { number })}
+      of="conversation"
+      erase={erase}
+      close={close}
+      warning={
+        row.merged && (
+          <Suspense>
+            <RemainingSources rows={[row]} />
+          </Suspense>
+        )
+      }
+    >
       {nameOf(row)}
     </EraseAsk>
   );
@@ -105,17 +118,22 @@ export function EraseSheet({ row, close }: { row: Row; close: () => void }) {
  * text for the erased ones.
  */
 export function EraseSome({
-  n,
+  rows,
   run,
   close,
 }: {
-  n: number;
+  rows: readonly Pick<Row, 'conv'>[];
   run: (told: (n: number) => string) => void;
   close: () => void;
 }) {
   return (
     <EraseAsk
-      title={count('eraseSomeAsk', n)}
+      title={count('eraseSomeAsk', rows.length)}
+      warning={
+        <Suspense>
+          <RemainingSources rows={rows} />
+        </Suspense>
+      }
       of="conversation"
       erase={async () => run((k) => count('someErased', k))}
       close={close}

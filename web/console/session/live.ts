@@ -65,7 +65,15 @@ import { volatile } from './volatile';
 import { Watches } from './watches';
 
 /** Commands that may change who has the conversation. */
-const PARTS = new Set<CommandName>(['resolve', 'unassign', 'assign', 'transfer', 'leave', 'set_status']);
+const PARTS = new Set<CommandName>([
+  'resolve',
+  'unassign',
+  'assign',
+  'transfer',
+  'leave',
+  'set_status',
+  'merge_conversations',
+]);
 
 /** How often the page repeats which conversation it shows. */
 const SHOWN_MS = 25_000;

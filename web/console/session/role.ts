@@ -70,6 +70,7 @@ const COMMANDS = Object.entries({
     'mute',
     'unmute',
     'toBot',
+    'merge',
   ],
   'conversation.label': ['label'],
   'conversation.assign': ['assign', 'transfer', 'invite', 'takeOver', 'unassign'],

@@ -297,6 +297,7 @@ export function Composer({ row, own, ref }: Props) {
   return (
     <>
       {!own &&
+        !row.merged_into &&
         (asked(row, live.session.agent.id) ? (
           <Suspense>
             <Asked row={row} />

@@ -61,3 +61,17 @@ test('notes go out under their own command and key', async () => {
   expect(sent).toEqual([['note', { conv: 'c', text: 'Ask @agt_1' }, 'k']]);
   expect(notes.online).toBe(true);
 });
+
+test('a merge keeps the drafts of both conversations, and a note for one agent where it is', () => {
+  const drafts = new Drafts(memory(), 'agt_1');
+  drafts.register('source', { save: () => drafts.set('source', 'reply', 'just typed'), load: () => {} });
+  drafts.set('source', 'note', 'psst');
+  drafts.set('target', 'reply', 'Hello');
+  expect(drafts.merge('source', 'target')).toBe(true);
+  expect(drafts.get('target', 'reply')).toBe('Hello\n\njust typed');
+  expect(drafts.get('source', 'reply')).toBe('');
+
+  drafts.setNote('third', 'for Ana', { id: 'agt_2', name: 'Ana' });
+  expect(drafts.merge('third', 'target')).toBe(false);
+  expect([drafts.get('third', 'note'), drafts.get('target', 'note')]).toEqual(['for Ana', 'psst']);
+});

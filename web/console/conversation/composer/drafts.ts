@@ -9,12 +9,19 @@ export type Mode = 'reply' | 'note';
  */
 type Kind = Mode | 'ticket' | 'only' | 'original' | `${Mode}.${'actions' | 'answer'}`;
 
+/** The fields of an open conversation, whose texts are newer than the stored ones. */
+interface Editor {
+  save: () => void;
+  load: () => void;
+}
+
 /** Drafts of one agent, per conversation and kind, in a store that survives a reload. */
 export class Drafts {
   #store: Store;
   #prefix: string;
   #erased = new Set<string>();
   #fields = new Map<string, (text: string, separator: string) => void>();
+  #editors = new Map<string, Editor>();
 
   constructor(store: Store, agent: string) {
     this.#store = store;
@@ -105,6 +112,29 @@ export class Drafts {
 
   erased(conv: string): boolean {
     return this.#erased.has(conv);
+  }
+
+  /** Lets `merge` change the fields of an open conversation, until the returned function is called. */
+  register(conv: string, editor: Editor): () => void {
+    this.#editors.set(conv, editor);
+    return () => void this.#editors.delete(conv);
+  }
+
+  /**
+   * Moves the drafts of a merged conversation to the end of those of its target. If either has a note for one agent,
+   * which would get other readers, nothing moves and the result is false.
+   */
+  merge(from: string, to: string): boolean {
+    const editors = [from, to].flatMap((conv) => this.#editors.get(conv) ?? []);
+    for (const editor of editors) editor.save();
+    if (this.only(from) || this.only(to)) return false;
+    for (const mode of ['reply', 'note'] as const) {
+      const texts = [this.get(to, mode), this.get(from, mode)];
+      if (texts.every(Boolean)) this.set(to, mode, texts.join('\n\n'));
+    }
+    this.move(from, to);
+    for (const editor of editors) editor.load();
+    return true;
   }
 
   /** Moves what is being written to another conversation, unless it has drafts of its own. */

@@ -35,6 +35,20 @@ export interface Draft {
 const begun = (live: Live, conv: string, note: string) =>
   note.trim() !== '' || live.trays.of(conv).some((e) => e.mode === 'note');
 
+function storedTexts(live: Live, conv: string) {
+  const note = live.drafts.get(conv, 'note');
+  return {
+    reply: live.drafts.get(conv, 'reply'),
+    note,
+    only: begun(live, conv, note) ? live.drafts.only(conv) : undefined,
+    actions: { reply: live.drafts.actions(conv, 'reply'), note: live.drafts.actions(conv, 'note') },
+  };
+}
+
+function storedAnswers(live: Live, conv: string) {
+  return { reply: live.drafts.answer(conv, 'reply'), note: live.drafts.answer(conv, 'note') };
+}
+
 /**
  * The draft for one conversation and mode. It is stored after each pause in typing and when the conversation is left.
  * Changes from another tab are applied while this window does not have the focus, or shows a draft that was not edited
@@ -44,20 +58,12 @@ const begun = (live: Live, conv: string, note: string) =>
  */
 export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): Draft {
   const live = useLive();
-  const [texts, setTexts] = useState(() => {
-    const note = live.drafts.get(conv, 'note');
-    return {
-      reply: live.drafts.get(conv, 'reply'),
-      note,
-      only: begun(live, conv, note) ? live.drafts.only(conv) : undefined,
-      actions: { reply: live.drafts.actions(conv, 'reply'), note: live.drafts.actions(conv, 'note') },
-    };
-  });
+  const [texts, setTexts] = useState(() => storedTexts(live, conv));
   const [saved, setSaved] = useState('');
   const since = useRef(0);
   const text = texts[mode];
   const actions = texts.actions[mode];
-  const answers = useRef({ reply: live.drafts.answer(conv, 'reply'), note: live.drafts.answer(conv, 'note') });
+  const answers = useRef(storedAnswers(live, conv));
   const edited = useRef({ reply: false, note: false });
   const latest = useRef(texts);
   latest.current = texts;
@@ -92,11 +98,18 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
         setTexts((old) => ({ ...old, ...stored, actions: { ...old.actions, [m]: live.drafts.actions(conv, m) } }));
       }
     };
+    const load = () => {
+      answers.current = storedAnswers(live, conv);
+      latest.current = storedTexts(live, conv);
+      setTexts(latest.current);
+    };
+    const unregister = live.drafts.register(conv, { save: keep, load });
     window.addEventListener('pagehide', keep);
     window.addEventListener('storage', other);
     return () => {
       window.removeEventListener('pagehide', keep);
       window.removeEventListener('storage', other);
+      unregister();
       keep();
       live.lane.quiet();
     };

@@ -20,6 +20,7 @@ export function MessageActions({ line, conv }: { line: Line; conv: string }) {
   const may =
     allows('message.delete') &&
     line.seq > 0 &&
+    !line.readOnly &&
     !line.deleted &&
     (live.session.agent.role !== 'agent' || (line.own && live.now() - line.at < DELETE_MS));
   return (
@@ -30,7 +31,7 @@ export function MessageActions({ line, conv }: { line: Line; conv: string }) {
           <TranslateButton conv={conv} seq={line.seq} />
         </Suspense>
       )}
-      {allows('message.redact') && line.seq > 0 && (line.text || line.quoted) && (
+      {allows('message.redact') && !line.readOnly && line.seq > 0 && (line.text || line.quoted) && (
         <button
           type="button"
           className="ib"

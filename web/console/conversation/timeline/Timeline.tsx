@@ -15,6 +15,7 @@ import { Virtualizer, type VirtualizerHandle } from 'virtua';
 import { copyText } from '../../../kit/copy';
 import { count, t } from '../../i18n';
 import { useCommand, useTip } from '../../keyboard/KeyListener';
+import { MergedSource } from '../../merging/lazyMerging';
 import { useLive, useLiveState } from '../../session/context';
 import { errorText } from '../../session/errorText';
 import type { Live } from '../../session/live';
@@ -216,6 +217,12 @@ export function Timeline({
               <PeekBubble key="peek" text={peek?.text ?? ''} />
             ) : item === STREAM && stream ? (
               <StreamBubble key="stream" {...stream} />
+            ) : item.kind === 'merged' && row ? (
+              <RowBoundary key={item.key}>
+                <Suspense>
+                  <MergedSource conv={item.conv} number={item.number} target={row} />
+                </Suspense>
+              </RowBoundary>
             ) : (
               <RowBoundary key={(item as TimelineItem).key}>
                 <TimelineRow

@@ -429,6 +429,12 @@ function Foot({ line, conv, newest, colleague }: { line: Line; conv: string; new
           <span aria-hidden="true">·</span>
         </>
       )}
+      {line.mergedFrom && (
+        <>
+          <span>{t('writtenIn', { number: line.mergedFrom })}</span>
+          <span aria-hidden="true">·</span>
+        </>
+      )}
       {line.writtenAt !== undefined && (
         <Suspense>
           <WrittenAt at={line.writtenAt} />

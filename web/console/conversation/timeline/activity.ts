@@ -14,7 +14,7 @@ export interface ActivityItem {
   hand?: Named;
   parts: Part[];
   tone?: 'bad';
-  /** The line is never folded, because it explains why a bot speaks or is silent. */
+  /** The line is never folded, because it explains the messages around it, such as those of a bot. */
   apart?: true;
   /** The id of the rule of which the line says only that it has acted. */
   rule?: string;
@@ -290,8 +290,15 @@ export function activity(
         by,
         body.lifted ? said('banOver') : [...did(by, self, 'youBanned', 'nameBanned'), ` “${body.reason}”`],
       );
+    case 'merged':
+    case 'unmerged': {
+      const numbers = { number: `#${body.number}`, into: `#${body.into_number}` };
+      if (ev === 'unmerged' && !by) return { ...act('merge', by, said('autoUnmerged', numbers)), apart: true };
+      const [you, name]: [Key, Key] = ev === 'merged' ? ['youMerged', 'nameMerged'] : ['youUnmerged', 'nameUnmerged'];
+      return { ...act('merge', by, did(by, self, you, name, numbers)), apart: true };
+    }
     case 'closed':
-      if (body.reason === 'banned') return undefined;
+      if (body.reason === 'banned' || body.reason === 'merged') return undefined;
       // Nobody closes a conversation by hand: the conversation type does so at the resolution, or a ban or deletion.
       return body.reason === 'trigger' && by
         ? act('stClosed', by, said('nameClosed', { name: by.name }))

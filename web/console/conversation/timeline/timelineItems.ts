@@ -2,6 +2,7 @@ import {
   type ArticleCard,
   type Choice,
   type Event,
+  type EventOf,
   type FileRef,
   type Item as Waiting,
   type Named,
@@ -66,6 +67,10 @@ export interface Line {
   inChannel?: boolean;
   /** When the customer has written it, if it arrived much later. */
   writtenAt?: number;
+  /** The number of the merged conversation to which the customer has sent it. */
+  mergedFrom?: number;
+  /** It is shown inside another conversation, where it cannot be changed. */
+  readOnly?: boolean;
   /** Why it failed. */
   error?: string;
   /** It is not sent yet, and has actions. */
@@ -81,6 +86,7 @@ export type TimelineItem =
   | ActivityItem
   | { kind: 'fold'; key: string; acts: ActivityItem[] }
   | { kind: 'day'; key: string; at: number }
+  | { kind: 'merged'; key: string; conv: string; number: number }
   | { kind: 'new'; key: string; n: number }
   | {
       kind: 'started';
@@ -145,6 +151,8 @@ export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
     const last = items.at(-1);
     if (last?.kind === 'act' && last.rule && last.rule === event.by?.rule?.id && !UNNAMED.has(event.ev)) items.pop();
     items.push(...made);
+    if (event.ev === 'merged' && showsSource(event, events, look.row))
+      items.push({ kind: 'merged', key: `m${event.seq}`, conv: event.body.conv, number: event.body.number });
   }
   const still = routing.still(look.row?.queue?.name);
   if (still) items.push(still);
@@ -152,6 +160,12 @@ export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
   group(items);
   states(items, look.row, events);
   return fold(items);
+}
+
+/** Whether a merge brought another conversation into this one, and was not undone. */
+function showsSource({ seq, body }: EventOf<'merged'>, events: readonly Event[], row: Row | undefined): boolean {
+  const undone = events.some((e) => e.seq > seq && e.ev === 'unmerged' && e.body.conv === body.conv);
+  return body.into === row?.conv && !undone;
 }
 
 /** Offers the original at the first message of its e-mail. It is removed when any of these messages is deleted. */
@@ -196,7 +210,9 @@ function itemOf(
     const hidden = deleted && !look.leads;
     const text = hidden ? '' : withNames(body.text, body.mentions);
     if (body.key) keys.add(body.key);
-    const side = note ? 'note' : from.kind === 'customer' ? 'in' : 'out';
+    // What a customer writes to a merged conversation may be stored as a note, but needs an answer.
+    const passedOn = body.merged_from !== undefined && from.kind === 'customer' && !people?.in_copy;
+    const side = note && !passedOn ? 'note' : from.kind === 'customer' ? 'in' : 'out';
     const own = from.kind === 'agent' && from.id === look.self;
     // It keeps the key that it had while it was being sent, so that its element is reused.
     const key = own && body.key ? body.key : `e${seq}`;
@@ -222,6 +238,7 @@ function itemOf(
         doubt,
         people: hidden && !people?.in_copy ? undefined : people,
         ...(!hidden && body.additions && { additions: body.additions }),
+        ...(body.merged_from && { mergedFrom: body.merged_from }),
         ...(body.failed && { undelivered: true, state: 'undeliverable' as const }),
         ...(look.row?.messaging && !note && { inChannel: true }),
         ...(body.sent_at !== undefined && at - body.sent_at > LATE_MS && { writtenAt: body.sent_at }),
@@ -308,6 +325,7 @@ function group(items: TimelineItem[]): void {
       before.who.id === item.who.id &&
       (item.who.kind !== 'system' || before.who.name === item.who.name) &&
       before.people?.from === item.people?.from &&
+      before.mergedFrom === item.mergedFrom &&
       item.at - before.at < GROUP_MS &&
       before.writtenAt === undefined &&
       before.state !== 'failed'

@@ -1,4 +1,6 @@
+import { Suspense } from 'react';
 import { t as main } from '../../i18n';
+import { RemainingSources } from '../../merging/lazyMerging';
 import { Confirm } from '../../ui/Confirm';
 import type { ListRow } from '../listTypes';
 import { count, t } from '../locales';
@@ -31,6 +33,9 @@ export function DeleteSome({ rows, run, close }: Props) {
     <Confirm title={count('deleteSomeAsk', rows.length)} action={t('deleteConvs')} run={run} close={close}>
       {n > 0 && <p className="t-bad">{t('someNotEnded', { n })}</p>}
       <p>{t('deleteSomeMeans')}</p>
+      <Suspense>
+        <RemainingSources rows={rows} />
+      </Suspense>
     </Confirm>
   );
 }

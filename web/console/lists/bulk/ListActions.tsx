@@ -257,7 +257,7 @@ export function ListActions({
       )}
       {erases && (
         <Suspense>
-          <EraseSome n={n} run={(told) => void run(told, 'erase')} close={() => setErases(false)} />
+          <EraseSome rows={rows} run={(told) => void run(told, 'erase')} close={() => setErases(false)} />
         </Suspense>
       )}
       {refused && <NotDone {...refused} close={() => setRefused(null)} />}

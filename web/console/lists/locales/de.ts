@@ -62,7 +62,8 @@ export const words = {
   saveCustomer: 'Speichern',
   customerNotSaved: 'Der Kunde wurde nicht gespeichert',
   moreCustomers: 'Mehr anzeigen',
-  merge: 'Zusammenführen…',
+  alsoOpen: 'Mögliches Duplikat: {numbers}',
+  merge: 'Kunden zusammenführen…',
   mergeCustomers: 'Zwei Kunden zusammenführen',
   mergeWhom: 'Welcher andere Eintrag gehört zu diesem Kunden?',
   mergeMeans:

@@ -62,7 +62,8 @@ export const words = {
   saveCustomer: 'Save',
   customerNotSaved: 'The customer was not saved',
   moreCustomers: 'Show more',
-  merge: 'Merge…',
+  alsoOpen: 'Possible duplicate: {numbers}',
+  merge: 'Merge customers…',
   mergeCustomers: 'Merge two customers',
   mergeWhom: 'Which other record belongs to this customer?',
   mergeMeans:

@@ -62,7 +62,8 @@ export const words = {
   saveCustomer: 'Guardar',
   customerNotSaved: 'El cliente no se ha guardado',
   moreCustomers: 'Mostrar más',
-  merge: 'Combinar…',
+  alsoOpen: 'Posible duplicado: {numbers}',
+  merge: 'Combinar clientes…',
   mergeCustomers: 'Combinar dos clientes',
   mergeWhom: '¿Qué otro registro pertenece a este cliente?',
   mergeMeans:

@@ -62,7 +62,8 @@ export const words = {
   saveCustomer: 'Enregistrer',
   customerNotSaved: 'Le client n’a pas été enregistré',
   moreCustomers: 'Afficher plus',
-  merge: 'Fusionner…',
+  alsoOpen: 'Doublon possible : {numbers}',
+  merge: 'Fusionner des clients…',
   mergeCustomers: 'Fusionner deux clients',
   mergeWhom: 'Quelle autre fiche appartient à ce client ?',
   mergeMeans:

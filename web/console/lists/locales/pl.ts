@@ -67,7 +67,8 @@ export const words = {
   saveCustomer: 'Zapisz',
   customerNotSaved: 'Klient nie został zapisany',
   moreCustomers: 'Pokaż więcej',
-  merge: 'Scal…',
+  alsoOpen: 'Możliwy duplikat: {numbers}',
+  merge: 'Scal klientów…',
   mergeCustomers: 'Scal dwóch klientów',
   mergeWhom: 'Który inny wpis należy do tego klienta?',
   mergeMeans:

@@ -171,6 +171,8 @@ export function auditActionText(entry: Entry): string {
       number: `#${number}`,
       name: owner?.name ?? '',
     });
+  if (did === 'merged' || did === 'unmerged')
+    return t(did === 'merged' ? 'auditMerged' : 'auditUnmerged', { number, into: entry.into?.number ?? 0 });
   if (contact) return t('auditErasedCustomer', { id: contact });
   if (kind === 'content' || did === 'changed') return '';
   if (did === 'resolved' || did === 'transferred' || did === 'assigned')

@@ -73,6 +73,8 @@ export const words = {
   auditMailErased: 'تم محو رسائل معزولة: {n}',
   auditSenderAccepted: 'تمت إضافة مرسل مقبول',
   auditSenderRemoved: 'تمت إزالة مرسلين مقبولين: {n}',
+  auditMerged: 'دمج #{number} في #{into}',
+  auditUnmerged: 'التراجع عن دمج #{number} في #{into}',
   auditMessageMasked: 'تم حجب جزء من رسالة في المحادثة {number}',
   auditMessageDeleted: 'تم حذف رسالة من {name} في المحادثة {number}',
   auditCustomerMessageDeleted: 'تم حذف رسالة من العميل في المحادثة {number}',

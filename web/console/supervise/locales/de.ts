@@ -73,6 +73,8 @@ export const words = {
   auditMailErased: 'Gesperrte E-Mails endgültig gelöscht: {n}',
   auditSenderAccepted: 'Zugelassenen Absender hinzugefügt',
   auditSenderRemoved: 'Zugelassene Absender entfernt: {n}',
+  auditMerged: '#{number} in #{into} zusammengeführt',
+  auditUnmerged: '#{number} wieder von #{into} getrennt',
   auditMessageMasked: 'Teil einer Nachricht in Gespräch {number} geschwärzt',
   auditMessageDeleted: 'Nachricht von {name} in Gespräch {number} gelöscht',
   auditCustomerMessageDeleted: 'Nachricht des Kunden in Gespräch {number} gelöscht',

@@ -74,6 +74,8 @@ export const words = {
   auditMailErased: 'Erased suspended e-mails: {n}',
   auditSenderAccepted: 'Added an accepted sender',
   auditSenderRemoved: 'Removed accepted senders: {n}',
+  auditMerged: 'Merged #{number} into #{into}',
+  auditUnmerged: 'Undid the merge of #{number} into #{into}',
   auditMessageMasked: 'Masked a part of a message in conversation {number}',
   auditMessageDeleted: 'Deleted a message of {name} in conversation {number}',
   auditCustomerMessageDeleted: 'Deleted a message of the customer in conversation {number}',

@@ -73,6 +73,8 @@ export const words = {
   auditMailErased: 'Correos suspendidos borrados: {n}',
   auditSenderAccepted: 'Remitente aceptado añadido',
   auditSenderRemoved: 'Remitentes aceptados quitados: {n}',
+  auditMerged: 'Combinó #{number} en #{into}',
+  auditUnmerged: 'Deshizo la combinación de #{number} en #{into}',
   auditMessageMasked: 'Parte de un mensaje ocultada en la conversación {number}',
   auditMessageDeleted: 'Mensaje de {name} eliminado en la conversación {number}',
   auditCustomerMessageDeleted: 'Mensaje del cliente eliminado en la conversación {number}',

@@ -74,6 +74,8 @@ export const words = {
   auditMailErased: 'E-mails suspendus effacés : {n}',
   auditSenderAccepted: 'Expéditeur accepté ajouté',
   auditSenderRemoved: 'Expéditeurs acceptés retirés : {n}',
+  auditMerged: 'A fusionné #{number} dans #{into}',
+  auditUnmerged: 'A annulé la fusion de #{number} dans #{into}',
   auditMessageMasked: 'Partie d’un message masquée dans la conversation {number}',
   auditMessageDeleted: 'Message de {name} supprimé dans la conversation {number}',
   auditCustomerMessageDeleted: 'Message du client supprimé dans la conversation {number}',

@@ -73,6 +73,8 @@ export const words = {
   auditMailErased: 'Trwale usunięto zawieszone e-maile: {n}',
   auditSenderAccepted: 'Dodano akceptowanego nadawcę',
   auditSenderRemoved: 'Usunięto akceptowanych nadawców: {n}',
+  auditMerged: 'Scalono #{number} z #{into}',
+  auditUnmerged: 'Cofnięto scalenie #{number} z #{into}',
   auditMessageMasked: 'Zamaskowano część wiadomości w rozmowie {number}',
   auditMessageDeleted: 'Usunięto wiadomość w rozmowie {number}. Autor: {name}',
   auditCustomerMessageDeleted: 'Usunięto wiadomość klienta w rozmowie {number}',

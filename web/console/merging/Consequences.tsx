@@ -1,0 +1,49 @@
+import type { ReactNode } from 'react';
+import { Icon } from '../ui/Icon';
+import { rich } from '../ui/rich';
+import { type Direction, inChat } from './direction';
+import { type Key, t } from './locales';
+
+interface Props extends Direction {
+  /** The customer has more than one record, so two people may have written. */
+  severalRecords: boolean;
+  /** The e-mail address of the target, if it is certain. */
+  address: string | undefined;
+}
+
+function replyDestination({ target, address }: Props): ReactNode {
+  const { messaging, number } = target;
+  if (target.unreachable) return t('mergeRepliesNowhere', { number });
+  if (messaging) return rich(t('mergeRepliesChannel'), { channel: <bdi>{messaging.channel.name}</bdi> });
+  if (target.mail && !address) return t('mergeRepliesSender', { number });
+  if (target.mail) return rich(t('mergeRepliesEmail'), { address: <bdi>{address}</bdi> });
+  return t('mergeRepliesChat', { number });
+}
+
+function warnings({ source, target, severalRecords }: Props): Key[] {
+  const anonymousChat = target.kind !== 'ticket' && !target.messaging && !target.verified;
+  const keys: Key[] = [];
+  if (inChat(source)) keys.push('mergeEndsChat');
+  if (severalRecords && anonymousChat) keys.push('mergeUnverified');
+  if (source.copies?.some((address) => !target.copies?.includes(address))) keys.push('mergeDropsCopies');
+  return keys;
+}
+
+/** Says where replies go after a merge, and who may not get them. */
+export function Consequences(props: Props) {
+  const { source, target } = props;
+  const numbers = { number: source.number, into: target.number };
+  return (
+    <div className="merge-consequences" aria-live="polite">
+      <p>
+        <b>{replyDestination(props)}</b> {t('mergeExplained', numbers)}
+      </p>
+      {warnings(props).map((key) => (
+        <p key={key} className="bar warn">
+          <Icon name="warn" className="sm" />
+          <span>{t(key, numbers)}</span>
+        </p>
+      ))}
+    </div>
+  );
+}

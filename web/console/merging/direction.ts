@@ -1,0 +1,52 @@
+import { ended, type Row } from '@parley/client';
+import type { CardOK } from '../contacts/useCard';
+
+interface Agent {
+  id: string;
+  role: string;
+}
+
+export interface Direction {
+  /** The conversation that ends. */
+  source: Row;
+  /** The conversation that continues. */
+  target: Row;
+}
+
+/** Whether a conversation can be either side of a merge. */
+export const mergeable = (row: Row): boolean => row.status !== 'closed' && !row.deleted_at;
+
+/** The conversations that row can be merged with: its customer's, then those with the same e-mail address. */
+export function candidatesOf(row: Row, card: CardOK | null): Row[] {
+  const all = card ? [...card.conversations, ...card.maybe_same] : [];
+  // The card may not know of a merge yet.
+  const taken = new Set([row, ...(row.merged ?? [])].map(({ conv }) => conv));
+  return all.filter((other) => mergeable(other) && !taken.has(other.conv));
+}
+
+/** Whether the customer has this chat open at the moment. */
+export const inChat = (row: Row): boolean => row.kind !== 'ticket' && !row.messaging && row.customer_online;
+
+/** Whether an agent may make a conversation the source. Only supervisors end those of others. */
+export const mayEnd = (row: Row, agent: Agent): boolean =>
+  agent.role !== 'agent' || !row.owner || row.owner.id === agent.id || row.status === 'resolved';
+
+/** Whether replies reach a customer who does not come back to the site. */
+function reachesCustomer(row: Row, now: number): boolean {
+  if (row.messaging) return (row.messaging.window_until ?? Infinity) > now;
+  return row.mail === true && !row.email_failed;
+}
+
+/** Proposes which of two conversations continues. The first difference decides, and else the age. */
+export function defaultDirection(a: Row, b: Row, agent: Agent, now: number): Direction {
+  const preferences: ((row: Row) => boolean)[] = [
+    (row) => !mayEnd(row, agent),
+    (row) => inChat(row) && !ended(row),
+    (row) => reachesCustomer(row, now),
+    (row) => !ended(row),
+    (row) => row.owner !== undefined,
+  ];
+  const decisive = preferences.find((holds) => holds(a) !== holds(b));
+  const keepsFirst = decisive ? decisive(a) : a.started_at <= b.started_at;
+  return keepsFirst ? { source: b, target: a } : { source: a, target: b };
+}
