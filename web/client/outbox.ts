@@ -22,6 +22,7 @@ export interface Draft {
   to?: Named;
   /** Of a reply to a ticket: who gets a copy. */
   cc?: string[];
+  bcc?: string[];
   /** Of a translated reply: what the agent has written. */
   original?: string;
   /** The answers of the form; only the first message of a new conversation has them. That of a ticket has a subject. */
@@ -180,7 +181,7 @@ export class Outbox extends Emitter<Heard> {
     this.#busy.add(lane);
     this.#put(item, { state: 'sending', tried: true });
     // The message may have got its conversation while it waited.
-    const { key, text, files, choice, article, answer, actions, undoMs, to, cc, original, start } = item;
+    const { key, text, files, choice, article, answer, actions, undoMs, to, cc, bcc, original, start } = item;
     const fresh = item.conv === NEW;
     const first = start && 'subject' in start ? 'ticket' : 'start';
     const body = fresh
@@ -196,6 +197,7 @@ export class Outbox extends Emitter<Heard> {
           resolve_after_ms: undoMs,
           to: to?.id,
           cc,
+          bcc,
           original_text: original,
         };
     let pause = 0;
@@ -286,8 +288,8 @@ export function settled(outbox: Outbox, conv: string): Promise<boolean> {
 }
 
 /** What the author wrote, without the state of the attempts to send it. */
-function draftOf({ text, files, choice, article, answer, actions, undoMs, to, cc, original, start }: Item): Draft {
-  return { text, files, choice, article, answer, actions, undoMs, to, cc, original, start };
+function draftOf({ text, files, choice, article, answer, actions, undoMs, to, cc, bcc, original, start }: Item): Draft {
+  return { text, files, choice, article, answer, actions, undoMs, to, cc, bcc, original, start };
 }
 
 /** The messages that an earlier page has left, in the order of writing, because UUIDv7 keys sort by time. */

@@ -29,6 +29,7 @@ export type Namespace =
   | 'settings'
   | 'meaning'
   | 'merging'
+  | 'side'
   | 'signin'
   | 'supervise'
   | 'privacy'

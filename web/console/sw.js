@@ -39,12 +39,12 @@ function inTurn(work) {
 const MOST = 160;
 
 /** What the server says in English, in the language of the console. */
-function reworded({ title, body, queue, lasts, unnamed, by }) {
+function reworded({ title, body, queue, lasts, unnamed, by, reason }) {
   const own = (text) => (unnamed && WORDS.anonymous ? text.replace('Anonymous', () => WORDS.anonymous) : text);
   const offer =
     queue &&
     WORDS.offer?.replace(/\{(queue|seconds)\}/g, (_, place) => (place === 'queue' ? queue : Math.round(lasts / 1000)));
-  const mention = by && WORDS.mention?.replace('{name}', () => by);
+  const mention = reason ? WORDS[reason] : by && WORDS.mention?.replace('{name}', () => by);
   return { title: offer || mention || own(title), body: shorten(unmarked(own(body)), MOST) };
 }
 

@@ -69,6 +69,7 @@ async function configure(boss, base, bot) {
     consent_link: 'https://shop.example/privacy',
     mail_text: '{hello} {messages} {link} {signature}',
     mail_page: 'https://shop.example/help',
+    forward_domains: ['carrier.example'],
     form_senders: ['form@shop.example'],
   });
   await put('settings', { zone: 'Asia/Tokyo', invitation_inbox: inbox.id });

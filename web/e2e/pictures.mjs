@@ -3,9 +3,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { launch } from './lib/browser.mjs';
 import { build } from './lib/build.mjs';
 import { centre } from './lib/centre.mjs';
 import { GUIDE_PICTURES, guideScene } from './lib/guidePictures.mjs';
+import { startPagetest } from './lib/pagetest.mjs';
+import { sideScene } from './lib/sideScene.mjs';
 
 const out = join(dirname(fileURLToPath(import.meta.url)), '..', '..', 'docs', 'pictures');
 const only = process.argv.slice(2);
@@ -86,13 +89,39 @@ async function guidePictures(names) {
   }
 }
 
-const unknown = only.filter((name) => name !== 'readme' && !(name in GUIDE_PICTURES));
+/** This picture needs a mail server, which the demo does not have. */
+async function sidePicture() {
+  const [browser, centres] = await Promise.all([launch(), startPagetest()]);
+  try {
+    const {
+      centre: { agents },
+      conv,
+      marta,
+      connectMail,
+      mail,
+      answer,
+    } = await sideScene(browser, centres);
+    await connectMail();
+    await marta.page.reload();
+    const text = 'Only one of two parcels has arrived. Where is the other?';
+    await agents.Marta.call('forward', { conv, to: ['per@carrier.example'], subject: 'Shipment 4711', text });
+    await answer(await mail(text), 'It is in our depot in Kiel. We will deliver it tomorrow.');
+    await marta.page.locator('.side-news').waitFor();
+    await saveWebP(marta.page, 'side-conversation');
+  } finally {
+    await browser.close();
+    await centres.close();
+  }
+}
+
+const unknown = only.filter((name) => name !== 'readme' && name !== 'side-conversation' && !(name in GUIDE_PICTURES));
 if (unknown.length > 0) throw new Error(`there is no picture ${unknown.join(', ')}`);
 
 mkdirSync(out, { recursive: true });
 const built = build();
 try {
   if (wanted('readme')) await readmePictures();
+  if (wanted('side-conversation')) await sidePicture();
   const names = Object.keys(GUIDE_PICTURES).filter(wanted);
   if (names.length > 0) await guidePictures(names);
 } finally {

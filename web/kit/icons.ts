@@ -28,6 +28,7 @@ export const eye =
   '<path d="M2.5 12c2.3-4 5.5-6 9.5-6s7.2 2 9.5 6c-2.3 4-5.5 6-9.5 6s-7.2-2-9.5-6zM12 14.5a2.5 2.5 0 1 0 0-5 2.5 2.5 0 0 0 0 5z"/>';
 export const file = '<path d="M6 3.5h8l4.5 4.5v12.5H6zM14 3.5V8h4.5"/>';
 export const filter = '<path d="M4 6.5h16M7 12h10M10 17.5h4"/>';
+export const forward = '<path d="m14 7 5 5-5 5M19 12h-9a5 5 0 0 0-5 5v1"/>';
 export const globe =
   '<path d="M12 20.5a8.5 8.5 0 1 0 0-17 8.5 8.5 0 0 0 0 17zM3.5 12h17M12 3.5c2.5 2.5 3.5 5.3 3.5 8.5s-1 6-3.5 8.5c-2.5-2.5-3.5-5.3-3.5-8.5s1-6 3.5-8.5z"/>';
 export const hist = '<path d="M4 12a8 8 0 1 0 2.5-5.8L4 8.5M4 4v4.5h4.5M12 8v4l2.5 1.7"/>';

@@ -6,6 +6,7 @@ import { MergedBanner } from '../merging/lazyMerging';
 import { useLive, useLiveState } from '../session/context';
 import { allows } from '../session/role';
 import { Strips } from '../shell/Strips';
+import { SideConversations } from '../side/SideConversations';
 import { Icon } from '../ui/Icon';
 import { lazyComponent } from '../ui/lazyComponent';
 import { rich } from '../ui/rich';
@@ -94,6 +95,7 @@ export const Conversation = memo(function Conversation({ row, found, toggleCard 
           <MergedBanner row={row} into={row.merged_into} />
         </Suspense>
       )}
+      <SideConversations row={row} />
       {row.deleted_at ? (
         <Suspense>
           <Deleted conv={row.conv} at={row.deleted_at} />

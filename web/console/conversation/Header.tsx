@@ -14,6 +14,7 @@ import { useLive, useLiveState, useNow } from '../session/context';
 import type { Live } from '../session/live';
 import { replyDue } from '../session/me';
 import { allowsCommand } from '../session/role';
+import { useCanForward } from '../side/useCanForward';
 import { Icon, type IconName, iconOf } from '../ui/Icon';
 import { lazySheet } from '../ui/lazyComponent';
 import { loadWithRetry } from '../ui/loadWithRetry';
@@ -43,6 +44,7 @@ interface Choice {
 const IN_MORE = new Set([
   'transfer',
   'invite',
+  'forward',
   'leave',
   'ticket',
   'label',
@@ -436,6 +438,7 @@ function useActs(row: Row, own: boolean, write: () => void) {
   const handles = !row.deleted_at && (own || leads || may);
   const hasBot = useLiveState((s) => s.properties?.botInboxes?.includes(row.inbox));
   const ownerless = row.status === 'new' || row.status === 'bot';
+  const canForward = useCanForward(row.conv);
   const acts = {
     resolve: own ? run(resolveRow) : null,
     reopen:
@@ -455,6 +458,7 @@ function useActs(row: Row, own: boolean, write: () => void) {
         : null,
     transfer: own || (leads && held) || (row.status === 'new' && may) ? () => setSheet('transfer') : null,
     invite: own || partakes || (leads && held) ? () => setSheet('invite') : null,
+    forward: canForward ? () => live.store.set({ forwarding: { conv: row.conv } }) : null,
     leave: partakes ? run(leaveRow) : null,
     ticket: handles ? () => setSheet('ticket') : null,
     // It has no keyboard shortcut, so that somebody who is only reading cannot trigger it by accident.

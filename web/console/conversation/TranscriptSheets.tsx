@@ -49,10 +49,11 @@ export function AttachmentsSheet({ row, close }: { row: Row; close: () => void }
         {messages(events ?? [])
           .filter((e) => e.body.files?.length)
           .toReversed()
-          .map(({ seq, at, body: { from, files } }) => (
+          .map(({ seq, at, body: { from, files, side, people } }) => (
             <li key={seq} style={{ marginTop: 12 }}>
               <p className="meta">
-                <bdi>{from.kind === 'customer' ? nameOf(row) : from.name}</bdi>, <When at={at} />
+                <bdi>{from.kind === 'customer' ? nameOf(row) : side?.incoming ? people?.from : from.name}</bdi>,{' '}
+                <When at={at} />
               </p>
               <Files conv={row.conv} files={files!} />
             </li>

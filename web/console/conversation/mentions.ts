@@ -1,19 +1,19 @@
 import type { Named, Row } from '@parley/client';
 import { fold } from '../format/text';
+import type { Key } from '../i18n';
 import type { Mention } from '../session/me';
 
 /** A ticket and the mention in its first note are recorded at the same time, on two nodes. */
 const SAME_MS = 30_000;
 
+const REASONS = { side_reply: 'sideAnswered', side_failed: 'sideFailed', merged: 'mergedIntoYours' } as const;
+
 /**
  * Why an agent is told of a conversation: a note mentions them, or a colleague has created a ticket for them, whose
- * first note does.
+ * first note does. Other notices name their reason.
  */
-export function toldOf(
-  { at }: Pick<Mention, 'at'>,
-  row: Row | undefined,
-  self: string,
-): 'mentionedYou' | 'ticketForYou' {
+export function toldOf({ at, reason }: Pick<Mention, 'at' | 'reason'>, row: Row | undefined, self: string): Key {
+  if (reason && reason in REASONS) return REASONS[reason];
   return row?.kind === 'ticket' && row.owner?.id === self && Math.abs(at - row.started_at) < SAME_MS
     ? 'ticketForYou'
     : 'mentionedYou';

@@ -7,8 +7,8 @@ import { nameOf } from './rows';
 
 /**
  * Returns what customer and agents wrote to each other as text: one paragraph for each message, with its time and
- * author. Notes and deleted messages are left out, and files are listed by name. Replies of rules have the name of
- * the centre, as for the customer.
+ * author. Notes, side conversations and deleted messages are left out, and files are listed by name. Replies of rules
+ * have the name of the centre, as for the customer.
  */
 export function transcript(
   title: string,

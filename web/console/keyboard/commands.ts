@@ -37,6 +37,8 @@ export const COMMANDS: readonly Command[] = [
   { id: 'offer', name: 'cmdToOffer', group: 'offer', key: 'O', icon: 'arrow' },
   { id: 'reply', name: 'reply', group: 'conversation', key: 'R', icon: 'reply' },
   { id: 'note', name: 'noteForTeam', group: 'conversation', key: 'N', icon: 'note' },
+  { id: 'forward', name: 'cmdForward', group: 'conversation', key: 'Shift+F', icon: 'forward', quiet: true },
+  { id: 'sideReply', name: 'cmdSideReply', group: 'conversation', key: 'Shift+R', icon: 'mail', quiet: true },
   { id: 'resolve', name: 'resolve', group: 'conversation', key: 'E', icon: 'check', quiet: true },
   { id: 'reopen', name: 'reopen', group: 'conversation', key: 'Z', icon: 'refresh', quiet: true },
   { id: 'pending', name: 'statusPending', group: 'conversation', key: 'P', icon: 'stPending', quiet: true },

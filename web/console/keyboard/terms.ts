@@ -55,7 +55,7 @@ export const TERMS: Readonly<Record<string, string>> = {
   'report.occupancy': 'utilization, utilisation',
   'report.states': 'agent activity, availability, timesheet',
   'inbox/install': 'snippet, embed code, installation, script, chat link',
-  'inbox/mail': 'email, mailbox, support address, smtp, imap, gmail, outlook, forwarding',
+  'inbox/mail': 'email, mailbox, support address, smtp, imap, gmail, outlook, forwarding, side conversations, cc, bcc',
   'inbox/channel': 'whatsapp, telegram, sms, api channel, social messaging',
   'inbox/form': 'pre-chat form, pre-chat survey, offline form, contact form',
   'inbox/proactive': 'proactive messages, campaigns, greetings, chat invitations',

@@ -13,6 +13,8 @@ import { t } from '../i18n';
 import { ROOT } from '../root';
 import { useLive, useLiveState, useNow } from '../session/context';
 import { replyDue } from '../session/me';
+import { SideMark } from '../side/lazySide';
+import { threadWithNews } from '../side/threads';
 import { Avatar } from '../ui/Avatar';
 import { Icon } from '../ui/Icon';
 import { touch } from '../ui/mediaQuery';
@@ -96,6 +98,11 @@ export const ListRow = memo(function ListRow({ row, current, group, filter, pick
               <Icon name="chat" className="sm" />
               <span className="vh">{row.messaging.channel.name}</span>{' '}
             </span>
+          )}
+          {row.sides && (
+            <Suspense>
+              <SideMark row={row} />
+            </Suspense>
           )}
           {name}
           {row.labels && (
@@ -334,6 +341,13 @@ function Snippet({ row, peek, typing, draft }: { row: Row; peek: string | undefi
         <bdi className="t-warn">{t('draft')}</bdi> {oneLine(draft)}
       </span>
     );
+  const news = threadWithNews(row);
+  if (news && row.unanswered_since === undefined)
+    return (
+      <span key="side" className="sn cut">
+        {t(news.state === 'failed' ? 'sideFailed' : 'sideAnswered')}
+      </span>
+    );
   const last = row.last;
   if (!last)
     return (
@@ -398,7 +412,7 @@ function Sign({ row, unread, peek, group }: { row: Row; unread: number; peek: bo
         <Away at={away} />
       </span>
     );
-  if (!row.last || row.last.note || byCustomer(row.last)) return null;
+  if (!row.last || row.last.note || byCustomer(row.last) || threadWithNews(row)) return null;
   const own = lastOwn(events);
   const status = row.messaging && (deliveries(events).get(own) ?? PENDING).status;
   if (status === 'failed') return <span className="rt why t-bad">{t('notSent')}</span>;

@@ -4,12 +4,13 @@ import { mentionPath, toldOf } from '../conversation/mentions';
 import { t as main } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
 import { Avatar } from '../ui/Avatar';
+import { Icon } from '../ui/Icon';
 import { Empty } from '../ui/Placeholders';
 import { rich } from '../ui/rich';
 import { When } from '../ui/When';
 import { t } from './locales';
 
-/** The notes that mention this agent, the newest first. */
+/** The notes that mention this agent and other notices, the newest first. */
 export function MentionsPage() {
   const mentions = useLiveState((s) => s.me)?.mentions ?? [];
   const rows = useLiveState((s) => s.rows);
@@ -25,11 +26,17 @@ export function MentionsPage() {
             {t('mentionsMean')}
           </Empty>
         )}
-        {mentions.map(({ conv, number, seq, by, at, unread }) => {
-          const said = rich(main(toldOf({ at }, rows.get(conv), self)), { name: <bdi>{by.name}</bdi> });
+        {mentions.map(({ conv, number, seq, by, at, unread, reason }) => {
+          const said = rich(main(toldOf({ at, reason }, rows.get(conv), self)), { name: <bdi>{by.name}</bdi> });
           return (
             <Link key={conv} className="arow" to={mentionPath({ number, conv, seq })}>
-              <Avatar id={by.id} name={by.name} />
+              {reason && !by.name ? (
+                <span className="av">
+                  <Icon name="mail" />
+                </span>
+              ) : (
+                <Avatar id={by.id} name={by.name} />
+              )}
               <span className="cut">{unread ? <b>{said}</b> : said}</span>
               <span className="sub cut">
                 <span className="num">#{number}</span> <bdi>{rows.get(conv)?.name}</bdi>

@@ -2,6 +2,7 @@ import type { Row } from '@parley/client';
 import type { Key } from '../i18n';
 import type { Me, QueueView } from '../session/me';
 import { hidesQueues } from '../session/role';
+import { threadWithNews } from '../side/threads';
 
 export type GroupName = 'reply' | 'customer' | 'parked' | 'invited' | 'done';
 
@@ -72,9 +73,9 @@ export function mine(row: Row, self: string): boolean {
   return owns(row, self) && row.resolve_at === undefined;
 }
 
-/** Whether an agent has to act next: the customer waits for a reply, or a snooze has ended. */
-export function needsAgent(row: Pick<Row, 'unanswered_since' | 'snooze_ended_at'>): boolean {
-  return (row.unanswered_since ?? row.snooze_ended_at) !== undefined;
+/** Whether an agent has to act next: the customer waits for a reply, a snooze has ended, or a third party has answered. */
+export function needsAgent(row: Pick<Row, 'unanswered_since' | 'snooze_ended_at' | 'sides' | 'last'>): boolean {
+  return (row.unanswered_since ?? row.snooze_ended_at ?? threadWithNews(row)) !== undefined;
 }
 
 /** Whether a conversation is or was a colleague's, so that this agent may neither reopen nor assign it (T19, T29). */
@@ -87,7 +88,14 @@ export function heldByOther(
 
 /** Since when the current side has had to answer. */
 export function since(row: Row): number {
-  return row.unanswered_since ?? row.snooze_ended_at ?? row.last?.at ?? row.assigned_at ?? row.started_at;
+  return (
+    row.unanswered_since ??
+    row.snooze_ended_at ??
+    threadWithNews(row)?.at ??
+    row.last?.at ??
+    row.assigned_at ??
+    row.started_at
+  );
 }
 
 /**

@@ -50,6 +50,9 @@ export class Notifications {
       accept: t('accept'),
       anonymous: t('anonymous'),
       mention: t('mentionedYou', { name: '{name}' }),
+      side_reply: t('sideAnswered'),
+      side_failed: t('sideFailed'),
+      merged: t('mergedIntoYours'),
     };
     this.worker = navigator.serviceWorker.register(`${ROOT}console/sw.js?${new URLSearchParams(words)}`).then(
       (r) => r,

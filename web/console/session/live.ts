@@ -554,8 +554,9 @@ export class Live {
     const came = row && this.#given.how(conv, this.thread(conv).events);
     if (!came) return;
     const returned = came.how === 'returned';
-    if (returned && !this.thread(conv).events.findLast((e) => e.ev === 'reopened')?.body.snooze_over)
-      return this.notifier.message(row, row.last?.text ?? '', this.now());
+    const reopened = this.thread(conv).events.findLast((e) => e.ev === 'reopened')?.body;
+    if (returned && reopened?.side_reply) return; // #mentioned announces it
+    if (returned && !reopened?.snooze_over) return this.notifier.message(row, row.last?.text ?? '', this.now());
     const inbox = inboxName(this.store.state, row.inbox);
     const label = conversationLabel(row) + (inbox === undefined ? '' : ` (${inbox})`);
     const said = returned
@@ -645,7 +646,7 @@ export class Live {
     }
   }
 
-  /** A colleague mentions this agent in a note. */
+  /** A colleague mentions this agent in a note, or the server has a notice for them. */
   async #mentioned(mention: Mention): Promise<void> {
     const { conv, by, seq } = mention;
     const row = this.store.state.rows.get(conv) ?? (await this.view(conv).catch(() => undefined));

@@ -4,6 +4,7 @@ import { useSyncExternalStore } from 'react';
 import type { Line } from '../conversation/timeline/timelineItems';
 import type { ListRow } from '../lists/listTypes';
 import type { OfferCard } from '../offers/offerCards';
+import type { Forwarding } from '../side/threads';
 import type { Properties } from './centre';
 import type { AgentsPush, AgentView, Me, QueueView, WallSummary } from './me';
 
@@ -111,6 +112,8 @@ export interface State {
   deleting: { conv: string; line: Line } | null;
   /** The message of which the agent chooses a part to mask. */
   masking: { conv: string; seq: number } | null;
+  /** The e-mail to a third party that is being written. */
+  forwarding: Forwarding | null;
   /** By conversation: the seq from which messages are shown with a translation. */
   translating: Readonly<Record<string, number | undefined>>;
   /** The transfer that is declined once the agent has been asked for a reason, and who requested it. */
@@ -166,6 +169,7 @@ export function empty(): State {
     refused: null,
     deleting: null,
     masking: null,
+    forwarding: null,
     translating: {},
     declining: null,
     current: null,

@@ -57,6 +57,12 @@ export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fre
           <Account key={inbox.id} inbox={inbox.id} part="imap" account={account} />
         </Section>
       )}
+      <Group
+        id="third-parties"
+        title={t('mailThirdParties')}
+        of={key}
+        names={['forward_domains', 'forward_recipients']}
+      />
       <Group id="forms" title={t('mailForms')} of={key} names={['form_senders']} />
       <Group
         id="unread"

@@ -5,7 +5,7 @@ export type IconName = keyof typeof icons;
 const drawings: Record<IconName, string> = { ...icons };
 
 /** Icons with a horizontal direction, which are mirrored in right-to-left languages. */
-const TURNS: ReadonlySet<IconName> = new Set(['cleft', 'cright', 'arrow', 'reply', 'hist', 'merge']);
+const TURNS: ReadonlySet<IconName> = new Set(['cleft', 'cright', 'arrow', 'reply', 'forward', 'hist', 'merge']);
 
 /** An icon of the kit, sized by its class. It always appears beside a text or inside a labelled control. */
 export function Icon({ name, className = '' }: { name: IconName; className?: string }) {

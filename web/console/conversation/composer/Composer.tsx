@@ -25,6 +25,7 @@ import { useFilter } from '../../lists/FilterButton';
 import { heldByOther, asked, owns, resolved, takes } from '../../lists/groups';
 import { useLive, useLiveState, useNow } from '../../session/context';
 import { allows, allowsCommand, masksContacts } from '../../session/role';
+import { useCopies } from '../../side/useCopies';
 import { Whisper } from '../../supervise/lazyState';
 import { Copy } from '../../ui/Copy';
 import { focusPane } from '../../ui/focus';
@@ -39,6 +40,7 @@ import { useAwaited } from '../useReturning';
 import { whisper } from '../whisper';
 import type { Mode } from './drafts';
 import { EmojiButton } from './EmojiButton';
+import { FileInput } from './FileInput';
 import type { Inserts } from './InsertLists';
 import { usePublishReplyTarget } from './replyTarget';
 import { ReplyToAll } from './ReplyToAll';
@@ -202,12 +204,13 @@ export function Composer({ row, own, ref }: Props) {
   const toAll = chosen === `${row.conv} ${copies}`;
   const cc = toAll ? copies : undefined;
   usePublishReplyTarget(own && !replyBlocked, { conv: row.conv, cc });
+  const added = useCopies(row, !note, cc);
   const { submit, problem } = useSubmit(row.conv, mode, draft, tray, {
     ready,
     over,
     concurrentSeq: other?.seq ?? 0,
     to: note ? only : undefined,
-    cc: note ? undefined : cc,
+    takeCopies: added.take,
     box,
   });
   const early = useRef(false);
@@ -319,6 +322,7 @@ export function Composer({ row, own, ref }: Props) {
       )}
       {other && <RivalStrip name={other.name} at={other.at} />}
       {whispered && whispered.seq > heard && <Whisper of={whispered} close={() => setHeard(whispered.seq)} />}
+      {added.fields}
       <div className={`comp ${note ? 'is-note' : ''}`}>
         <Suspense>
           <InsertLists
@@ -366,6 +370,7 @@ export function Composer({ row, own, ref }: Props) {
               {t(row.mail ? 'alsoByMail' : 'onlyInChat')}
             </span>
           )}
+          {added.button}
           {channel?.window_until !== undefined && !blocked && (
             <Suspense>
               <TimeLeft until={channel.window_until} />
@@ -644,22 +649,6 @@ function RivalStrip({ name, at }: { name: string; at: number }) {
       <Icon name="user" className="sm" />
       <span>{rich(t('rivalAnswered'), { name: <bdi>{name}</bdi>, when })}</span>
     </div>
-  );
-}
-
-function FileInput({ ref, add }: { ref: Ref<HTMLInputElement>; add: (files: File[]) => void }) {
-  return (
-    <input
-      ref={ref}
-      type="file"
-      multiple
-      hidden
-      aria-label={t('filesToAttach')}
-      onChange={(e) => {
-        add([...(e.target.files ?? [])]);
-        e.target.value = '';
-      }}
-    />
   );
 }
 

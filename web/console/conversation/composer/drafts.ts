@@ -2,12 +2,15 @@ import type { Action, Named, Store } from '@parley/client';
 
 export type Mode = 'reply' | 'note';
 
+/** Names the draft and the files of one e-mail to a third party. */
+export type SideSlot = `side.${string}`;
+
 /**
  * A draft of a ticket is its form as JSON. `only` is the agent for whom alone the note is, and `actions` are those that
  * are sent with a text, both as JSON. `answer` is the canned response that a text comes from. `original` is what the
- * reply was before it was translated.
+ * reply was before it was translated, and `copies` has its fields Cc and Bcc as JSON.
  */
-type Kind = Mode | 'ticket' | 'only' | 'original' | `${Mode}.${'actions' | 'answer'}`;
+type Kind = Mode | SideSlot | 'copies' | 'ticket' | 'only' | 'original' | `${Mode}.${'actions' | 'answer'}`;
 
 /** The fields of an open conversation, whose texts are newer than the stored ones. */
 interface Editor {
@@ -144,6 +147,7 @@ export class Drafts {
       if (text !== '' && this.get(to, kind) === '') {
         this.set(to, kind, text);
         if (kind === 'reply') this.set(to, 'original', this.get(from, 'original'));
+        if (kind === 'reply') this.set(to, 'copies', this.get(from, 'copies'));
         if (kind !== 'only') this.setCanned(to, kind, this.actions(from, kind), this.answer(from, kind));
       }
       this.set(from, kind, '');

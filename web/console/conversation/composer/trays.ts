@@ -3,11 +3,14 @@ import { stillThere } from '../../../kit/files';
 import { size } from '../../format/clock';
 import { t } from '../../i18n';
 import { errorText } from '../../session/errorText';
-import type { Mode } from './drafts';
+import type { Mode, SideSlot } from './drafts';
+
+/** The message to which a file belongs. */
+export type TrayName = Mode | SideSlot;
 
 export interface Entry {
   id: number;
-  mode: Mode;
+  mode: TrayName;
   name: string;
   size: number;
   /** Undefined after a reload. */
@@ -59,13 +62,13 @@ export class Trays {
   #all = new Map<string, readonly Entry[]>();
   #listeners = new Set<() => void>();
   #send: Send;
-  #limits: (conv: string, mode: Mode) => FileLimits;
+  #limits: (conv: string, mode: TrayName) => FileLimits;
   #store: Store;
   #prefix: string;
   #ids = 0;
 
   /** store is that of one tab, because another tab would not learn that a file was sent. */
-  constructor(send: Send, limits: (conv: string, mode: Mode) => FileLimits, store: Store, agent: string) {
+  constructor(send: Send, limits: (conv: string, mode: TrayName) => FileLimits, store: Store, agent: string) {
     this.#send = send;
     this.#limits = limits;
     this.#store = store;
@@ -93,7 +96,7 @@ export class Trays {
     return [...this.#all.values()].some((list) => list.some((e) => e.state === 'going'));
   }
 
-  add(conv: string, mode: Mode, files: readonly File[]): void {
+  add(conv: string, mode: TrayName, files: readonly File[]): void {
     const max = this.#limits(conv, mode);
     let room = this.#room(conv, mode);
     const fresh = files.map((source): Entry => {
@@ -135,7 +138,7 @@ export class Trays {
   }
 
   /** The message contains the files. A refused file stays, so that it is noticed. */
-  clear(conv: string, mode: Mode): void {
+  clear(conv: string, mode: TrayName): void {
     this.#set(
       conv,
       this.of(conv).filter((e) => e.mode !== mode || e.state === 'failed'),
@@ -146,8 +149,9 @@ export class Trays {
    * The text being written moves to another conversation. Uploaded files belong to the old one and are uploaded again.
    */
   move(from: string, to: string): void {
-    const list = this.of(from);
-    this.drop(from);
+    // The draft of an e-mail to a third party stays, and so do its files.
+    const list = this.of(from).filter((e) => e.mode === 'reply' || e.mode === 'note');
+    for (const { id } of list) this.remove(from, id);
     for (const mode of ['reply', 'note'] as const) {
       const files = list.filter((e) => e.mode === mode).flatMap((e) => e.source ?? []);
       if (files.length > 0) this.add(to, mode, files);
@@ -162,7 +166,7 @@ export class Trays {
   }
 
   /** How many more files the message can have. */
-  #room(conv: string, mode: Mode): number {
+  #room(conv: string, mode: TrayName): number {
     return this.#limits(conv, mode).files - this.of(conv).filter((e) => e.mode === mode && e.state !== 'failed').length;
   }
 

@@ -80,7 +80,9 @@ export function typeAhead(live: TypeAheadContext, conv: string, from?: string): 
   const enter = (e: KeyboardEvent) => {
     const text = field.value;
     if (blank(text)) return e.preventDefault();
-    const begun = drafts.get(conv, 'reply') !== '' || drafts.get(conv, 'note') !== '' || live.trays.of(conv).length > 0;
+    const begun =
+      (['reply', 'note', 'copies'] as const).some((kind) => drafts.get(conv, kind) !== '') ||
+      live.trays.of(conv).length > 0;
     const short = /(^|\s)\/\S*$/.test(text);
     kept ||= from !== undefined;
     kept ||= begun || short || missingVariables(text, false).length > 0 || length(text) > live.store.state.limits.text;

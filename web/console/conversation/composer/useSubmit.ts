@@ -5,6 +5,7 @@ import { missingVariables } from '../../canned/variables';
 import { t } from '../../i18n';
 import { UNDO_MS } from '../../keyboard/commands';
 import { useLive, useLiveState } from '../../session/context';
+import type { ReadCopies } from '../../side/CopyFields';
 import { concurrentReply } from './concurrentReply';
 import type { Mode } from './drafts';
 import type { Draft } from './useDraft';
@@ -31,7 +32,8 @@ export function useSubmit(
     over: boolean;
     concurrentSeq: number;
     to: Named | undefined;
-    cc: string[] | undefined;
+    /** Returns undefined if the agent has to correct an address. */
+    takeCopies: ReadCopies;
     box: RefObject<HTMLTextAreaElement | null>;
   },
 ) {
@@ -65,6 +67,8 @@ export function useSubmit(
         lost.length === 1 ? t('fileNotAttached', { name: lost[0]!.name }) : t('filesNotAttached', { n: lost.length }),
       );
     }
+    const copies = now.takeCopies();
+    if (!copies) return false;
     const box = mode === 'note' ? live.notes : live.outbox;
     const files = tray.files;
     const { actions } = draft;
@@ -75,7 +79,7 @@ export function useSubmit(
       ...(actions.length > 0 && { actions, undoMs: UNDO_MS }),
       ...(now.to && { to: now.to }),
       ...(original && { original }),
-      ...(now.cc && { cc: now.cc }),
+      ...copies,
       ...(files.length > 0 ? { files } : {}),
     });
     draft.clear();

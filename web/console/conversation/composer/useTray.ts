@@ -1,10 +1,9 @@
 import { useSyncExternalStore } from 'react';
 import { useLive } from '../../session/context';
-import type { Mode } from './drafts';
-import type { Entry } from './trays';
+import type { Entry, TrayName } from './trays';
 
-/** Returns the files attached to the reply or note being written in a conversation. */
-export function useTray(conv: string, mode: Mode) {
+/** Returns the files attached to a message that is being written in a conversation. */
+export function useTray(conv: string, mode: TrayName) {
   const { trays } = useLive();
   const all = useSyncExternalStore(trays.subscribe, () => trays.of(conv));
   const entries = all.filter((e) => e.mode === mode);

@@ -5,6 +5,7 @@ import { t } from '../../lists/locales';
 import { useLive } from '../../session/context';
 import { errorText } from '../../session/errorText';
 import { allows } from '../../session/role';
+import { useCanForward } from '../../side/useCanForward';
 import { Confirm } from '../../ui/Confirm';
 import { Copy } from '../../ui/Copy';
 import { Icon } from '../../ui/Icon';
@@ -13,10 +14,11 @@ import { type Line, translatable } from './timelineItems';
 /** How long authors can delete their messages (docs/internals/rules.md, F45). */
 const DELETE_MS = 15 * 60_000;
 
-/** What can be done with one message: copy its text, translate it, mask a part, and delete it. */
+/** What can be done with one message: copy its text, forward or translate it, mask a part, and delete it. */
 export function MessageActions({ line, conv }: { line: Line; conv: string }) {
   const live = useLive();
   const assisted = useAssisted();
+  const canForward = useCanForward(conv) && line.side !== 'note' && line.seq > 0 && !line.deleted;
   const may =
     allows('message.delete') &&
     line.seq > 0 &&
@@ -26,6 +28,17 @@ export function MessageActions({ line, conv }: { line: Line; conv: string }) {
   return (
     <span className="lacts">
       {line.text !== '' && <Copy text={line.text} what={t('theMessage')} />}
+      {canForward && (
+        <button
+          type="button"
+          className="ib"
+          aria-label={t('forwardMessage')}
+          title={t('forwardMessage')}
+          onClick={() => live.store.set({ forwarding: { conv, quote: line.seq } })}
+        >
+          <Icon name="forward" className="sm" />
+        </button>
+      )}
       {assisted && translatable(line) && (
         <Suspense>
           <TranslateButton conv={conv} seq={line.seq} />

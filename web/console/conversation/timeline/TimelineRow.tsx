@@ -23,6 +23,7 @@ import { day, time } from '../../format/clock';
 import { count, t } from '../../i18n';
 import { useLive, useLiveState, useNow } from '../../session/context';
 import { masksContacts } from '../../session/role';
+import { SideMessage } from '../../side/lazySide';
 import { Avatar } from '../../ui/Avatar';
 import { Icon, iconOf } from '../../ui/Icon';
 import { lazyComponent } from '../../ui/lazyComponent';
@@ -525,6 +526,38 @@ function Note({ line, conv }: { line: Line; conv: string }) {
   // An e-mail of somebody in copy is a note if it did not go to the customer.
   const inCopy = line.people?.in_copy ? line.people : undefined;
   const sender = inCopy?.from_name || inCopy?.from;
+  const corner = (
+    <>
+      <Time at={line.at} />
+      {near && (
+        <Suspense>
+          <LineActs line={line} conv={conv} />
+        </Suspense>
+      )}
+    </>
+  );
+  const content = (
+    <>
+      {line.deleted && <Deleted />}
+      {line.text !== '' && (
+        <div className="txt" dir="auto">
+          <Text text={line.text} />
+        </div>
+      )}
+      {line.files.length > 0 && <Files conv={conv} files={line.files} />}
+      {line.quoted && <Quoted text={line.quoted} />}
+      {line.original && !masksContacts() && <ShowOriginal conv={conv} seq={line.seq} />}
+      {line.text.includes(BLOCK) && <Masked />}
+    </>
+  );
+  if (line.thread)
+    return (
+      <Suspense>
+        <SideMessage {...hands} line={line} conv={conv} corner={corner}>
+          {content}
+        </SideMessage>
+      </Suspense>
+    );
   return (
     <div
       {...hands}
@@ -541,24 +574,10 @@ function Note({ line, conv }: { line: Line; conv: string }) {
           <Icon name="lock" className="sm" />
           <span>{line.to ? t('onlyFor', { name: line.to.name }) : t('noteForTeam')}</span>
           {line.via && <span>· {t('byEmail')}</span>}
-          <Time at={line.at} />
-          {near && (
-            <Suspense>
-              <LineActs line={line} conv={conv} />
-            </Suspense>
-          )}
+          {corner}
         </div>
         {inCopy && (inCopy.to || inCopy.cc) && <MailPeople people={inCopy} />}
-        {line.deleted && <Deleted />}
-        {line.text !== '' && (
-          <div className="txt" dir="auto">
-            <Text text={line.text} />
-          </div>
-        )}
-        {line.files.length > 0 && <Files conv={conv} files={line.files} />}
-        {line.quoted && <Quoted text={line.quoted} />}
-        {line.original && !masksContacts() && <ShowOriginal conv={conv} seq={line.seq} />}
-        {line.text.includes(BLOCK) && <Masked />}
+        {content}
         {line.state === 'failed' && <Failed line={line} />}
         {line.state === 'sending' && <div className="ft">{t('sending')}</div>}
       </div>

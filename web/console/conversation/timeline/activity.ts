@@ -266,6 +266,7 @@ export function activity(
       return act('stResolved', by, sawForm ? together([done, said('ratingAsked')]) : done);
     }
     case 'reopened':
+      if (body.side_reply) return act('refresh', undefined, said('sideReopened'));
       if (body.snooze_over) return act('stSnoozed', undefined, said('snoozeOver'));
       if (by?.program) return act('refresh', by, said('nameReopened', { name: by.name }));
       return body.by_customer ? act('refresh', CUSTOMER, said('customerWroteAgain')) : undefined;
@@ -381,6 +382,7 @@ function mailed(
   if (state === 'delayed')
     return detail ? { ...act('mail', [...said('mailDelayed', { to }), ` (${detail})`]), tone: 'bad' } : undefined;
   if (state === 'sent' && kind === 'rating') return act('mail', said('ratingMailed', { to }));
+  if (kind === 'side') return undefined; // its message shows that it was sent
   if (state === 'requested' && kind === 'transcript') return act('mail', said('transcriptAsked', { to }));
   return state === 'sent'
     ? act('mail', said(kind === 'transcript' ? 'transcriptSent' : 'unreadMailed', { to }))

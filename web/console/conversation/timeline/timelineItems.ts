@@ -51,6 +51,10 @@ export interface Line {
   doubt?: 'other_sender' | 'forged';
   /** The addresses of an e-mail, or of a reply with copies. */
   people?: Extract<Event, { ev: 'message' }>['body']['people'];
+  /** Of a note that is an e-mail to or from a third party: its side conversation. */
+  thread?: EventOf<'message'>['body']['side'];
+  /** What has become of an e-mail to a third party; undefined for an imported one. */
+  mailReports?: EventOf<'mail'>['body'][];
   /** It is the first message of an e-mail whose original is stored. */
   original?: boolean;
   /** It follows a message of the same author within two minutes. */
@@ -137,6 +141,7 @@ export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
   for (const [i, event] of events.entries()) {
     if (event.ev === 'original_kept' && !event.body.messages.some((seq) => masked.has(seq)))
       markOriginal(items, event.body.messages);
+    if (event.ev === 'mail' && event.body.seq) addMailReport(items, event.body);
     const made = itemOrNotice(event, events[i + 1], look, routing, keys);
     if (made.length === 0) continue;
     if (!day || event.at < day.from || event.at >= day.to) {
@@ -180,6 +185,11 @@ function markOriginal(items: TimelineItem[], seqs: readonly number[]): void {
     first = item;
   }
   if (first) first.original = true;
+}
+
+function addMailReport(items: TimelineItem[], report: EventOf<'mail'>['body']): void {
+  const line = items.findLast((item): item is Line => item.kind === 'line' && item.seq === report.seq);
+  line?.mailReports?.push(report);
 }
 
 function isCustomers(event: Event): boolean {
@@ -236,6 +246,7 @@ function itemOf(
         originalText: hidden ? undefined : body.original_text,
         quoted: hidden ? undefined : quoted,
         doubt,
+        ...(body.side && { thread: body.side, mailReports: body.side.incoming || imported ? undefined : [] }),
         people: hidden && !people?.in_copy ? undefined : people,
         ...(!hidden && body.additions && { additions: body.additions }),
         ...(body.merged_from && { mergedFrom: body.merged_from }),
@@ -286,7 +297,7 @@ function waiting(look: Look, keys: Set<string>): Line[] {
     [look.outbox, 'out'],
     [look.notes, 'note'],
   ] as const) {
-    for (const { key, at, text, files, to, cc, original, actions, state, error } of list) {
+    for (const { key, at, text, files, to, cc, bcc, original, actions, state, error } of list) {
       if (keys.has(key)) continue;
       lines.push({
         kind: 'line',
@@ -304,7 +315,7 @@ function waiting(look: Look, keys: Set<string>): Line[] {
         state: state === 'failed' ? 'failed' : 'sending',
         error: error && refusal(new Refusal(error)).said,
         ...(original && { originalText: original }),
-        ...(cc && { people: { cc } }),
+        ...((cc || bcc) && { people: { cc, bcc } }),
         ...(actions && { hasActions: true }),
       });
     }
@@ -342,7 +353,9 @@ function states(items: TimelineItem[], row: Row | undefined, events: readonly Ev
   const inChannel = row?.messaging && deliveries(events);
   // A channel has not sent the imported replies, so it reports nothing about them.
   const imported = (inChannel && events.findLast((e) => e.imported)?.seq) || 0;
-  const reached = row?.unreachable ? (events.findLast((e) => e.imported || e.ev === 'mail')?.seq ?? 0) : Infinity;
+  const reached = row?.unreachable
+    ? (events.findLast((e) => e.imported || (e.ev === 'mail' && !e.body.side))?.seq ?? 0)
+    : Infinity;
   for (const item of items) {
     if (item.kind !== 'line' || item.side !== 'out' || item.state) continue;
     if (inChannel && item.seq > imported) item.delivery = inChannel.get(item.seq) ?? PENDING;

@@ -120,6 +120,7 @@ export const words = {
   priorityNormal: 'عادية',
   priorityLow: 'منخفضة',
   priorityNotChanged: 'لم تتغير الأولوية',
+  forwardMessage: 'إعادة توجيه هذه الرسالة',
   maskText: 'حجب نص',
   maskSelect: 'حدّد جزءًا من الرسالة أو اكتبه أدناه',
   maskPart: 'النص المراد حجبه',

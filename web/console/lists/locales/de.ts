@@ -114,6 +114,7 @@ export const words = {
   priorityNormal: 'Normal',
   priorityLow: 'Niedrig',
   priorityNotChanged: 'Die Priorität wurde nicht geändert',
+  forwardMessage: 'Diese Nachricht an Dritte senden',
   maskText: 'Text schwärzen',
   maskSelect: 'Markieren Sie einen Teil der Nachricht, oder geben Sie ihn unten ein',
   maskPart: 'Zu schwärzender Text',

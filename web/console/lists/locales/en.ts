@@ -114,6 +114,7 @@ export const words = {
   priorityNormal: 'Normal',
   priorityLow: 'Low',
   priorityNotChanged: 'The priority was not changed',
+  forwardMessage: 'Forward this message',
   maskText: 'Mask text',
   maskSelect: 'Select a part of the message, or type it below',
   maskPart: 'Text to mask',

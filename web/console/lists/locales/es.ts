@@ -114,6 +114,7 @@ export const words = {
   priorityNormal: 'Normal',
   priorityLow: 'Baja',
   priorityNotChanged: 'La prioridad no se ha cambiado',
+  forwardMessage: 'Reenviar este mensaje',
   maskText: 'Ocultar texto',
   maskSelect: 'Selecciona parte del mensaje o escríbela abajo',
   maskPart: 'Texto que se ocultará',

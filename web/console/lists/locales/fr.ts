@@ -114,6 +114,7 @@ export const words = {
   priorityNormal: 'Normale',
   priorityLow: 'Basse',
   priorityNotChanged: 'La priorité n’a pas été modifiée',
+  forwardMessage: 'Envoyer ce message à un tiers',
   maskText: 'Masquer du texte',
   maskSelect: 'Sélectionnez une partie du message, ou saisissez-la ci-dessous',
   maskPart: 'Texte à masquer',

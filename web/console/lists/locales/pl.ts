@@ -119,6 +119,7 @@ export const words = {
   priorityNormal: 'Normalny',
   priorityLow: 'Niski',
   priorityNotChanged: 'Priorytet nie został zmieniony',
+  forwardMessage: 'Prześlij tę wiadomość dalej',
   maskText: 'Zamaskuj tekst',
   maskSelect: 'Zaznacz część wiadomości lub wpisz ją poniżej',
   maskPart: 'Tekst do zamaskowania',

@@ -401,6 +401,12 @@ export const words = {
       'Text jeder E-Mail dieses Posteingangs. Die Teile in Klammern werden in der Sprache des Kunden ausgefüllt: {hello}, {intro}, {messages}, {link}, {answer}, {signature}.',
     'inbox.mail_signature': 'E-Mail-Signatur',
     'inbox.mail_signature.doc': 'Text unter jeder E-Mail dieses Posteingangs, etwa Name und Anschrift der Firma.',
+    'inbox.forward_domains': 'Erlaubte Domains für Dritte',
+    'inbox.forward_domains.doc':
+      'Begrenzt Nebengespräche, Cc und Bcc auf diese Domains samt Subdomains, etwa carrier.example.',
+    'inbox.forward_recipients': 'Externe Empfänger pro Agent',
+    'inbox.forward_recipients.doc':
+      'Zählt je Server die Empfänger von Nebengesprächen und hinzugefügte Personen in Cc oder Bcc.',
     'inbox.mail_page': 'Chat-Link in E-Mails',
     'inbox.mail_page.doc': 'Adresse, auf die E-Mails verweisen, damit Kunden das Gespräch dort fortsetzen können.',
     'agent.name': 'Name',
@@ -568,6 +574,7 @@ export const words = {
     'no limit': 'kein Limit',
     'always open': 'immer geöffnet',
     none: 'keine',
+    'any domain': 'jede Domain',
     'any site': 'jede Website',
     'email, subject and text': 'E-Mail, Betreff und Text',
     'name and email': 'Name und E-Mail',
@@ -608,6 +615,7 @@ export const words = {
     'conversation.read': 'Gespräche lesen, auflisten und durchsuchen sowie ihre Dateien herunterladen.',
     'conversation.create': 'Tickets erstellen.',
     'conversation.reply': 'Kunden schreiben und Gesprächsverläufe senden.',
+    'conversation.forward': 'In Nebengesprächen an Dritte schreiben und Personen in Cc oder Bcc setzen.',
     'conversation.note': 'Interne Notizen schreiben.',
     'conversation.label': 'Labels, Attribute, Priorität und erforderliche Fähigkeiten von Gesprächen festlegen.',
     'conversation.assign': 'Gespräche zuweisen und übergeben sowie Agenten einladen.',
@@ -966,6 +974,7 @@ export const words = {
   mailReplyMissing:
     'Die E-Mail ist nicht innerhalb von 3 Minuten angekommen, daher können Antworten von Kunden verloren gehen. Prüfen Sie, ob der Posteingang E-Mails empfängt, und sehen Sie im Spam-Ordner nach. Wenn der Server Adressen mit Pluszeichen nicht zustellt, geben Sie das unter „Weitere Einstellungen“ an.',
   mailLeftOut: 'Eine E-Mail von {time} wurde ausgelassen. Sie liegt noch im Postfach.',
+  mailThirdParties: 'Nebengespräche',
   mailForms: 'Kontaktformulare',
   mailUnread: 'Ungelesene Antworten',
   mailUnreadMeans: 'Was Kunden bekommen, die gegangen sind.',

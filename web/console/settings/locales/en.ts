@@ -317,6 +317,7 @@ export const words = {
   mailReplyMissing:
     'The e-mail has not arrived within 3 minutes, so replies of customers may be lost. Check that the inbox receives e-mail and look in the spam folder. If the server does not deliver addresses with a plus sign, say so under “More settings”.',
   mailLeftOut: 'An e-mail of {time} was left out. It is still in the mailbox.',
+  mailThirdParties: 'Side conversations',
   mailForms: 'Contact forms',
   mailUnread: 'Unread replies',
   mailUnreadMeans: 'E-mail replies to customers who have left the chat.',

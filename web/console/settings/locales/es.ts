@@ -396,6 +396,12 @@ export const words = {
     'inbox.mail_signature': 'Firma de correo',
     'inbox.mail_signature.doc':
       'Texto al pie de cada correo de esta bandeja de entrada, como el nombre y la dirección de la empresa.',
+    'inbox.forward_domains': 'Dominios permitidos para terceros',
+    'inbox.forward_domains.doc':
+      'Limita las conversaciones paralelas, Cc y Cco a estos dominios y subdominios, como carrier.example.',
+    'inbox.forward_recipients': 'Destinatarios externos por agente',
+    'inbox.forward_recipients.doc':
+      'Cuenta, por servidor, los destinatarios de conversaciones paralelas y los añadidos en copia.',
     'inbox.mail_page': 'Enlace al chat en los correos',
     'inbox.mail_page.doc':
       'Dirección a la que enlazan los correos, para que los clientes continúen allí la conversación.',
@@ -565,6 +571,7 @@ export const words = {
     'no limit': 'sin límite',
     'always open': 'siempre abierta',
     none: 'ninguno',
+    'any domain': 'cualquier dominio',
     'any site': 'cualquier sitio',
     'email, subject and text': 'correo, asunto y texto',
     'name and email': 'nombre y correo',
@@ -605,6 +612,7 @@ export const words = {
     'conversation.read': 'Leer, listar y buscar conversaciones, y descargar sus archivos.',
     'conversation.create': 'Crear tickets.',
     'conversation.reply': 'Escribir a los clientes y enviar transcripciones.',
+    'conversation.forward': 'Escribir a terceros en conversaciones paralelas y añadir personas en Cc o Cco.',
     'conversation.note': 'Escribir notas internas.',
     'conversation.label':
       'Establecer las etiquetas, los atributos, la prioridad y las habilidades requeridas de las conversaciones.',
@@ -962,6 +970,7 @@ export const words = {
   mailReplyMissing:
     'El correo no ha llegado en 3 minutos, así que pueden perderse respuestas de clientes. Comprueba que la bandeja de entrada recibe correo y mira en la carpeta de spam. Si el servidor no entrega a direcciones con un signo más, indícalo en «Más ajustes».',
   mailLeftOut: 'Se omitió un correo de {time}. Sigue en el buzón.',
+  mailThirdParties: 'Conversaciones paralelas',
   mailForms: 'Formularios de contacto',
   mailUnread: 'Respuestas sin leer',
   mailUnreadMeans: 'Lo que reciben los clientes que se han ido.',

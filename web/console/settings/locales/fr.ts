@@ -407,6 +407,12 @@ export const words = {
     'inbox.mail_signature': 'Signature d’e-mail',
     'inbox.mail_signature.doc':
       'Texte sous chaque e-mail de cette boîte de réception, par exemple le nom et l’adresse de l’entreprise.',
+    'inbox.forward_domains': 'Domaines autorisés pour les tiers',
+    'inbox.forward_domains.doc':
+      'Limite les conversations annexes, Cc et Cci à ces domaines et sous-domaines, comme carrier.example.',
+    'inbox.forward_recipients': 'Destinataires tiers par conseiller',
+    'inbox.forward_recipients.doc':
+      'Compte, par serveur, les destinataires des conversations annexes et ceux ajoutés en copie.',
     'inbox.mail_page': 'Lien du chat dans les e-mails',
     'inbox.mail_page.doc':
       'Adresse à laquelle les e-mails renvoient, pour que les clients y poursuivent la conversation.',
@@ -578,6 +584,7 @@ export const words = {
     'no limit': 'aucune limite',
     'always open': 'toujours ouverte',
     none: 'aucun',
+    'any domain': 'tout domaine',
     'any site': 'tous les sites',
     'email, subject and text': 'e-mail, objet et texte',
     'name and email': 'nom et e-mail',
@@ -618,6 +625,7 @@ export const words = {
     'conversation.read': 'Lire, lister et rechercher les conversations, et télécharger leurs fichiers.',
     'conversation.create': 'Créer des tickets.',
     'conversation.reply': 'Écrire aux clients et envoyer des transcriptions.',
+    'conversation.forward': 'Écrire à des tiers dans des conversations annexes et ajouter des personnes en Cc ou Cci.',
     'conversation.note': 'Écrire des notes internes.',
     'conversation.label':
       'Définir les étiquettes, les attributs, la priorité et les compétences requises des conversations.',
@@ -981,6 +989,7 @@ export const words = {
   mailReplyMissing:
     'L’e-mail n’est pas arrivé en 3 minutes : des réponses de clients risquent de se perdre. Vérifiez que la boîte de réception reçoit les e-mails et regardez dans le dossier de spam. Si le serveur ne distribue pas les adresses avec un signe plus, indiquez-le sous « Autres réglages ».',
   mailLeftOut: 'Un e-mail de {time} a été écarté. Il est toujours dans la boîte aux lettres.',
+  mailThirdParties: 'Conversations annexes',
   mailForms: 'Formulaires de contact',
   mailUnread: 'Réponses non lues',
   mailUnreadMeans: 'Ce que reçoivent les clients partis.',

@@ -161,6 +161,10 @@ export function auditActionText(entry: Entry): string {
   const { kind, file = '', number = 0, owner, to, did, contact, team, address } = entry;
   if (kind === 'sign_in')
     return address ? t('auditWithAddress', { text: signInText(entry), address }) : signInText(entry);
+  if (did === 'forwarded' || did === 'added_copies') {
+    const values = { number: `#${number}`, domains: entry.domains?.join(', ') ?? '' };
+    return t(did === 'forwarded' ? 'auditForwarded' : 'auditAddedCopies', values);
+  }
   if (kind === 'ban') return banText(entry);
   if (kind === 'panel')
     return t('auditPanelButton', { button: entry.button ?? '', name: entry.object?.name ?? '', number: `#${number}` });

@@ -39,6 +39,8 @@ export const words = {
   auditPanelButton: 'تم الضغط على {button} في التطبيق {name} في المحادثة {number}',
   auditExportConversations: 'تم تصدير كل المحادثات',
   auditExportCustomers: 'تم تصدير كل العملاء',
+  auditForwarded: 'مراسلة طرف ثالث في {domains} من المحادثة {number}',
+  auditAddedCopies: 'إضافة أشخاص من {domains} في نسخة أو نسخة مخفية في المحادثة {number}',
   auditExport: 'تم حفظ الملف: {file}',
   auditObserved: 'تم فتح المحادثة {number} الخاصة بـ {name}',
   auditResolved: 'تم حل المحادثة {number}',

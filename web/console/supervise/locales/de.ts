@@ -39,6 +39,8 @@ export const words = {
   auditPanelButton: '{button} in der App {name} gedrückt, in Gespräch {number}',
   auditExportConversations: 'Alle Gespräche exportiert',
   auditExportCustomers: 'Alle Kunden exportiert',
+  auditForwarded: 'Hat aus Gespräch {number} an Dritte bei {domains} geschrieben',
+  auditAddedCopies: 'Hat in Gespräch {number} Personen bei {domains} in Cc oder Bcc gesetzt',
   auditExport: 'Datei gespeichert: {file}',
   auditObserved: 'Gespräch {number} von {name} geöffnet',
   auditResolved: 'Gespräch {number} gelöst',

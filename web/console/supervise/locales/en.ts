@@ -40,6 +40,8 @@ export const words = {
   auditPanelButton: 'Pressed {button} in the sidebar app {name}, in conversation {number}',
   auditExportConversations: 'Exported all conversations',
   auditExportCustomers: 'Exported all customers',
+  auditForwarded: 'Wrote to a third party at {domains} from conversation {number}',
+  auditAddedCopies: 'Added people at {domains} in Cc or Bcc in conversation {number}',
   auditExport: 'Saved the file {file}',
   auditObserved: 'Opened conversation {number} of {name}',
   auditResolved: 'Resolved conversation {number}',

@@ -39,6 +39,8 @@ export const words = {
   auditPanelButton: 'Se pulsó {button} en la app {name}, en la conversación {number}',
   auditExportConversations: 'Todas las conversaciones exportadas',
   auditExportCustomers: 'Todos los clientes exportados',
+  auditForwarded: 'Escribió a un tercero de {domains} desde la conversación {number}',
+  auditAddedCopies: 'Añadió a personas de {domains} en Cc o Cco en la conversación {number}',
   auditExport: 'Archivo guardado: {file}',
   auditObserved: 'Conversación {number} de {name} abierta',
   auditResolved: 'Conversación {number} resuelta',

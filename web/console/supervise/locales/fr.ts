@@ -40,6 +40,8 @@ export const words = {
   auditPanelButton: 'Bouton {button} actionné dans l’application {name}, dans la conversation {number}',
   auditExportConversations: 'Toutes les conversations exportées',
   auditExportCustomers: 'Tous les clients exportés',
+  auditForwarded: 'A écrit à un tiers chez {domains} depuis la conversation {number}',
+  auditAddedCopies: 'A ajouté des personnes de {domains} en Cc ou Cci dans la conversation {number}',
   auditExport: 'Fichier enregistré : {file}',
   auditObserved: 'Conversation {number} de {name} ouverte',
   auditResolved: 'Conversation {number} résolue',

@@ -39,6 +39,8 @@ export const words = {
   auditPanelButton: 'Naciśnięto {button} w aplikacji {name}, w rozmowie {number}',
   auditExportConversations: 'Wyeksportowano wszystkie rozmowy',
   auditExportCustomers: 'Wyeksportowano wszystkich klientów',
+  auditForwarded: 'Wysłano e-mail z rozmowy {number} do osoby trzeciej w {domains}',
+  auditAddedCopies: 'Dodano osoby z {domains} w DW lub UDW w rozmowie {number}',
   auditExport: 'Zapisano plik: {file}',
   auditObserved: 'Otwarto rozmowę {number}, prowadzi: {name}',
   auditResolved: 'Rozwiązano rozmowę {number}',

@@ -1,0 +1,70 @@
+import { size } from '../format/clock';
+import { FileName } from '../ui/FileName';
+import { Icon } from '../ui/Icon';
+import { Excerpt } from './Excerpt';
+import { Problem } from './Field';
+import { type Selection, withMessages } from './forwardForm';
+import { t } from './locales';
+import type { Message, useMessages } from './useMessages';
+
+interface Choice {
+  selection: Selection;
+  change: (part: Partial<Selection>) => void;
+}
+
+/** Lets the agent choose messages and their files. The newest come first. */
+export function MessagePicker({ history, selection, change }: Choice & { history: ReturnType<typeof useMessages> }) {
+  const any = selection.messages.length + selection.files.length > 0;
+  const toggleAll = () => change(any ? { messages: [], files: [] } : withMessages(selection, history.list));
+  return (
+    <>
+      <button type="button" className="more" onClick={toggleAll}>
+        {t(any ? 'sideSelectNone' : 'sideSelectAll')}
+      </button>
+      <ul className="side-picker">
+        {history.list.toReversed().map((message) => (
+          <Entry key={message.seq} message={message} selection={selection} change={change} />
+        ))}
+      </ul>
+      {history.loadEarlier && (
+        <button type="button" className="more" onClick={history.loadEarlier}>
+          {t('sideEarlier')}
+        </button>
+      )}
+      <Problem text={history.problem} />
+    </>
+  );
+}
+
+function Entry({ message, selection: { messages, files }, change }: Choice & { message: Message }) {
+  const { seq, body } = message;
+  const setText = (on: boolean) =>
+    change({ messages: on ? [...messages, seq] : messages.filter((one) => one !== seq) });
+  return (
+    <li>
+      {body.text === '' ? (
+        <Excerpt message={message} />
+      ) : (
+        <label>
+          <input type="checkbox" checked={messages.includes(seq)} onChange={(e) => setText(e.target.checked)} />
+          <Excerpt message={message} />
+        </label>
+      )}
+      {body.files?.map(({ hash, name, size: bytes }, i) => {
+        const others = files.filter((file) => file.seq !== seq || file.hash !== hash);
+        return (
+          <label key={i} className="side-file">
+            <input
+              type="checkbox"
+              checked={others.length < files.length}
+              onChange={(e) => change({ files: e.target.checked ? [...others, { seq, hash }] : others })}
+            />
+            <Icon name="clip" className="sm" />
+            <FileName name={name} />
+            <span className="meta">{size(bytes)}</span>
+          </label>
+        );
+      })}
+    </li>
+  );
+}

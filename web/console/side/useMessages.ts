@@ -1,0 +1,31 @@
+import type { EventOf } from '@parley/client';
+import { useEffect, useMemo, useState } from 'react';
+import { messages } from '../../kit/files';
+import { useLive, useLiveState } from '../session/context';
+import { errorText } from '../session/errorText';
+
+export type Message = EventOf<'message'>;
+
+/** Returns the loaded messages that can be forwarded, and loads earlier ones until `needed` are among them. */
+export function useMessages(conv: string, needed: readonly number[]) {
+  const live = useLive();
+  useLiveState((s) => s.lines.get(conv));
+  const online = useLiveState((s) => s.net.kind === 'online');
+  const [problem, setProblem] = useState('');
+  const thread = live.thread(conv);
+  const { events } = thread;
+  const first = Math.min(...needed);
+  const complete = needed.length === 0 || thread.reaches(first);
+  useEffect(() => {
+    if (complete || !online) return;
+    setProblem('');
+    live.reach(conv, first).catch((error: unknown) => setProblem(errorText(error)));
+  }, [live, conv, first, complete, online]);
+  const loadEarlier = () => {
+    setProblem('');
+    live.older(conv).catch((error: unknown) => setProblem(errorText(error)));
+  };
+  // A note for one agent would become readable to the team through the answer that quotes it.
+  const list = useMemo(() => messages(events).filter(({ body }) => !body.to), [events]);
+  return { list, complete, problem, loadEarlier: thread.more ? loadEarlier : undefined };
+}
