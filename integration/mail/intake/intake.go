@@ -7,7 +7,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
-	"fmt"
 	"log/slog"
 	"regexp"
 	"slices"
@@ -132,10 +131,14 @@ func (t *taken) read() *aside {
 	}
 	t.identify(m)
 	t.mail = t.maskMail(m)
-	if inner, f := t.unwrap(t.inbox, m, t.checkedBy); f != nil {
+	t.side, t.sideInBody = t.findSide(m)
+	if inner, f := t.unwrap(t.inbox, m, t.checkedBy); f != nil && t.side == nil {
 		t.mail, t.forward, f.comment = t.maskMail(inner), f, t.mask(f.comment)
 	}
 	from, direct := t.author(t.inbox, t.mail)
+	if t.side != nil {
+		from, direct = t.sideAuthor()
+	}
 	from.Address, _ = contact.NormaliseEmail(from.Address) // one that is not valid becomes empty
 	from.Name = t.mask(from.Name)
 	t.from = from
@@ -154,13 +157,19 @@ func (t *taken) take(ctx context.Context) (string, error) {
 	if is, err := t.replyTest(ctx, t.inbox, m); is {
 		return "test", err
 	}
+	if err := t.ignorePastedToken(ctx); err != nil {
+		return "", err
+	}
 	if m.Kind == receive.Bounce || m.Kind == receive.Complaint {
 		return "", t.report(ctx)
 	}
 	if _, own := text.Derive(t.Service.Backend.Derive).FromMessageIDs(m.ID); own {
 		return "", &aside{reason: asd.Reason_LOOP, detail: "It was sent by parley."}
 	}
-	if m.Kind == receive.AutoReply {
+	if t.side != nil && t.isOwnSideMail() {
+		return "", t.reportSideLoop(ctx)
+	}
+	if m.Kind == receive.AutoReply && t.side == nil {
 		return "", &aside{reason: asd.Reason_AUTOMATIC, detail: m.Reason}
 	}
 	if t.from.Address == "" {
@@ -171,16 +180,22 @@ func (t *taken) take(ctx context.Context) (string, error) {
 
 // deliver gives a message that was read to its conversation, or begins a ticket with it. Errors: as take.
 func (t *taken) deliver(ctx context.Context) (string, error) {
-	counted, unconfirmed := t.from.Address, t.doubt == conv.DoubtForged
-	if unconfirmed {
-		counted = "unconfirmed " + counted // so that nobody else can use up what the sender may send
+	if t.side != nil {
+		return t.deliverSide(ctx)
 	}
-	if !t.byHand && (!t.accepted || unconfirmed) && !t.senders.allow(counted, t.content, t.Now()) {
-		return "", &aside{reason: asd.Reason_RATE_LIMITED, detail: fmt.Sprintf("more than %d messages of one sender in an hour", perHour)}
+	if err := t.limitRate(t.from.Address); err != nil {
+		return "", err
 	}
 	answered, err := t.conversation(ctx)
 	if err != nil {
 		return "", err
+	}
+	t.side, err = t.referencedSide(ctx, answered)
+	if err != nil {
+		return "", err
+	}
+	if t.side != nil {
+		return t.deliverSide(ctx)
 	}
 	if answered.GetErasedAt() != 0 || t.namedBy != nil { // there is no address to compare the sender with
 		answered = nil
@@ -303,6 +318,9 @@ type taken struct {
 	forward *forward        // nil unless an agent has forwarded it
 	namedBy *service.Caller // nil unless a supervisor has named its sender
 
+	side       *text.SideRef // the side conversation to which it belongs, or nil
+	sideInBody bool          // no header names that side conversation
+
 	joined   id.ID      // the conversation that has it
 	about    *conv.View // the conversation whose e-mail it reports on
 	reported bool       // that conversation shows the report
@@ -315,6 +333,9 @@ type taken struct {
 // conversation returns the conversation that the message answers, or nil: by the address to which it went, or by the ids of the
 // messages before it.
 func (t *taken) conversation(ctx context.Context) (*conv.View, error) {
+	if t.side != nil {
+		return t.view(ctx, t.side.Conv)
+	}
 	for _, of := range t.tokens() {
 		v, err := t.view(ctx, of)
 		if v == nil || !t.leaves(v) {
@@ -418,13 +439,25 @@ func (t *taken) subjectAsText() string {
 // say sends a message with its files, in several messages if there are many. The last one names what is missing. n is the number of messages
 // before it.
 func (t *taken) say(ctx context.Context, to, customer id.ID, p *conv.Post, files []receive.File, n int) error {
-	var missing, rest []string
-	if t.mail.Cut {
-		missing = append(missing, "a part of the e-mail")
-	}
 	uploader := event.Customer(customer)
 	if p.Note { // whoever has uploaded a file can read it
 		uploader = event.System
+	}
+	return t.sayWith(ctx, to, uploader, p, files, n, func(key, to id.ID, p *conv.Post) (id.ID, *protocol.Error) {
+		return t.sender.Send(ctx, key, to, customer, p)
+	})
+}
+
+// sendFunc adds one message to a conversation, and returns the conversation that has it.
+type sendFunc func(key, to id.ID, p *conv.Post) (id.ID, *protocol.Error)
+
+// sayWith is say for any author.
+func (t *taken) sayWith(
+	ctx context.Context, to id.ID, uploader event.Author, p *conv.Post, files []receive.File, n int, send sendFunc,
+) error {
+	var missing, rest []string
+	if t.mail.Cut {
+		missing = append(missing, "a part of the e-mail")
 	}
 	for {
 		for len(files) > 0 && len(p.Attachments) < maxFiles {
@@ -447,7 +480,7 @@ func (t *taken) say(ctx context.Context, to, customer id.ID, p *conv.Post, files
 			t.joined = to
 		} else if !spelling.Blank(p.Text) || len(p.Attachments) > 0 {
 			var err *protocol.Error
-			if to, err = t.sender.Send(ctx, t.key(n), to, customer, p); err != nil {
+			if to, err = send(t.key(n), to, p); err != nil {
 				return failure(err)
 			}
 			t.joined = to

@@ -130,7 +130,16 @@ func (i *Intake) agentAt(address string) (found *centre.Agent) {
 // joins reports whether the sender may write into a conversation: as its customer, or as somebody who has been in copy. A closed conversation
 // would be followed by one that begins with the message, so it takes only what its customer may read.
 func (t *taken) joins(c *conv.View, closed bool) bool {
+	if t.inBlindCopy(c) {
+		return !closed
+	}
 	return c.Email == t.from.Address || slices.Contains(c.Copied, t.from.Address) && (!closed || t.wentTo(c.Email))
+}
+
+// inBlindCopy reports whether the sender has got replies of c, which may be nil, only in BCC.
+func (t *taken) inBlindCopy(c *conv.View) bool {
+	from := t.from.Address
+	return slices.Contains(c.GetBlindCopied(), from) && c.Email != from && !slices.Contains(c.Copied, from)
 }
 
 // wentTo reports whether To or Cc of the e-mail has an address, which is normalised.
@@ -170,9 +179,13 @@ func (t *taken) addPeople(p *conv.Post, to *conv.View) {
 		}
 	}
 	copies := t.others(p.People)
-	if to != nil && to.Email != customer && slices.Contains(to.Copied, customer) {
+	if t.side != nil { // a reply to a third party must not go to the customer, nor the reverse
+		copies = nil
+	}
+	blind := t.inBlindCopy(to)
+	if blind || to != nil && to.Email != customer && slices.Contains(to.Copied, customer) {
 		p.People.From, p.People.FromName, p.People.InCopy = customer, t.from.Name, true
-		p.Note = !t.wentTo(to.Email)
+		p.Note = blind || !t.wentTo(to.Email)
 		copies, customer = slices.Insert(copies, 0, customer), to.Email
 	}
 	for _, a := range copies {
@@ -180,11 +193,19 @@ func (t *taken) addPeople(p *conv.Post, to *conv.View) {
 			p.People.Copies = append(p.People.Copies, a)
 		}
 	}
-	// An address with the token of a conversation says nothing to agents.
-	for _, list := range [][]string{p.People.To, p.People.Cc} {
+	t.hideTokens(p.People)
+}
+
+// hideTokens removes the tokens from reply addresses, because they say nothing to agents.
+func (t *taken) hideTokens(p *conv.MailPeople) {
+	derive := text.Derive(t.Service.Backend.Derive)
+	for _, list := range [][]string{p.To, p.Cc} {
 		for n, a := range list {
-			if _, ok := text.Derive(t.Service.Backend.Derive).FromAddress(a); ok {
-				list[n] = a[:strings.LastIndexByte(a, '+')] + a[strings.LastIndexByte(a, '@'):]
+			_, ofConversation := derive.FromAddress(a)
+			_, ofSide := derive.FindSide(a)
+			plus, at := strings.LastIndexByte(a, '+'), strings.LastIndexByte(a, '@')
+			if (ofConversation || ofSide) && 0 < plus && plus < at {
+				list[n] = a[:plus] + a[at:]
 			}
 		}
 	}

@@ -22,14 +22,22 @@ func (t *taken) report(ctx context.Context) (err error) {
 	if m.Kind == receive.Complaint {
 		why.reason, detail = asd.Reason_COMPLAINT, "marked as spam by the recipient"
 	}
-	if t.about, err = (&taken{Intake: t.Intake, mail: &m}).conversation(ctx); err != nil {
+	if t.about, err = (&taken{Intake: t.Intake, mail: &m, side: t.side}).conversation(ctx); err != nil {
 		return err
 	}
 	if t.about == nil || m.Report.Delayed {
 		return why
 	}
-	failed := &conv.MailFailed{To: cmp.Or(m.Report.Recipient, t.about.Email), Detail: detail}
-	err = failure(t.Service.MailFailed(ctx, hashed(m.Key, 0), id.FromBytes(t.about.Id), failed))
+	failed := &conv.MailFailed{To: cmp.Or(m.Report.Recipient, t.mainRecipient()), Detail: detail}
+	return t.showFailure(ctx, failed, why)
+}
+
+// showFailure shows a failure in the conversation t.about. It returns why, or an error of failure.
+func (t *taken) showFailure(ctx context.Context, failed *conv.MailFailed, why *aside) error {
+	if t.side != nil {
+		failed.Side, failed.Seq = t.side.Side, t.side.Seq
+	}
+	err := failure(t.Service.MailFailed(ctx, hashed(t.mail.Key, 0), id.FromBytes(t.about.Id), failed))
 	if err != nil && !errors.As(err, new(*aside)) {
 		return err
 	}

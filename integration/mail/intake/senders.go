@@ -1,12 +1,29 @@
 package intake
 
 import (
+	"fmt"
 	"sync"
 	"time"
+
+	"parley/engine/msg/asd"
+	"parley/engine/msg/conv"
 )
 
 // perHour is how many messages of one address are taken in an hour. Two programs that answer each other stop there.
 const perHour = 30
+
+// limitRate counts the message under a name of its sender. Errors: *aside.
+func (t *taken) limitRate(name string) error {
+	unconfirmed := t.doubt == conv.DoubtForged
+	if unconfirmed {
+		name = "unconfirmed " + name // so that nobody else can use up what the sender may send
+	}
+	if t.byHand || t.accepted && !unconfirmed || t.senders.allow(name, t.content, t.Now()) {
+		return nil
+	}
+	detail := fmt.Sprintf("more than %d messages of one sender in an hour", perHour)
+	return &aside{reason: asd.Reason_RATE_LIMITED, detail: detail}
+}
 
 // senders counts messages by address.
 type senders struct {

@@ -98,7 +98,8 @@ func (t *taken) entry(ctx context.Context, why *aside) (*asd.Mail, error) {
 	}
 	if v := t.about; v != nil && v.ErasedAt == 0 {
 		e.Conversation, e.Queue = v.Id, v.Queue
-		if v.Email == e.Address || why.reason == asd.Reason_BOUNCE || why.reason == asd.Reason_COMPLAINT || why.reason == asd.Reason_LOOP {
+		returned := why.reason == asd.Reason_BOUNCE || why.reason == asd.Reason_COMPLAINT || why.reason == asd.Reason_LOOP
+		if v.Email == e.Address || returned && t.side == nil {
 			e.Contacts = append(e.Contacts, v.Contact)
 		}
 	}

@@ -55,7 +55,7 @@ func must[T any](r *rig, command string, body any) T {
 	r.t.Helper()
 	ok, err := r.run(command, body)
 	if err != nil {
-		r.t.Fatalf("%s: %v", command, err)
+		r.t.Fatalf("%s: %v %v", command, err, err.Details)
 	}
 	return ok.(T)
 }

@@ -45,16 +45,23 @@ func (m *Mail) classify(root *enmime.Part) {
 	// People attach reports that they have got, and some write from postmaster@.
 	if program := daemon || noReturn || generated; (program || local == "postmaster" || root.ContentType == "multipart/report") && m.readReport(root) ||
 		m.readPlainBounce(root, daemon || program && local == "postmaster") {
+		m.Unattended = true
 		return
 	}
 	is := func(k Kind, reason string) { m.Kind, m.Reason = k, reason }
 	bulk := precedence == "bulk" || precedence == "junk"
 	suppresses := strings.EqualFold(h.Get("X-Auto-Response-Suppress"), "All")
+	replied := strings.HasPrefix(submitted, "auto-replied") || precedence == "auto_reply" ||
+		h.Get("X-Autoreply") != "" || h.Get("X-Autorespond") != "" ||
+		strings.EqualFold(h.Get("X-Apple-Action"), "vacation")
+	away := automaticSubject.MatchString(m.Subject) ||
+		(generated || bulk || noReturn || suppresses) && awaySubject.MatchString(m.Subject)
+	byExchangeRule := suppresses && generated && h.Get("X-MS-Exchange-Inbox-Rules-Loop") != ""
+	m.Unattended = replied || away || byExchangeRule || daemon || noReturn
 	switch {
-	case strings.HasPrefix(submitted, "auto-replied"), precedence == "auto_reply", h.Get("X-Autoreply") != "", h.Get("X-Autorespond") != "",
-		strings.EqualFold(h.Get("X-Apple-Action"), "vacation"), suppresses && generated && len(m.References) > 0:
+	case replied, suppresses && generated && len(m.References) > 0:
 		is(AutoReply, "Its headers mark it as an automatic reply, such as an out-of-office notice.")
-	case automaticSubject.MatchString(m.Subject), (generated || bulk || noReturn || suppresses) && awaySubject.MatchString(m.Subject):
+	case away:
 		is(AutoReply, "Its subject is that of an automatic reply, such as an out-of-office notice.")
 	case bulk:
 		is(Bulk, "It is marked as bulk e-mail, such as a newsletter (Precedence: "+precedence+").")

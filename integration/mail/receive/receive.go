@@ -64,6 +64,9 @@ type Mail struct {
 	List   string        // mailing list of a message that is Bulk for no other reason, such as help.shop.example
 	Report Report        // of a bounce or complaint
 	Trace  []TraceHeader // the newest first
+	// Unattended is set for an automatic reply or a receipt that certainly has no text of a person.
+	// Kind does not tell, because ticket systems mark the answers of their agents as generated.
+	Unattended bool
 
 	attached *Mail  // the message that is attached, if it is the only one
 	comment  string // the text beside attached

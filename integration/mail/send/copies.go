@@ -16,7 +16,7 @@ import (
 // not meant for them.
 func sameReaders(messages []text.Message) int {
 	for n := range messages {
-		if !slices.Equal(messages[n].Cc, messages[0].Cc) {
+		if !slices.Equal(messages[n].Cc, messages[0].Cc) || !slices.Equal(messages[n].Bcc, messages[0].Bcc) {
 			return n
 		}
 	}
@@ -54,8 +54,8 @@ func (x *carbonCopy) holdsUp(f *failure) bool {
 }
 
 // carbonCopies returns the copies of an e-mail that was requested age ago.
-func carbonCopies(m *text.Mail, age time.Duration) (all []*carbonCopy) {
-	for _, a := range m.Cc {
+func carbonCopies(addresses []string, age time.Duration) (all []*carbonCopy) {
+	for _, a := range addresses {
 		all = append(all, &carbonCopy{address: a, age: age})
 	}
 	return all
@@ -78,10 +78,12 @@ func (c *connection) addCopies(copies []*carbonCopy) error {
 }
 
 // reportCopies shows in the conversation which copies were refused.
-func (s *Sender) reportCopies(conversation id.Ref, copies []*carbonCopy) {
+func (s *Sender) reportCopies(conversation id.Ref, m *conv.Mail, copies []*carbonCopy) {
 	for _, x := range copies {
 		if x.refused != nil {
-			failed := &conv.Command_MailFailed{MailFailed: &conv.MailFailed{To: x.address, Detail: x.refused.Error()}}
+			failed := &conv.Command_MailFailed{MailFailed: &conv.MailFailed{
+				To: x.address, Detail: x.refused.Error(), Side: m.Side, Seq: m.Seq,
+			}}
 			s.Backend.Ask(actors.Ask{Target: conversation, By: event.System, Body: &conv.Command{Body: failed}, Done: func(actors.Answer) {}})
 		}
 	}

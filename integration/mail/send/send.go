@@ -137,6 +137,9 @@ func (s *Sender) attempt(ctx context.Context, source id.Ref, seq uint64, e entit
 	if account == nil {
 		return nil, entity.Refuse(conversation.MailOff, "the inbox has no e-mail account")
 	}
+	if m.Kind == conv.MailKind_SIDE {
+		return s.attemptSide(ctx, c, source, e.Target.ID, m)
+	}
 	mail, upto, err := s.compose(ctx, c, source.ID, e.Target.ID, m)
 	if errors.Is(err, actors.ErrStoreUnavailable) { // agents see the reason, so it leaves out the address of the store
 		return nil, actors.ErrStoreUnavailable
@@ -151,11 +154,11 @@ func (s *Sender) attempt(ctx context.Context, source id.Ref, seq uint64, e entit
 		s.hurried(e)
 	}
 	mail.ID = s.derive().MessageID(account.From, source.ID, seq)
-	copies := carbonCopies(mail, s.Now().Sub(time.UnixMilli(m.At)))
+	copies := carbonCopies(slices.Concat(mail.Cc, mail.Bcc), s.Now().Sub(time.UnixMilli(m.At)))
 	if err := s.deliver(ctx, e.Target.ID, account, mail, copies...); err != nil {
 		return nil, err
 	}
-	s.reportCopies(source, copies)
+	s.reportCopies(source, m, copies)
 	return &conv.Mail{State: conv.MailState_MAIL_SENT, Upto: upto, Messages: uint32(len(mail.Messages))}, nil
 }
 
@@ -207,7 +210,7 @@ func (s *Sender) delayed(source id.Ref, e entity.Send, err error, next time.Time
 	if n := (*notSent)(nil); errors.As(err, &n) {
 		detail = n.detail
 	}
-	delayed := &conv.MailFailed{To: m.To, Detail: detail, Next: next.UnixMilli()}
+	delayed := &conv.MailFailed{To: m.To, Detail: detail, Next: next.UnixMilli(), Side: m.Side, Seq: m.Seq}
 	s.Backend.Ask(actors.Ask{Target: source, By: event.System, Body: &conv.Command{Body: &conv.Command_MailFailed{MailFailed: delayed}}, Done: func(actors.Answer) {}})
 }
 
@@ -254,6 +257,7 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 		}
 		if len(messages) > 0 {
 			out.Cc = copied(c, messages[0].Cc, m.To)
+			out.Bcc = copied(c, messages[0].Bcc, m.To)
 		}
 		if out.Answered, err = s.answered(ctx, conversationID, events, m.After); err != nil {
 			return nil, 0, err

@@ -29,6 +29,7 @@ type Kind int
 const (
 	Unread     Kind = iota // replies that a customer who has left has not read
 	Reply                  // replies to a ticket
+	Side                   // a message to a third party
 	Transcript             // a whole conversation
 	Test                   // shows an administrator that the account works
 	Invitation             // has the link with which an agent signs in
@@ -55,6 +56,7 @@ type Mail struct {
 	Subject   string // of a ticket
 	Zone      *time.Location
 	Messages  []Message
+	Side      SideContent
 	Link      string // to the chat; empty = none
 	Answers   bool   // an answer to the e-mail reaches the conversation
 	Colour    string // #rrggbb
@@ -63,8 +65,9 @@ type Mail struct {
 	From, Sender string // address and name
 	ReplyTo, To  string
 	Cc           []string
-	ID, Thread   string // Message-IDs of this e-mail, and of the conversation
-	Answered     string // Message-ID of the customer's e-mail that this one answers; empty = none
+	Bcc          []string // in no header
+	ID, Thread   string   // Message-IDs of this e-mail, and of the conversation
+	Answered     string   // Message-ID of the customer's e-mail that this one answers; empty = none
 	Date         time.Time
 	Files        []File
 }
@@ -87,6 +90,8 @@ func (m *Mail) Content() (subject, plain, page string) {
 		case strings.HasPrefix(strings.ToLower(m.Subject), "re:"):
 			subject = "{subject}"
 		}
+	case Side:
+		subject = "{subject}"
 	case Transcript:
 		subject = w.transcriptSubject
 	case Test:
@@ -125,6 +130,9 @@ func directionOf(text, otherwise string) string {
 
 // paragraphs fills in the template.
 func (m *Mail) paragraphs(o markup.Renderer, w words) []string {
+	if m.Kind == Side {
+		return m.sideParagraphs(o, w)
+	}
 	var all []string
 	for p := range strings.SplitSeq(cmp.Or(strings.ReplaceAll(m.Template, "\r\n", "\n"), Template), "\n\n") {
 		if p = m.paragraph(o, w, strings.Trim(p, "\n")); p != "" {
@@ -244,18 +252,31 @@ func ASCIIDomain(address string) string {
 	return address[:at] + domain
 }
 
+func addressList(addresses []string) (all []*mail.Address) {
+	for _, a := range addresses {
+		all = append(all, &mail.Address{Address: ASCIIDomain(a)})
+	}
+	return all
+}
+
+// byPerson reports whether a person has written the e-mail.
+func (m *Mail) byPerson() bool {
+	written := slices.ContainsFunc(m.Messages, func(x Message) bool { return !x.Automatic })
+	return m.Kind == Side || m.Kind == Reply && written
+}
+
 // Bytes returns the e-mail as it is sent.
 func (m *Mail) Bytes() ([]byte, error) {
 	subject, plain, page := m.Content()
 	var h mail.Header
 	h.SetDate(m.Date)
 	h.SetAddressList("From", []*mail.Address{{Name: line(cmp.Or(m.Sender, m.Inbox)), Address: ASCIIDomain(m.From)}})
-	h.SetAddressList("To", []*mail.Address{{Address: ASCIIDomain(m.To)}})
-	var copies []*mail.Address
-	for _, a := range m.Cc {
-		copies = append(copies, &mail.Address{Address: ASCIIDomain(a)})
+	to := []string{m.To}
+	if m.Kind == Side {
+		to = m.Side.To
 	}
-	h.SetAddressList("Cc", copies)
+	h.SetAddressList("To", addressList(to))
+	h.SetAddressList("Cc", addressList(m.Cc))
 	if m.ReplyTo != "" && m.ReplyTo != m.From {
 		h.SetAddressList("Reply-To", []*mail.Address{{Address: ASCIIDomain(m.ReplyTo)}})
 	}
@@ -272,7 +293,7 @@ func (m *Mail) Bytes() ([]byte, error) {
 		h.SetMsgIDList("References", before)
 		h.SetMsgIDList("In-Reply-To", before[len(before)-1:])
 	}
-	if m.Kind != Reply || !slices.ContainsFunc(m.Messages, func(x Message) bool { return !x.Automatic }) { // so that no absent person or other rule answers
+	if !m.byPerson() { // so that no absent person or other rule answers
 		h.Set("Auto-Submitted", "auto-generated")
 		h.Set("X-Auto-Response-Suppress", "All")
 	}

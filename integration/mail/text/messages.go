@@ -18,7 +18,7 @@ type Message struct {
 	Author    string // empty = the customer, who gave no name
 	Customer  bool
 	Automatic bool
-	Cc        []string // of an agent's message: who gets a copy
+	Cc, Bcc   []string // of an agent's message: who gets a copy
 	InCopy    string   // address of somebody in copy who has written it in place of the customer
 	Text      string
 	Choices   []*conv.Choice
@@ -50,7 +50,7 @@ func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, Automatic: e.By.IsAutomatic() || e.By.IsBot(), Text: p.Text, Choices: p.Choices, Files: p.Attachments}
 		if e.By.IsStaff() || m.Automatic {
 			m.Author, m.Customer = cmp.Or(centre.CustomerReader.AgentName(c.Principal(e.By.ID)), inbox), false
-			m.Cc = p.People.GetCc()
+			m.Cc, m.Bcc = p.People.GetCc(), p.People.GetBcc()
 			if e.By.IsBot() {
 				m.Author += " (bot)"
 			}

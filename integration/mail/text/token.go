@@ -43,11 +43,16 @@ func (d Derive) Conversation(token string) (id.ID, bool) {
 // ReplyAddress returns the address to which a customer replies: help@shop.example becomes help+c<token>@shop.example. An address that is
 // too long for that stays as it is, and the reply is recognised by the ids in its headers.
 func (d Derive) ReplyAddress(from string, conv id.ID) string {
+	return withTag(from, "c"+d.Token(conv))
+}
+
+// withTag returns an address with a plus sign and a tag, if it has room for them.
+func withTag(from, tag string) string {
 	at := strings.LastIndexByte(from, '@')
 	if at < 0 {
 		return from
 	}
-	local := from[:at] + "+c" + d.Token(conv)
+	local := from[:at] + "+" + tag
 	if len(local) > maxLocal {
 		return from
 	}
