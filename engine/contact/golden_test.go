@@ -22,6 +22,11 @@ func everyKind(t fataler) *card {
 	k.do(customer, startIn(shop, "k1", func(c *ctc.Start) { c.Device, c.Network = name("phone").Bytes(), name("office").Bytes() }))
 	first := k.last[0]
 	k.answered(k.last[1], "", &idn.Reply{Contacts: [][]byte{name("a").Bytes()}})
+	source := from(id.Conversation, first.Target.ID)
+	merged := ended(source.ID.Bytes())
+	merged.GetEnded().Merged = true
+	k.do(source, merged)
+	k.do(source, &ctc.Command{Body: &ctc.Command_Resumed{Resumed: &ctc.Resumed{Conversation: source.ID.Bytes()}}})
 	k.do(from(id.Conversation, first.Target.ID), ended(first.Target.ID.Bytes()))
 	k.do(customer, startIn(shop, "k2"))
 	k.answered(k.last[0], "unknown_inbox", nil)

@@ -16,7 +16,7 @@ func (d *draft) home() id.ID { return d.homeIn(d.env.Config) }
 
 func (c *core) homeIn(config *centre.Config) id.ID {
 	own, entry := c.queue, config.Entry(c.inbox, c.topic)
-	if _, stays := config.Serves(c.lastAgent, own); c.ended() && !stays && !c.queueByRule {
+	if _, stays := config.Serves(c.lastAgent, own); c.ended() && !stays && !c.keepsQueue() {
 		own, entry = entry, own
 	}
 	for _, q := range [...]id.ID{own, entry} {
@@ -26,6 +26,14 @@ func (c *core) homeIn(config *centre.Config) id.ID {
 	}
 	return c.queue
 }
+
+// KeepsQueue reports whether a conversation stays with its own queue after its end. A merged one
+// does, because the members of another queue would otherwise gain access by the merge.
+func KeepsQueue(v *conv.View) bool {
+	return v.QueueByRule || v.CloseReason == conv.CloseReason_MERGED
+}
+
+func (c *core) keepsQueue() bool { return c.queueByRule || c.reason == conv.CloseReason_MERGED }
 
 // queueOf returns the queue in which an agent serves the conversation: its own or its home. For an agent who is a member of
 // neither, it is the home.
@@ -73,7 +81,7 @@ func LedBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 
 // placeOf returns the part of a view that decides who sees the conversation.
 func placeOf(v *conv.View) core {
-	return core{fields: fields{queue: idOf(v.Queue), inbox: idOf(v.Inbox), topic: v.Topic, status: v.Status, owner: idOf(v.Agent), lastAgent: idOf(v.LastAgent), queueByRule: v.QueueByRule}}
+	return core{fields: fields{queue: idOf(v.Queue), inbox: idOf(v.Inbox), topic: v.Topic, status: v.Status, owner: idOf(v.Agent), lastAgent: idOf(v.LastAgent), queueByRule: KeepsQueue(v)}}
 }
 
 // seen reports whether an agent sees the conversations of the queue or of the home, or those of a team of the agent who has the conversation
@@ -112,7 +120,7 @@ func SeenBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 
 // SameReaders reports whether two views of a conversation are equal in all that SeenBy depends on.
 func SameReaders(a, b *conv.View) bool {
-	return a.DeletedAt == b.DeletedAt && a.ErasedAt == b.ErasedAt && Ended(a) == Ended(b) && Parked(a) == Parked(b) && a.Topic == b.Topic && a.QueueByRule == b.QueueByRule &&
+	return a.DeletedAt == b.DeletedAt && a.ErasedAt == b.ErasedAt && Ended(a) == Ended(b) && Parked(a) == Parked(b) && a.Topic == b.Topic && KeepsQueue(a) == KeepsQueue(b) &&
 		bytes.Equal(a.Queue, b.Queue) && bytes.Equal(a.Inbox, b.Inbox) &&
 		bytes.Equal(a.LastAgent, b.LastAgent) && bytes.Equal(a.Agent, b.Agent) && bytes.Equal(a.OfferedTo, b.OfferedTo) &&
 		slices.Equal(a.Invitations, b.Invitations) && slices.EqualFunc(a.Mentioned, b.Mentioned, bytes.Equal)

@@ -15,6 +15,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/engine/rules"
 	"parley/engine/stage"
 )
 
@@ -40,12 +41,16 @@ type pendingEffect struct {
 
 func newDuplicates(t fataler, n int) *duplicates {
 	w, config := &duplicates{t: t}, centreConfig()
-	for i := range n {
-		ref := id.Ref{Kind: id.Conversation, ID: stage.ID(uint64(i + 1))}
-		w.all = append(w.all, stage.New(conversationType, ref, config))
-		w.do(i, fromContact, start(centre.Style_MESSAGING))
+	for range n {
+		w.add(config)
 	}
 	return w
+}
+
+func (w *duplicates) add(config *centre.Config) {
+	ref := id.Ref{Kind: id.Conversation, ID: stage.ID(uint64(len(w.all) + 1))}
+	w.all = append(w.all, stage.New(conversationType, ref, config))
+	w.do(len(w.all)-1, fromContact, start(centre.Style_MESSAGING))
 }
 
 func (w *duplicates) view(i int) *conv.View { return w.all[i].Machine.(*conversation.State).View() }
@@ -297,6 +302,50 @@ func TestRepliesBeforeAMergeAreStillMailed(t *testing.T) {
 	k.advance(time.Minute)
 	if m := k.mail(); m.Upto != reply.Pub || k.s.View().Survey {
 		t.Errorf("%v of %v", m, k.s.View())
+	}
+}
+
+func TestAMergeMeetsNoTargetAndStartsNoRule(t *testing.T) {
+	k := promised(t, policy(nil, time.Minute, time.Minute, time.Hour),
+		on(rules.Trigger_STATUS, when("status is closed"), addLabel(vip)))
+	k.mergesInto(name("target"), "")
+	if wrote := k.wrote(); !slices.Equal(wrote, []string{"Merged", "Closed"}) || !k.s.Wake().IsZero() {
+		t.Errorf("wrote %v, and wakes at %v", wrote, k.s.Wake())
+	}
+}
+
+func TestTheTargetMissesTheDeadlineOfItsSource(t *testing.T) {
+	k := promised(t, policy(nil, time.Hour, time.Hour, 0))
+	other, now := id.Ref{Kind: id.Conversation, ID: name("duplicate")}, k.now.UnixMilli()
+	add := &conv.AddSource{Source: &conv.MergeSource{
+		Conversation: other.ID.Bytes(), By: bo.Bytes(), UnansweredSince: now - 1000,
+		Reply: &conv.Clock{Target: conv.Target_FIRST_REPLY, NearAt: now + 30_000, Due: now + 60_000},
+	}}
+	k.do(event.Entity(other), &conv.Command{Body: &conv.Command_AddSource{AddSource: add}})
+	k.results("")
+	k.advance(time.Minute)
+	k.results("FIRST_REPLY MISSED")
+	k.do(event.Agent(ana), say("Sorry"))
+	k.do(customer, say("And?"))
+	k.dueIn(k.s.View().Targets.Reply, time.Hour)
+}
+
+func TestAMergeTakesConversationsFromTheirBot(t *testing.T) {
+	w := newDuplicates(t, 0)
+	config := withBot(newTalk(t)).cfg
+	w.add(config)
+	w.add(config)
+	if v := w.view(0); v.Status != conv.Status_BOT {
+		t.Fatal(v)
+	}
+	w.merge(1, 0)
+	w.expect(-1, 0)
+	w.do(1, event.Agent(sue), unmerge)
+	w.expect(-1, -1)
+	for i := range 2 {
+		if v := w.view(i); v.Route != conv.Route_QUEUED || v.UnansweredSince == 0 {
+			t.Errorf("%d does not wait for an agent: %v", i, v)
+		}
 	}
 }
 

@@ -32,7 +32,7 @@ type entry struct {
 	status       conv.Status
 	abandoned    bool
 	ticket       bool
-	queueByRule  bool
+	queueByRule  bool // or it is merged, see conversation.KeepsQueue
 	missed       bool // it has recorded a missed target
 	commented    bool // its rating has a comment
 	merged       bool // it is merged into another conversation
@@ -116,7 +116,7 @@ func (t *tracked) refresh(x *Index) {
 		inbox: x.ids.number(id.FromBytes(v.Inbox)), abandoned: listing.Abandoned(v), ticket: v.Kind == conv.Kind_KIND_TICKET,
 		rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
 		present: x.ids.numbers(present(v)), labels: x.ids.numbers(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
-		topic: x.ids.number(topicID(v.Topic)), queueByRule: v.QueueByRule, missed: t.missed, channel: uint8(v.Channel), priority: uint8(v.Rank.GetPriority()),
+		topic: x.ids.number(topicID(v.Topic)), queueByRule: conversation.KeepsQueue(v), missed: t.missed, channel: uint8(v.Channel), priority: uint8(v.Rank.GetPriority()),
 		commented: v.Comment != "", merged: listing.IsMerged(v),
 	}
 	if v.Status == conv.Status_NEW {

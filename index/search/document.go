@@ -53,7 +53,7 @@ func scope(v *conv.View) string {
 		return string(append(append(append(b, padded(listing.Owner(v))...), 0), v.Topic...))
 	}
 	returns := byte(1) // to the queue of its topic or inbox
-	if v.QueueByRule {
+	if conversation.KeepsQueue(v) {
 		returns = 0
 	}
 	return string(append(append(append(b, padded(v.LastAgent)...), returns), v.Topic...))

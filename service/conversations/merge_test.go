@@ -91,6 +91,39 @@ func TestMergeAlongAChainAndUndo(t *testing.T) {
 	})
 }
 
+func TestAMergeNeedsAccessAndGivesNone(t *testing.T) {
+	RunDemo(t, func(t *testing.T, r *Centre) {
+		customer, admin := r.Customer(), r.Agent(3)
+		visible, hidden := leaveTicket(customer), leaveTicket(customer)
+		own := admin.Row(visible).Queue.ID
+		for _, q := range Do[protocol.ConfigOK](admin, "config", protocol.Empty{}).Queues {
+			if q.ID != own {
+				Do[any](admin, "transfer", map[string]any{"conv": hidden, "queue": q.ID, "anyway": true})
+				break
+			}
+		}
+		key := protocol.CreateAPIKey{Name: "Desk", Role: "agent", Queues: []string{own}}
+		program := r.WithToken(Do[protocol.CreateAPIKeyOK](admin, "create_api_key", key).Token)
+		answers := []Answer{
+			program.Call("merge_conversations", merging(visible, hidden)),
+			program.Call("merge_conversations", merging(hidden, visible)),
+		}
+		Do[any](admin, "merge_conversations", merging(hidden, visible))
+		answers = append(answers,
+			program.Call("history", protocol.History{Conv: hidden}),
+			program.Call("unmerge_conversation", protocol.OfConv{Conv: hidden}))
+		r.Pass(time.Second)
+		if rows := Do[protocol.ListOK](program, "list", protocol.List{}).Rows; len(rows) != 1 {
+			t.Errorf("the list has %+v", rows)
+		}
+		for i, a := range answers {
+			if a.Code() != protocol.NotFound {
+				t.Errorf("%d: %s", i, a)
+			}
+		}
+	})
+}
+
 // Anybody can type the address by which records are merged.
 func TestMergedRecordsDoNotReadEachOther(t *testing.T) {
 	RunDemo(t, func(t *testing.T, r *Centre) {
@@ -117,6 +150,9 @@ func TestMergedRecordsDoNotReadEachOther(t *testing.T) {
 			t.Error("the customer mentions an agent")
 		}
 
+		if data := lead.Call("export_contact", protocol.ExportContact{Contact: records.Contact}); strings.Count(data.String(), "secret") != 2 {
+			t.Errorf("the customer's export: %s", data)
+		}
 		Do[any](lead, "redact_message", map[string]any{
 			"conv": target, "seq": seq, "ranges": []map[string]int{{"start": 0, "end": 6}},
 		})

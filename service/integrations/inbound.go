@@ -158,7 +158,8 @@ func (s *Sender) owns(ctx context.Context, v *ctc.View) (proven bool, _ *protoco
 			p := body.GetPosted()
 			address = cmp.Or(body.GetStarted().GetEmail(), body.GetKindSet().GetEmail(), body.GetContactSet().GetEmail(), address)
 			proven = address == s.address && channel.Of(p.GetVia()).ProvesAddress && p.GetDoubt() == "" &&
-				!p.GetNote() && !p.GetPeople().GetInCopy() && !p.GetPeople().Forwarded()
+				!p.GetNote() && !p.GetPeople().GetInCopy() && !p.GetPeople().Forwarded() &&
+				p.GetMergedFrom() == nil // that came from the address of another conversation
 			return !proven
 		})
 		if bad != nil {
