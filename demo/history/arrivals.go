@@ -7,6 +7,7 @@ import (
 
 	"parley/demo"
 	"parley/engine/articles"
+	"parley/engine/channel"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/art"
@@ -83,8 +84,20 @@ func (g *generator) arrive(c *customer, s *subject, carrier demo.Carrier) {
 	}
 	v := &visit{generator: g, customer: c, subject: s, carrier: carrier}
 	start := v.chooseWay()
+	v.start(start)
+	if v.byEmail && g.dice.chance(duplicatePercent) {
+		g.At(g.Now().Add(g.dice.between(time.Minute, 4*time.Minute)), func() { v.writeAgain(start.Inbox) })
+	}
+}
+
+// start sends the customer's first message.
+func (v *visit) start(start *ctc.Start) {
+	g, c := v.generator, v.customer
 	start.Name, start.Email, start.Language, start.Key = c.name, c.email, "en", g.newID().Bytes()
 	start.Message = &conv.Post{Text: v.nextLine()}
+	if v.byEmail {
+		start.Message.Via = channel.Email.Via
+	}
 	v.beginWait()
 	g.arriving, c.open = v, true
 	g.Send(id.Ref{Kind: id.Contact, ID: c.id}, event.Customer(c.id), &ctc.Command{Body: &ctc.Command_Start{Start: start}})
@@ -98,6 +111,7 @@ func (v *visit) chooseWay() *ctc.Start {
 	switch {
 	case v.dice.chance(ticketPercent):
 		v.ticket, start.Kind, text = true, conv.Kind_KIND_TICKET, s.ticket
+		v.byEmail = v.dice.chance(emailPercent)
 	case s.inbox == demo.ShopInbox && v.dice.chance(botPercent):
 		start.Inbox, start.Topic = demo.BotInbox.Bytes(), ""
 		v.botSolves = v.dice.chance(botSolvesPercent)

@@ -8,7 +8,6 @@ import (
 
 	"parley/demo"
 	"parley/engine/articles"
-	"parley/engine/entities"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -95,7 +94,7 @@ func Make(o Options) (History, error) {
 	g.Script = simulation.NewScript(entity.Env{
 		Now: created, Config: g.config.Config(), ClusterVersion: entity.Version,
 		NewID: g.newID, Derive: o.Derive, Number: g.number,
-	}, entities.Types(), g.observe)
+	}, g.types(), g.observe)
 	g.At(created, g.addContent)
 	g.planShifts(begin)
 	g.planStory(begin.Add(week))

@@ -22,8 +22,11 @@ type visit struct {
 	subject      *subject
 	carrier      demo.Carrier
 	conversation id.ID
+	original     *visit // the ticket that this one repeats, or nil
 
 	ticket      bool
+	byEmail     bool
+	resolved    bool // at least once
 	botSolves   bool // the bot can answer the question
 	misdirected bool // the agent has to transfer it to Returns
 	curt        bool // the agent has ended it after one short answer
@@ -41,7 +44,7 @@ type visit struct {
 func (v *visit) react(e *conv.Event) {
 	switch b := e.Body.(type) {
 	case *conv.Event_Started:
-		if v.ticket && v.subject == lateDelivery {
+		if v.ticket && v.original == nil && v.subject == lateDelivery {
 			v.send(event.Program(demo.OrderSystem), post("Your parcel was last scanned in a depot of "+v.carrier.Name+"."))
 		}
 	case *conv.Event_BotAssigned:
@@ -60,10 +63,16 @@ func (v *visit) react(e *conv.Event) {
 		v.waited += v.Now().Sub(v.arrived)
 		v.after(v.firstReplyTime(), v.begin)
 	case *conv.Event_Resolved:
-		v.agent = id.ID{}
-		v.afterResolution(b.Resolved.Survey)
+		v.agent, v.resolved = id.ID{}, true
+		v.afterResolution(b.Resolved.Survey && !v.byEmail)
+	case *conv.Event_RatingRequest:
+		if b.RatingRequest.State == conv.RatingRequest_ASKED {
+			v.afterRatingMail()
+		}
 	case *conv.Event_Closed:
-		v.open = false
+		if v.original == nil {
+			v.open = false
+		}
 		v.step++
 	}
 }
@@ -80,7 +89,7 @@ func (v *visit) beginWait() {
 
 // firstReplyTime returns how long the agent takes to begin. A ticket may lie until the end of the shift.
 func (v *visit) firstReplyTime() time.Duration {
-	if v.ticket {
+	if v.ticket && v.original == nil {
 		return min(v.dice.between(5*time.Minute, 140*time.Minute), max(v.shiftEnds[v.agent].Sub(v.Now()), time.Minute))
 	}
 	return v.dice.between(10*time.Second, 50*time.Second)
@@ -88,6 +97,9 @@ func (v *visit) firstReplyTime() time.Duration {
 
 // begin is the first step of an agent.
 func (v *visit) begin() {
+	if v.mergeDuplicate() {
+		return
+	}
 	if v.misdirected && v.takesArrivals() {
 		v.misdirected = false
 		v.beginWait()

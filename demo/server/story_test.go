@@ -26,6 +26,11 @@ func checkStory(t *testing.T, monday time.Time, report func(protocol.Report) []p
 		}
 	}
 
+	answers := counts(ofWeek(0, protocol.Report{Metric: "rating_response", By: "channel"}))
+	if answers["web"] == 0 || answers["email"] == 0 {
+		t.Errorf("the requests for ratings have the answers %v", answers)
+	}
+
 	byReason := protocol.Report{Metric: "volume", By: "attribute", Attribute: demo.Reason}
 	before, after := counts(ofWeek(-1, byReason)), counts(ofWeek(0, byReason))
 	if after[demo.ReasonLate] < 2*before[demo.ReasonLate] || len(after) != 9 || after[""] == 0 {
