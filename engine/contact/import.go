@@ -112,7 +112,9 @@ func (s *State) importCustomer(c *ctc.Import, in entity.Input, env *entity.Env) 
 		add(&ctc.Event{Body: &ctc.Event_Updated{Updated: &ctc.Updated{Name: m.Name, Email: m.Email}}})
 	}
 	if l.GetEnded() && !old.GetEnded() {
-		add(endedEvent(id.FromBytes(l.Conversation)))
+		ended := endedEvent(id.FromBytes(l.Conversation))
+		ended.GetConversationEnded().Merged = l.Merged && env.ClusterVersion >= conversation.MergeSince
+		add(ended)
 	}
 	if len(m.Labels) > 0 {
 		add(&ctc.Event{Body: &ctc.Event_Labelled{Labelled: &centre.LabelChange{Add: m.Labels}}})

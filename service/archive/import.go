@@ -198,6 +198,7 @@ func (m *conversationImport) line() *ctc.Line {
 	muted := m.from.Muted && m.Backend.ClusterVersion() >= contact.IdentifiedSince
 	return &ctc.Line{
 		Conversation: m.conversation.ID.Bytes(), Inbox: m.names.Find(id.Inbox, m.from.Inbox).Bytes(), At: m.from.StartedAt, Ended: m.from.EndedAt != 0 && !muted,
+		Merged: m.from.MergedInto != "",
 	}
 }
 

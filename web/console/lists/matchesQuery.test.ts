@@ -19,6 +19,8 @@ test.each<[ListQuery, Partial<Became>]>([
   [{ text: '#4711' }, { number: 12 }],
   [{}, { deleted_at: 1 }],
   [{ deleted: true }, {}],
+  [{ merged: true }, {}],
+  [{ sla: 'breached' }, { merged_into: 'target' }],
   [{ attributes: { city: 'Berlin', paid: true } }, { attributes: { city: 'Berlin', paid: false } }],
   [{ priority: 'normal' }, { priority: 'high' }],
   [{ priority: 'high' }, {}],

@@ -4,7 +4,7 @@ import type { Became, ListQuery } from './listTypes';
 /**
  * Whether a conversation still matches a query, at any position. It was in the list before, so what never changes is
  * not compared: its customer, inbox, channel and style, when it started, the figures that have counted it, and that it
- * has breached a target.
+ * has breached a target. Only a merge takes the last two back.
  */
 export function matchesQuery(query: ListQuery, row: Became, self: string, now: number): boolean {
   const { queue, owner, status, score, kind = 'live', labels = [], attributes = {}, participants = [] } = row;
@@ -15,6 +15,8 @@ export function matchesQuery(query: ListQuery, row: Became, self: string, now: n
   if (query.team && !owner && !ended) return false;
   if (query.ended !== undefined && query.ended !== ended) return false;
   if ((query.deleted ?? false) !== (row.deleted_at !== undefined)) return false;
+  if (query.merged !== undefined && query.merged !== (row.merged_into !== undefined)) return false;
+  if (row.merged_into && (query.sla || query.figure === 'abandoned')) return false;
   // Whoever took part in a conversation has it in this list again when it ends.
   if (query.mine && !ended && owner?.id !== self && !participants.some((p) => p.id === self)) return false;
   if (query.labels?.some((l) => !labels.includes(l))) return false;
