@@ -64,7 +64,7 @@ test('ci: an agent forwards a message, answers the carrier, and replies with cop
   await marta.box.waitFor();
   await page.keyboard.press('Shift+F');
   await dialog.getByText('Messages: 1, files: 1').waitFor();
-  await page.keyboard.press('Control+Enter');
+  await message.press('Control+Enter');
   const question = await mail('Where is parcel 4711?');
   for (const part of ['depot@carrier.example', 'parcel 1 of 2', 'tent.png', 'claim.txt'])
     assert.ok(question.includes(part), part);

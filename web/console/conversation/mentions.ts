@@ -6,7 +6,8 @@ import type { Mention } from '../session/me';
 /** A ticket and the mention in its first note are recorded at the same time, on two nodes. */
 const SAME_MS = 30_000;
 
-const REASONS = { side_reply: 'sideAnswered', side_failed: 'sideFailed', merged: 'mergedIntoYours' } as const;
+/** The texts of the notices that the server sends in the form of a mention. */
+export const REASONS = { side_reply: 'sideAnswered', side_failed: 'sideFailed', merged: 'mergedIntoYours' } as const;
 
 /**
  * Why an agent is told of a conversation: a note mentions them, or a colleague has created a ticket for them, whose

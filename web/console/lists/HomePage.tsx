@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { Link } from 'react-router';
 import { InboxTag } from '../conversation/InboxTag';
 import { leftAt, lookedAt } from '../conversation/lastViewed';
-import { mentionPath } from '../conversation/mentions';
+import { mentionPath, REASONS } from '../conversation/mentions';
 import { nameOf } from '../conversation/rows';
 import { useReturned } from '../conversation/useReturning';
 import { oneLine } from '../format/text';
@@ -197,8 +197,8 @@ export function waits(
         conv: m.conv,
         number: m.number,
         to: mentionPath(m),
-        who: m.by,
-        what: t('mentionsYou'),
+        who: m.reason && !m.by.name ? { id: m.conv, name: t('email') } : m.by,
+        what: t((m.reason && REASONS[m.reason]) ?? 'mentionsYou'),
         at: m.at,
       })),
   ].toSorted((a, b) => Number(a.at <= left) - Number(b.at <= left) || a.at - b.at);

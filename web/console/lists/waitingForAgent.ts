@@ -37,7 +37,8 @@ export function useWaitingCount(): number {
   const returned = useReturned()?.filter((r) => r.kind !== 'ticket') ?? [];
   const own = [...rows.values()]
     .filter((r) => r.kind === 'ticket' && r.status !== 'new' && !r.resolve_at && !r.deleted_at)
-    .map((r) => ({ ...r, active_at: r.last?.at ?? r.started_at }));
+    // The list's rows have no side conversations. It shows their answers as mentions.
+    .map((r) => ({ ...r, sides: undefined, active_at: r.last?.at ?? r.started_at }));
   const looked = (conv: string) => (conv === current ? Infinity : lookedAt(live).get(conv));
   const listed = [...own, ...returned].filter((r) => isWaiting(r, self, queues, looked));
   return ticketsToPick(queues) + listed.length + mentions;

@@ -392,7 +392,7 @@ export const words = {
   cmdForward: 'Forward…',
   cmdSideReply: 'Reply to third party…',
   sideAnswered: 'A third party has answered',
-  sideFailed: 'An e-mail to a third party was not delivered',
+  sideFailed: 'Not delivered to a third party',
   sideReopened: 'Reopened by the side conversation.',
   mergedIntoYours: 'A conversation was merged into yours',
   mailFromInCopy: 'From (in copy)',

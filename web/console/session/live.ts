@@ -652,7 +652,9 @@ export class Live {
     const row = this.store.state.rows.get(conv) ?? (await this.view(conv).catch(() => undefined));
     if (!row || this.seen(conv) >= seq) return;
     const said = t(toldOf(mention, row, this.session.agent.id), { name: by.name });
-    const open = () => this.go(mentionPath(mention));
+    // What is typed for a third party must not land in the customer's reply field.
+    const stay = mention.reason === 'side_reply' || mention.reason === 'side_failed';
+    const open = () => this.go(mentionPath(mention), stay ? { stay } : undefined);
     this.notifier.given(row, said, this.now(), open);
     this.toast(`${said}: ${conversationLabel(row)}`, { action: { name: t('open'), run: open } });
   }

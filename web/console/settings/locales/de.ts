@@ -402,9 +402,11 @@ export const words = {
     'inbox.mail_signature': 'E-Mail-Signatur',
     'inbox.mail_signature.doc': 'Text unter jeder E-Mail dieses Posteingangs, etwa Name und Anschrift der Firma.',
     'inbox.forward_domains': 'Erlaubte Domains für Dritte',
+    'inbox.forward_domains.hint': 'Begrenzt Nebengespräche, Cc und Bcc. Beispiel: carrier.example',
     'inbox.forward_domains.doc':
       'Begrenzt Nebengespräche, Cc und Bcc auf diese Domains samt Subdomains, etwa carrier.example.',
     'inbox.forward_recipients': 'Externe Empfänger pro Agent',
+    'inbox.forward_recipients.hint': 'Zählt Empfänger von Nebengesprächen und hinzugefügte Kopien.',
     'inbox.forward_recipients.doc':
       'Zählt je Server die Empfänger von Nebengesprächen und hinzugefügte Personen in Cc oder Bcc.',
     'inbox.mail_page': 'Chat-Link in E-Mails',

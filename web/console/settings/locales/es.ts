@@ -397,9 +397,11 @@ export const words = {
     'inbox.mail_signature.doc':
       'Texto al pie de cada correo de esta bandeja de entrada, como el nombre y la dirección de la empresa.',
     'inbox.forward_domains': 'Dominios permitidos para terceros',
+    'inbox.forward_domains.hint': 'Limita las conversaciones paralelas, Cc y Cco. Por ejemplo: carrier.example',
     'inbox.forward_domains.doc':
       'Limita las conversaciones paralelas, Cc y Cco a estos dominios y subdominios, como carrier.example.',
     'inbox.forward_recipients': 'Destinatarios externos por agente',
+    'inbox.forward_recipients.hint': 'Cuenta los destinatarios de conversaciones paralelas y de copias añadidas.',
     'inbox.forward_recipients.doc':
       'Cuenta, por servidor, los destinatarios de conversaciones paralelas y los añadidos en copia.',
     'inbox.mail_page': 'Enlace al chat en los correos',

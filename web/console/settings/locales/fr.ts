@@ -408,9 +408,11 @@ export const words = {
     'inbox.mail_signature.doc':
       'Texte sous chaque e-mail de cette boîte de réception, par exemple le nom et l’adresse de l’entreprise.',
     'inbox.forward_domains': 'Domaines autorisés pour les tiers',
+    'inbox.forward_domains.hint': 'Limite les conversations annexes, Cc et Cci. Par exemple carrier.example',
     'inbox.forward_domains.doc':
       'Limite les conversations annexes, Cc et Cci à ces domaines et sous-domaines, comme carrier.example.',
     'inbox.forward_recipients': 'Destinataires tiers par conseiller',
+    'inbox.forward_recipients.hint': 'Compte les destinataires des conversations annexes et des copies ajoutées.',
     'inbox.forward_recipients.doc':
       'Compte, par serveur, les destinataires des conversations annexes et ceux ajoutés en copie.',
     'inbox.mail_page': 'Lien du chat dans les e-mails',
