@@ -1,9 +1,11 @@
 package bot_test
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"io"
+	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -23,11 +25,26 @@ import (
 // sideMarker is in each text, subject, address and file name of a side conversation.
 const sideMarker = "zqside"
 
+func (r *rig) uploadMarked(c string) protocol.File {
+	var body bytes.Buffer
+	form := multipart.NewWriter(&body)
+	_ = form.WriteField("conv", c)
+	part, _ := form.CreateFormFile("file", sideMarker+".txt")
+	_, _ = io.WriteString(part, sideMarker)
+	_ = form.Close()
+	req := httptest.NewRequestWithContext(r.t.Context(), http.MethodPost, "/api/v1/files", &body)
+	req.Header = http.Header{"Authorization": {r.admin}, "Content-Type": {form.FormDataContentType()}}
+	var ok protocol.FileOK
+	if err := json.Unmarshal(openapitest.Serve(r.t, r.gateway, req).Body.Bytes(), &ok); err != nil {
+		r.t.Fatal(err)
+	}
+	return ok.File
+}
+
 // markedSide adds a side conversation with a file and an answer. It returns the path of the file.
 func (r *rig) markedSide(c string) string {
 	done[any](r, r.admin, "put_mail", gatewaytest.SendingAccount())
-	upload := protocol.ImportFile{Conv: c, Name: sideMarker + ".txt", Content: []byte(sideMarker)}
-	file := done[protocol.FileOK](r, r.admin, "import_file", upload).File
+	file := r.uploadMarked(c)
 	address := "desk@" + sideMarker + ".example"
 	done[any](r, r.admin, "forward", protocol.Forward{
 		Conv: c, To: []string{address}, Cc: []string{"c" + address}, Bcc: []string{"b" + address},
@@ -64,7 +81,7 @@ func TestNoSideConversationReachesACustomerABotOrATranscript(t *testing.T) {
 		path := r.markedSide(c)
 		done[any](r, r.customer, "send", protocol.Send{Conv: c, Text: "Any news?"})
 		if got := r.after(time.Second); got[len(got)-1].Data.Text != "Any news?" {
-			t.Fatalf("the bot got %v", got)
+			r.t.Fatalf("the bot got %v", got)
 		}
 		r.expectUnmarked("the customer", r.history(r.customer, c))
 		r.expectUnmarked("the bot", r.history(r.robin, c))
@@ -74,21 +91,21 @@ func TestNoSideConversationReachesACustomerABotOrATranscript(t *testing.T) {
 		r.expectUnmarked("an export without notes", r.call(r.admin, "export_contact", export).Body.String())
 		export.Notes = true
 		if page := r.call(r.admin, "export_contact", export).Body.String(); !strings.Contains(page, "cdesk@") {
-			t.Errorf("an export with notes is %s", page)
+			r.t.Errorf("an export with notes is %s", page)
 		}
 
-		events, err := r.History(t.Context(), actors.History{Target: refOf(c), Limit: 100})
+		events, err := r.History(r.t.Context(), actors.History{Target: refOf(c), Limit: 100})
 		if err != nil {
-			t.Fatal(err)
+			r.t.Fatal(err)
 		}
 		r.expectUnmarked("a transcript", fmt.Sprint(text.Messages(events, r.Conversation(refOf(c).ID), r.Config())))
 
 		for _, who := range []string{r.admin, r.customer, r.robin} {
-			req := httptest.NewRequestWithContext(t.Context(), http.MethodGet, path, nil)
+			req := httptest.NewRequestWithContext(r.t.Context(), http.MethodGet, path, nil)
 			req.Header.Set("Authorization", who)
 			status := openapitest.Serve(r.t, r.gateway, req).Code
 			if (status == http.StatusOK) != (who == r.admin) {
-				t.Errorf("the download of %.12s: %d", who, status)
+				r.t.Errorf("the download of %.12s: %d", who, status)
 			}
 		}
 	})
@@ -104,7 +121,7 @@ func TestNoSideConversationReachesTheAssistant(t *testing.T) {
 		r.call(r.ana, "translate", protocol.Translate{Conv: c, Seq: r.Conversation(refOf(c).ID).Sides[0].Sent})
 		requests := r.model.Requests()
 		if len(requests) < 4 {
-			t.Errorf("the model got only %d requests", len(requests))
+			r.t.Errorf("the model got only %d requests", len(requests))
 		}
 		for _, got := range requests {
 			r.expectUnmarked("the model", got.Raw)
