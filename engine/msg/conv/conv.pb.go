@@ -1077,7 +1077,7 @@ func (x Addition_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Addition_Kind.Descriptor instead.
 func (Addition_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31, 0}
 }
 
 type SideThread_State int32
@@ -1126,7 +1126,7 @@ func (x SideThread_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SideThread_State.Descriptor instead.
 func (SideThread_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43, 0}
 }
 
 type RatingRequest_State int32
@@ -1187,7 +1187,7 @@ func (x RatingRequest_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RatingRequest_State.Descriptor instead.
 func (RatingRequest_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114, 0}
 }
 
 type TextRange_Field int32
@@ -1236,7 +1236,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126, 0}
 }
 
 type Attachment struct {
@@ -3677,6 +3677,7 @@ type Merging struct {
 	By            []byte                 `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`              // the agent or the program
 	Attempt       uint64                 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`   // seq of the event merging
 	Resolved      bool                   `protobuf:"varint,4,opt,name=resolved,proto3" json:"resolved,omitempty"` // of the state: the source was resolved when it was merged
+	Parked        *StatusSet             `protobuf:"bytes,5,opt,name=parked,proto3" json:"parked,omitempty"`      // of the state: the status that an undo restores; none = it was not parked
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3737,6 +3738,13 @@ func (x *Merging) GetResolved() bool {
 		return x.Resolved
 	}
 	return false
+}
+
+func (x *Merging) GetParked() *StatusSet {
+	if x != nil {
+		return x.Parked
+	}
+	return nil
 }
 
 // Audience is who reads a conversation as its customer.
@@ -3866,6 +3874,8 @@ type MergeSource struct {
 	At                 int64                  `protobuf:"varint,9,opt,name=at,proto3" json:"at,omitempty"`                                                  // of the state, as the next two: when the target took the clocks over
 	OwnPriority        int32                  `protobuf:"varint,10,opt,name=own_priority,json=ownPriority,proto3" json:"own_priority,omitempty"`            // what the target had without any merge
 	OwnUnansweredSince int64                  `protobuf:"varint,11,opt,name=own_unanswered_since,json=ownUnansweredSince,proto3" json:"own_unanswered_since,omitempty"`
+	Unresolved         bool                   `protobuf:"varint,12,opt,name=unresolved,proto3" json:"unresolved,omitempty"`                         // until the target is resolved
+	RelayedSince       int64                  `protobuf:"varint,13,opt,name=relayed_since,json=relayedSince,proto3" json:"relayed_since,omitempty"` // of the state: its first later message that the target has not answered
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -3973,6 +3983,20 @@ func (x *MergeSource) GetOwnPriority() int32 {
 func (x *MergeSource) GetOwnUnansweredSince() int64 {
 	if x != nil {
 		return x.OwnUnansweredSince
+	}
+	return 0
+}
+
+func (x *MergeSource) GetUnresolved() bool {
+	if x != nil {
+		return x.Unresolved
+	}
+	return false
+}
+
+func (x *MergeSource) GetRelayedSince() int64 {
+	if x != nil {
+		return x.RelayedSince
 	}
 	return 0
 }
@@ -4134,8 +4158,9 @@ func (x *Relay) GetReturned() bool {
 // MergedFrom is the way that a message has taken.
 type MergedFrom struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // of the conversation to which the customer has sent it; 0 = it begins a follow-up, or is imported
-	Path          [][]byte               `protobuf:"bytes,2,rep,name=path,proto3" json:"path,omitempty"`      // that conversation, and those that have passed it on
+	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`  // of the conversation to which the customer has sent it; 0 = it begins a follow-up, or is imported
+	Path          [][]byte               `protobuf:"bytes,2,rep,name=path,proto3" json:"path,omitempty"`       // that conversation, and those that have passed it on
+	Contact       []byte                 `protobuf:"bytes,3,opt,name=contact,proto3" json:"contact,omitempty"` // of that conversation, if its effect has contained the message
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4184,6 +4209,74 @@ func (x *MergedFrom) GetPath() [][]byte {
 	return nil
 }
 
+func (x *MergedFrom) GetContact() []byte {
+	if x != nil {
+		return x.Contact
+	}
+	return nil
+}
+
+// Relayed records in a merged conversation where a message of its customer has gone.
+type Relayed struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Note          *MessageCopy           `protobuf:"bytes,1,opt,name=note,proto3" json:"note,omitempty"`                       // none = the customer can read it there
+	At            int64                  `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"`                          // when it was stored there
+	WroteAt       int64                  `protobuf:"varint,3,opt,name=wrote_at,json=wroteAt,proto3" json:"wrote_at,omitempty"` // when it has opened the reply window of a messaging channel
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Relayed) Reset() {
+	*x = Relayed{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Relayed) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Relayed) ProtoMessage() {}
+
+func (x *Relayed) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Relayed.ProtoReflect.Descriptor instead.
+func (*Relayed) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *Relayed) GetNote() *MessageCopy {
+	if x != nil {
+		return x.Note
+	}
+	return nil
+}
+
+func (x *Relayed) GetAt() int64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
+func (x *Relayed) GetWroteAt() int64 {
+	if x != nil {
+		return x.WroteAt
+	}
+	return 0
+}
+
 // MessageCopy names a message of another conversation.
 type MessageCopy struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4195,7 +4288,7 @@ type MessageCopy struct {
 
 func (x *MessageCopy) Reset() {
 	*x = MessageCopy{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4207,7 +4300,7 @@ func (x *MessageCopy) String() string {
 func (*MessageCopy) ProtoMessage() {}
 
 func (x *MessageCopy) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4220,7 +4313,7 @@ func (x *MessageCopy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageCopy.ProtoReflect.Descriptor instead.
 func (*MessageCopy) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *MessageCopy) GetConversation() []byte {
@@ -4253,7 +4346,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4265,7 +4358,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4278,7 +4371,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Ticket) GetSubject() string {
@@ -4340,7 +4433,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4352,7 +4445,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4365,7 +4458,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Live) GetSession() []byte {
@@ -4388,7 +4481,7 @@ type SetContact struct {
 
 func (x *SetContact) Reset() {
 	*x = SetContact{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4400,7 +4493,7 @@ func (x *SetContact) String() string {
 func (*SetContact) ProtoMessage() {}
 
 func (x *SetContact) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4413,7 +4506,7 @@ func (x *SetContact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetContact.ProtoReflect.Descriptor instead.
 func (*SetContact) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *SetContact) GetContact() []byte {
@@ -4463,7 +4556,7 @@ type Record struct {
 
 func (x *Record) Reset() {
 	*x = Record{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4475,7 +4568,7 @@ func (x *Record) String() string {
 func (*Record) ProtoMessage() {}
 
 func (x *Record) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4488,7 +4581,7 @@ func (x *Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Record.ProtoReflect.Descriptor instead.
 func (*Record) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Record) GetContact() []byte {
@@ -4549,7 +4642,7 @@ type Post struct {
 
 func (x *Post) Reset() {
 	*x = Post{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4561,7 +4654,7 @@ func (x *Post) String() string {
 func (*Post) ProtoMessage() {}
 
 func (x *Post) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4574,7 +4667,7 @@ func (x *Post) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Post.ProtoReflect.Descriptor instead.
 func (*Post) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Post) GetText() string {
@@ -4796,7 +4889,7 @@ type Addition struct {
 
 func (x *Addition) Reset() {
 	*x = Addition{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4808,7 +4901,7 @@ func (x *Addition) String() string {
 func (*Addition) ProtoMessage() {}
 
 func (x *Addition) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4821,7 +4914,7 @@ func (x *Addition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Addition.ProtoReflect.Descriptor instead.
 func (*Addition) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Addition) GetKind() Addition_Kind {
@@ -4877,7 +4970,7 @@ type Choice struct {
 
 func (x *Choice) Reset() {
 	*x = Choice{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4889,7 +4982,7 @@ func (x *Choice) String() string {
 func (*Choice) ProtoMessage() {}
 
 func (x *Choice) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4902,7 +4995,7 @@ func (x *Choice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Choice.ProtoReflect.Descriptor instead.
 func (*Choice) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Choice) GetLabel() string {
@@ -4931,7 +5024,7 @@ type ArticleCard struct {
 
 func (x *ArticleCard) Reset() {
 	*x = ArticleCard{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4943,7 +5036,7 @@ func (x *ArticleCard) String() string {
 func (*ArticleCard) ProtoMessage() {}
 
 func (x *ArticleCard) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4956,7 +5049,7 @@ func (x *ArticleCard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticleCard.ProtoReflect.Descriptor instead.
 func (*ArticleCard) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *ArticleCard) GetId() []byte {
@@ -4992,7 +5085,7 @@ type ExternalAddress struct {
 
 func (x *ExternalAddress) Reset() {
 	*x = ExternalAddress{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5004,7 +5097,7 @@ func (x *ExternalAddress) String() string {
 func (*ExternalAddress) ProtoMessage() {}
 
 func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5017,7 +5110,7 @@ func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExternalAddress.ProtoReflect.Descriptor instead.
 func (*ExternalAddress) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *ExternalAddress) GetChannel() []byte {
@@ -5053,7 +5146,7 @@ type Receive struct {
 
 func (x *Receive) Reset() {
 	*x = Receive{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5065,7 +5158,7 @@ func (x *Receive) String() string {
 func (*Receive) ProtoMessage() {}
 
 func (x *Receive) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5078,7 +5171,7 @@ func (x *Receive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receive.ProtoReflect.Descriptor instead.
 func (*Receive) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Receive) GetMessage() *Post {
@@ -5126,7 +5219,7 @@ type Delivery struct {
 
 func (x *Delivery) Reset() {
 	*x = Delivery{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5138,7 +5231,7 @@ func (x *Delivery) String() string {
 func (*Delivery) ProtoMessage() {}
 
 func (x *Delivery) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5151,7 +5244,7 @@ func (x *Delivery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delivery.ProtoReflect.Descriptor instead.
 func (*Delivery) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Delivery) GetSeq() uint64 {
@@ -5263,7 +5356,7 @@ type DeliveryReport struct {
 
 func (x *DeliveryReport) Reset() {
 	*x = DeliveryReport{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5275,7 +5368,7 @@ func (x *DeliveryReport) String() string {
 func (*DeliveryReport) ProtoMessage() {}
 
 func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5288,7 +5381,7 @@ func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveryReport.ProtoReflect.Descriptor instead.
 func (*DeliveryReport) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *DeliveryReport) GetChannel() []byte {
@@ -5321,7 +5414,7 @@ type Resend struct {
 
 func (x *Resend) Reset() {
 	*x = Resend{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5333,7 +5426,7 @@ func (x *Resend) String() string {
 func (*Resend) ProtoMessage() {}
 
 func (x *Resend) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5346,7 +5439,7 @@ func (x *Resend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resend.ProtoReflect.Descriptor instead.
 func (*Resend) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Resend) GetSeq() uint64 {
@@ -5368,7 +5461,7 @@ type Messaging struct {
 
 func (x *Messaging) Reset() {
 	*x = Messaging{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5380,7 +5473,7 @@ func (x *Messaging) String() string {
 func (*Messaging) ProtoMessage() {}
 
 func (x *Messaging) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5393,7 +5486,7 @@ func (x *Messaging) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Messaging.ProtoReflect.Descriptor instead.
 func (*Messaging) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Messaging) GetCustomer() *ExternalAddress {
@@ -5434,7 +5527,7 @@ type MailPeople struct {
 
 func (x *MailPeople) Reset() {
 	*x = MailPeople{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5446,7 +5539,7 @@ func (x *MailPeople) String() string {
 func (*MailPeople) ProtoMessage() {}
 
 func (x *MailPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5459,7 +5552,7 @@ func (x *MailPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPeople.ProtoReflect.Descriptor instead.
 func (*MailPeople) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *MailPeople) GetFrom() string {
@@ -5534,7 +5627,7 @@ type Side struct {
 
 func (x *Side) Reset() {
 	*x = Side{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5546,7 +5639,7 @@ func (x *Side) String() string {
 func (*Side) ProtoMessage() {}
 
 func (x *Side) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5559,7 +5652,7 @@ func (x *Side) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Side.ProtoReflect.Descriptor instead.
 func (*Side) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Side) GetId() uint32 {
@@ -5622,7 +5715,7 @@ type SideOrigin struct {
 
 func (x *SideOrigin) Reset() {
 	*x = SideOrigin{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5634,7 +5727,7 @@ func (x *SideOrigin) String() string {
 func (*SideOrigin) ProtoMessage() {}
 
 func (x *SideOrigin) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5647,7 +5740,7 @@ func (x *SideOrigin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideOrigin.ProtoReflect.Descriptor instead.
 func (*SideOrigin) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *SideOrigin) GetConversation() []byte {
@@ -5681,7 +5774,7 @@ type SideThread struct {
 
 func (x *SideThread) Reset() {
 	*x = SideThread{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5693,7 +5786,7 @@ func (x *SideThread) String() string {
 func (*SideThread) ProtoMessage() {}
 
 func (x *SideThread) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5706,7 +5799,7 @@ func (x *SideThread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideThread.ProtoReflect.Descriptor instead.
 func (*SideThread) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *SideThread) GetId() uint32 {
@@ -5778,7 +5871,7 @@ type SidePost struct {
 
 func (x *SidePost) Reset() {
 	*x = SidePost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5790,7 +5883,7 @@ func (x *SidePost) String() string {
 func (*SidePost) ProtoMessage() {}
 
 func (x *SidePost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5803,7 +5896,7 @@ func (x *SidePost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SidePost.ProtoReflect.Descriptor instead.
 func (*SidePost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *SidePost) GetSide() uint32 {
@@ -5847,7 +5940,7 @@ type SideReply struct {
 
 func (x *SideReply) Reset() {
 	*x = SideReply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5859,7 +5952,7 @@ func (x *SideReply) String() string {
 func (*SideReply) ProtoMessage() {}
 
 func (x *SideReply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5872,7 +5965,7 @@ func (x *SideReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideReply.ProtoReflect.Descriptor instead.
 func (*SideReply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *SideReply) GetOrigin() *SideOrigin {
@@ -5913,7 +6006,7 @@ type SideTicket struct {
 
 func (x *SideTicket) Reset() {
 	*x = SideTicket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5925,7 +6018,7 @@ func (x *SideTicket) String() string {
 func (*SideTicket) ProtoMessage() {}
 
 func (x *SideTicket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5938,7 +6031,7 @@ func (x *SideTicket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideTicket.ProtoReflect.Descriptor instead.
 func (*SideTicket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *SideTicket) GetDeleted() []byte {
@@ -5959,7 +6052,7 @@ type Forward struct {
 
 func (x *Forward) Reset() {
 	*x = Forward{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5971,7 +6064,7 @@ func (x *Forward) String() string {
 func (*Forward) ProtoMessage() {}
 
 func (x *Forward) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5984,7 +6077,7 @@ func (x *Forward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forward.ProtoReflect.Descriptor instead.
 func (*Forward) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Forward) GetAgent() []byte {
@@ -6015,7 +6108,7 @@ type PostWithActions struct {
 
 func (x *PostWithActions) Reset() {
 	*x = PostWithActions{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6027,7 +6120,7 @@ func (x *PostWithActions) String() string {
 func (*PostWithActions) ProtoMessage() {}
 
 func (x *PostWithActions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6040,7 +6133,7 @@ func (x *PostWithActions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PostWithActions.ProtoReflect.Descriptor instead.
 func (*PostWithActions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *PostWithActions) GetPost() *Post {
@@ -6083,7 +6176,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6095,7 +6188,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6108,7 +6201,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Offer) GetR() []byte {
@@ -6148,7 +6241,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6160,7 +6253,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6173,7 +6266,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Accept) GetR() []byte {
@@ -6193,7 +6286,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6205,7 +6298,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6218,7 +6311,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Decline) GetR() []byte {
@@ -6245,7 +6338,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6257,7 +6350,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6270,7 +6363,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Holds) GetR() []byte {
@@ -6297,7 +6390,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6309,7 +6402,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6322,7 +6415,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -6351,7 +6444,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6363,7 +6456,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6376,7 +6469,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -6416,7 +6509,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6428,7 +6521,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6441,7 +6534,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -6459,7 +6552,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6471,7 +6564,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6484,7 +6577,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 type Resolve struct {
@@ -6497,7 +6590,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6509,7 +6602,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6522,7 +6615,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -6547,7 +6640,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6559,7 +6652,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6572,7 +6665,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 type End struct {
@@ -6583,7 +6676,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6595,7 +6688,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6608,7 +6701,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -6620,7 +6713,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6632,7 +6725,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6645,7 +6738,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 type Restore struct {
@@ -6656,7 +6749,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6668,7 +6761,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6681,7 +6774,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 // Erase is both the command and its event.
@@ -6694,7 +6787,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6706,7 +6799,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6719,7 +6812,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -6739,7 +6832,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6751,7 +6844,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6764,7 +6857,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -6789,7 +6882,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6801,7 +6894,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6814,7 +6907,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 type Transfer struct {
@@ -6829,7 +6922,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6841,7 +6934,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6854,7 +6947,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -6897,7 +6990,7 @@ type HandOver struct {
 
 func (x *HandOver) Reset() {
 	*x = HandOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6909,7 +7002,7 @@ func (x *HandOver) String() string {
 func (*HandOver) ProtoMessage() {}
 
 func (x *HandOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6922,7 +7015,7 @@ func (x *HandOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandOver.ProtoReflect.Descriptor instead.
 func (*HandOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *HandOver) GetSummary() string {
@@ -6956,7 +7049,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6968,7 +7061,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6981,7 +7074,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -7007,7 +7100,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7019,7 +7112,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7032,7 +7125,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -7052,7 +7145,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7064,7 +7157,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7077,7 +7170,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -7103,7 +7196,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7115,7 +7208,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7128,7 +7221,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -7148,7 +7241,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7160,7 +7253,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7173,7 +7266,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -7192,7 +7285,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7204,7 +7297,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7217,7 +7310,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Mute) GetOff() bool {
@@ -7236,7 +7329,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7248,7 +7341,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7261,7 +7354,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Transcript) GetTo() string {
@@ -7279,7 +7372,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7291,7 +7384,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7304,7 +7397,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 type Announce struct {
@@ -7318,7 +7411,7 @@ type Announce struct {
 
 func (x *Announce) Reset() {
 	*x = Announce{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7330,7 +7423,7 @@ func (x *Announce) String() string {
 func (*Announce) ProtoMessage() {}
 
 func (x *Announce) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7343,7 +7436,7 @@ func (x *Announce) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announce.ProtoReflect.Descriptor instead.
 func (*Announce) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Announce) GetText() string {
@@ -7380,7 +7473,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7392,7 +7485,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7405,7 +7498,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -7466,7 +7559,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7478,7 +7571,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7491,7 +7584,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -7605,7 +7698,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7617,7 +7710,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7630,7 +7723,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -7673,7 +7766,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7685,7 +7778,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7698,7 +7791,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -7738,7 +7831,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7750,7 +7843,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7763,7 +7856,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -7783,7 +7876,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7795,7 +7888,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7808,7 +7901,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -7849,7 +7942,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7861,7 +7954,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7874,7 +7967,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -8040,6 +8133,7 @@ type Event struct {
 	//	*Event_Merged
 	//	*Event_Unmerged
 	//	*Event_SourceUpdated
+	//	*Event_Relayed
 	//	*Event_Deleted
 	//	*Event_Restored
 	//	*Event_Erased
@@ -8054,7 +8148,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8066,7 +8160,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8079,7 +8173,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -8575,6 +8669,15 @@ func (x *Event) GetSourceUpdated() *MergeSource {
 	return nil
 }
 
+func (x *Event) GetRelayed() *Relayed {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Relayed); ok {
+			return x.Relayed
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetDeleted() *Delete {
 	if x != nil {
 		if x, ok := x.Body.(*Event_Deleted); ok {
@@ -8858,6 +8961,10 @@ type Event_SourceUpdated struct {
 	SourceUpdated *MergeSource `protobuf:"bytes,2504,opt,name=source_updated,json=sourceUpdated,proto3,oneof"` // of a target
 }
 
+type Event_Relayed struct {
+	Relayed *Relayed `protobuf:"bytes,2505,opt,name=relayed,proto3,oneof"` // of a source
+}
+
 type Event_Deleted struct {
 	Deleted *Delete `protobuf:"bytes,280,opt,name=deleted,proto3,oneof"` // nobody sees it but supervisors among the deleted ones
 }
@@ -8994,6 +9101,8 @@ func (*Event_Unmerged) isEvent_Body() {}
 
 func (*Event_SourceUpdated) isEvent_Body() {}
 
+func (*Event_Relayed) isEvent_Body() {}
+
 func (*Event_Deleted) isEvent_Body() {}
 
 func (*Event_Restored) isEvent_Body() {}
@@ -9022,7 +9131,7 @@ type BotAssigned struct {
 
 func (x *BotAssigned) Reset() {
 	*x = BotAssigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9034,7 +9143,7 @@ func (x *BotAssigned) String() string {
 func (*BotAssigned) ProtoMessage() {}
 
 func (x *BotAssigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9047,7 +9156,7 @@ func (x *BotAssigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotAssigned.ProtoReflect.Descriptor instead.
 func (*BotAssigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *BotAssigned) GetBot() []byte {
@@ -9096,7 +9205,7 @@ type HandedOver struct {
 
 func (x *HandedOver) Reset() {
 	*x = HandedOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9108,7 +9217,7 @@ func (x *HandedOver) String() string {
 func (*HandedOver) ProtoMessage() {}
 
 func (x *HandedOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9121,7 +9230,7 @@ func (x *HandedOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandedOver.ProtoReflect.Descriptor instead.
 func (*HandedOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *HandedOver) GetBot() []byte {
@@ -9163,7 +9272,7 @@ type BotState struct {
 
 func (x *BotState) Reset() {
 	*x = BotState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9175,7 +9284,7 @@ func (x *BotState) String() string {
 func (*BotState) ProtoMessage() {}
 
 func (x *BotState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9188,7 +9297,7 @@ func (x *BotState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotState.ProtoReflect.Descriptor instead.
 func (*BotState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *BotState) GetId() []byte {
@@ -9315,7 +9424,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9327,7 +9436,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9340,7 +9449,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -9373,7 +9482,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9385,7 +9494,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9398,7 +9507,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -9422,7 +9531,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9434,7 +9543,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9447,7 +9556,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -9499,7 +9608,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9511,7 +9620,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9524,7 +9633,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -9575,7 +9684,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9587,7 +9696,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9600,7 +9709,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -9641,7 +9750,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9653,7 +9762,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9666,7 +9775,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -9718,7 +9827,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9730,7 +9839,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9743,7 +9852,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Started) GetContact() []byte {
@@ -9950,7 +10059,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9962,7 +10071,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9975,7 +10084,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -10024,7 +10133,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10036,7 +10145,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10049,7 +10158,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -10076,7 +10185,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10088,7 +10197,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10101,7 +10210,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -10121,7 +10230,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10133,7 +10242,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10146,7 +10255,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -10198,7 +10307,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10210,7 +10319,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10223,7 +10332,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Posted) GetText() string {
@@ -10480,7 +10589,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10492,7 +10601,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10505,7 +10614,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -10574,7 +10683,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10586,7 +10695,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10599,7 +10708,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -10628,7 +10737,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10640,7 +10749,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10653,7 +10762,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *Offered) GetR() []byte {
@@ -10695,7 +10804,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10707,7 +10816,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10720,7 +10829,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -10760,7 +10869,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10772,7 +10881,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10785,7 +10894,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -10860,7 +10969,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10872,7 +10981,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10885,7 +10994,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -10954,7 +11063,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10966,7 +11075,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10979,7 +11088,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -11009,7 +11118,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11021,7 +11130,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11034,7 +11143,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -11073,20 +11182,21 @@ func (x *Resolved) GetLate() bool {
 }
 
 type Reopened struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	ByCustomer    bool                   `protobuf:"varint,1,opt,name=by_customer,json=byCustomer,proto3" json:"by_customer,omitempty"` // T14
-	SnoozeOver    bool                   `protobuf:"varint,2,opt,name=snooze_over,json=snoozeOver,proto3" json:"snooze_over,omitempty"` // T16; neither = T19
-	SideReply     bool                   `protobuf:"varint,2400,opt,name=side_reply,json=sideReply,proto3" json:"side_reply,omitempty"` // a third party has answered. Since cluster version 6
-	Unmerged      bool                   `protobuf:"varint,2500,opt,name=unmerged,proto3" json:"unmerged,omitempty"`                    // its merge was undone. Since cluster version 6
-	Resolved      bool                   `protobuf:"varint,180,opt,name=resolved,proto3" json:"resolved,omitempty"`                     // it was resolved, and not only parked
-	FollowUp      bool                   `protobuf:"varint,760,opt,name=follow_up,json=followUp,proto3" json:"follow_up,omitempty"`     // with snooze_over: the agent has to act next. Since cluster version 4
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	ByCustomer      bool                   `protobuf:"varint,1,opt,name=by_customer,json=byCustomer,proto3" json:"by_customer,omitempty"`                   // T14
+	SnoozeOver      bool                   `protobuf:"varint,2,opt,name=snooze_over,json=snoozeOver,proto3" json:"snooze_over,omitempty"`                   // T16; neither = T19
+	SideReply       bool                   `protobuf:"varint,2400,opt,name=side_reply,json=sideReply,proto3" json:"side_reply,omitempty"`                   // a third party has answered. Since cluster version 6
+	Unmerged        bool                   `protobuf:"varint,2500,opt,name=unmerged,proto3" json:"unmerged,omitempty"`                                      // its merge was undone. Since cluster version 6
+	UnansweredSince int64                  `protobuf:"varint,2501,opt,name=unanswered_since,json=unansweredSince,proto3" json:"unanswered_since,omitempty"` // with unmerged: a later message has got no answer in the target
+	Resolved        bool                   `protobuf:"varint,180,opt,name=resolved,proto3" json:"resolved,omitempty"`                                       // it was resolved, and not only parked
+	FollowUp        bool                   `protobuf:"varint,760,opt,name=follow_up,json=followUp,proto3" json:"follow_up,omitempty"`                       // with snooze_over: the agent has to act next. Since cluster version 4
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11098,7 +11208,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11111,7 +11221,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -11142,6 +11252,13 @@ func (x *Reopened) GetUnmerged() bool {
 	return false
 }
 
+func (x *Reopened) GetUnansweredSince() int64 {
+	if x != nil {
+		return x.UnansweredSince
+	}
+	return 0
+}
+
 func (x *Reopened) GetResolved() bool {
 	if x != nil {
 		return x.Resolved
@@ -11169,7 +11286,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11181,7 +11298,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11194,7 +11311,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -11243,7 +11360,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11255,7 +11372,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11268,7 +11385,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -11301,7 +11418,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11313,7 +11430,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11326,7 +11443,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -11347,7 +11464,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11359,7 +11476,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11372,7 +11489,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -11404,7 +11521,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11416,7 +11533,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11429,7 +11546,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 type Rated struct {
@@ -11442,7 +11559,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11454,7 +11571,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11467,7 +11584,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -11497,7 +11614,7 @@ type RatingRequest struct {
 
 func (x *RatingRequest) Reset() {
 	*x = RatingRequest{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11509,7 +11626,7 @@ func (x *RatingRequest) String() string {
 func (*RatingRequest) ProtoMessage() {}
 
 func (x *RatingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11522,7 +11639,7 @@ func (x *RatingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingRequest.ProtoReflect.Descriptor instead.
 func (*RatingRequest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *RatingRequest) GetState() RatingRequest_State {
@@ -11569,7 +11686,7 @@ type RatingState struct {
 
 func (x *RatingState) Reset() {
 	*x = RatingState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11581,7 +11698,7 @@ func (x *RatingState) String() string {
 func (*RatingState) ProtoMessage() {}
 
 func (x *RatingState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11594,7 +11711,7 @@ func (x *RatingState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingState.ProtoReflect.Descriptor instead.
 func (*RatingState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *RatingState) GetPending() *RatingRequest {
@@ -11655,7 +11772,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11667,7 +11784,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11680,7 +11797,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -11699,7 +11816,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11711,7 +11828,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11724,7 +11841,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -11743,7 +11860,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11755,7 +11872,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11768,7 +11885,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -11786,7 +11903,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11798,7 +11915,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11811,7 +11928,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
 }
 
 type StatusSet struct {
@@ -11826,7 +11943,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11838,7 +11955,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11851,7 +11968,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -11891,7 +12008,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11903,7 +12020,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11916,7 +12033,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -11937,7 +12054,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11949,7 +12066,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11962,7 +12079,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -11990,7 +12107,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12002,7 +12119,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12015,7 +12132,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Muted) GetOff() bool {
@@ -12048,7 +12165,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12060,7 +12177,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12073,7 +12190,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -12124,13 +12241,14 @@ type Redaction struct {
 	Message       *MessageRef            `protobuf:"bytes,1,opt,name=message,proto3" json:"message,omitempty"`
 	Ranges        []*TextRange           `protobuf:"bytes,2,rep,name=ranges,proto3" json:"ranges,omitempty"`
 	AskedBy       []byte                 `protobuf:"bytes,2500,opt,name=asked_by,json=askedBy,proto3" json:"asked_by,omitempty"` // of the cluster: who has masked the same message in a merged conversation or its target
+	Whole         bool                   `protobuf:"varint,2501,opt,name=whole,proto3" json:"whole,omitempty"`                   // instead of ranges: the merged conversation to which it was sent is erased
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12142,7 +12260,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12155,7 +12273,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -12179,6 +12297,13 @@ func (x *Redaction) GetAskedBy() []byte {
 	return nil
 }
 
+func (x *Redaction) GetWhole() bool {
+	if x != nil {
+		return x.Whole
+	}
+	return false
+}
+
 // TextRange is a part of a text of Posted, in code points.
 type TextRange struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -12191,7 +12316,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12203,7 +12328,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12216,7 +12341,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -12250,7 +12375,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12262,7 +12387,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12275,7 +12400,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -12310,7 +12435,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12322,7 +12447,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12335,7 +12460,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -12414,7 +12539,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12426,7 +12551,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12439,7 +12564,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -12487,7 +12612,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12499,7 +12624,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12512,7 +12637,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -12532,7 +12657,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12544,7 +12669,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12557,7 +12682,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *Joined) GetR() []byte {
@@ -12585,7 +12710,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12597,7 +12722,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12610,7 +12735,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *Left) GetR() []byte {
@@ -12643,7 +12768,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12655,7 +12780,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12668,7 +12793,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -12687,7 +12812,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12699,7 +12824,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12712,7 +12837,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -12732,7 +12857,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12744,7 +12869,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12757,7 +12882,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -12863,7 +12988,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12875,7 +13000,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12888,7 +13013,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *View) GetId() []byte {
@@ -13555,7 +13680,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13567,7 +13692,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13580,7 +13705,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -14255,7 +14380,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14267,7 +14392,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14280,7 +14405,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -14378,7 +14503,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14390,7 +14515,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14403,7 +14528,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -14632,19 +14757,20 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bfor_side\x18\xe0\x12 \x01(\bR\aforSide\"\x1b\n" +
 	"\x05Merge\x12\x12\n" +
 	"\x04into\x18\x01 \x01(\fR\x04into\"\t\n" +
-	"\aUnmerge\"c\n" +
+	"\aUnmerge\"\x93\x01\n" +
 	"\aMerging\x12\x12\n" +
 	"\x04into\x18\x01 \x01(\fR\x04into\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
 	"\aattempt\x18\x03 \x01(\x04R\aattempt\x12\x1a\n" +
-	"\bresolved\x18\x04 \x01(\bR\bresolved\"T\n" +
+	"\bresolved\x18\x04 \x01(\bR\bresolved\x12.\n" +
+	"\x06parked\x18\x05 \x01(\v2\x16.parley.conv.StatusSetR\x06parked\"T\n" +
 	"\bAudience\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x18\n" +
 	"\achannel\x18\x03 \x01(\fR\achannel\"p\n" +
 	"\tAddSource\x120\n" +
 	"\x06source\x18\x01 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\x121\n" +
-	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\"\xfd\x02\n" +
+	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\"\xc2\x03\n" +
 	"\vMergeSource\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -14659,7 +14785,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02at\x18\t \x01(\x03R\x02at\x12!\n" +
 	"\fown_priority\x18\n" +
 	" \x01(\x05R\vownPriority\x120\n" +
-	"\x14own_unanswered_since\x18\v \x01(\x03R\x12ownUnansweredSince\"\xab\x01\n" +
+	"\x14own_unanswered_since\x18\v \x01(\x03R\x12ownUnansweredSince\x12\x1e\n" +
+	"\n" +
+	"unresolved\x18\f \x01(\bR\n" +
+	"unresolved\x12#\n" +
+	"\rrelayed_since\x18\r \x01(\x03R\frelayedSince\"\xab\x01\n" +
 	"\x06Merged\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x12\n" +
@@ -14672,11 +14802,16 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x03key\x18\x02 \x01(\fR\x03key\x12+\n" +
 	"\x04from\x18\x03 \x01(\v2\x17.parley.conv.MergedFromR\x04from\x121\n" +
 	"\baudience\x18\x04 \x01(\v2\x15.parley.conv.AudienceR\baudience\x12\x1a\n" +
-	"\breturned\x18\x05 \x01(\bR\breturned\"8\n" +
+	"\breturned\x18\x05 \x01(\bR\breturned\"R\n" +
 	"\n" +
 	"MergedFrom\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x12\n" +
-	"\x04path\x18\x02 \x03(\fR\x04path\"C\n" +
+	"\x04path\x18\x02 \x03(\fR\x04path\x12\x18\n" +
+	"\acontact\x18\x03 \x01(\fR\acontact\"b\n" +
+	"\aRelayed\x12,\n" +
+	"\x04note\x18\x01 \x01(\v2\x18.parley.conv.MessageCopyR\x04note\x12\x0e\n" +
+	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x19\n" +
+	"\bwrote_at\x18\x03 \x01(\x03R\awroteAt\"C\n" +
 	"\vMessageCopy\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x10\n" +
 	"\x03seq\x18\x02 \x01(\x04R\x03seq\"\xfe\x01\n" +
@@ -14993,7 +15128,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\x12\x13\n" +
 	"\x04side\x18\xe0\x12 \x01(\rR\x04side\x12\x1a\n" +
 	"\bby_email\x18\xc4\x13 \x01(\bR\abyEmail\x12\x17\n" +
-	"\x06shared\x18\xc5\x13 \x01(\bR\x06shared\"\x91\x1c\n" +
+	"\x06shared\x18\xc5\x13 \x01(\bR\x06shared\"\xc4\x1c\n" +
 	"\x05Event\x120\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedH\x00R\astarted\x12-\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedH\x00R\x06posted\x12-\n" +
@@ -15060,7 +15195,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\fmerge_failed\x18\xc5\x13 \x01(\v2\x14.parley.conv.MergingH\x00R\vmergeFailed\x12.\n" +
 	"\x06merged\x18\xc6\x13 \x01(\v2\x13.parley.conv.MergedH\x00R\x06merged\x122\n" +
 	"\bunmerged\x18\xc7\x13 \x01(\v2\x13.parley.conv.MergedH\x00R\bunmerged\x12B\n" +
-	"\x0esource_updated\x18\xc8\x13 \x01(\v2\x18.parley.conv.MergeSourceH\x00R\rsourceUpdated\x120\n" +
+	"\x0esource_updated\x18\xc8\x13 \x01(\v2\x18.parley.conv.MergeSourceH\x00R\rsourceUpdated\x121\n" +
+	"\arelayed\x18\xc9\x13 \x01(\v2\x14.parley.conv.RelayedH\x00R\arelayed\x120\n" +
 	"\adeleted\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteH\x00R\adeleted\x123\n" +
 	"\brestored\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreH\x00R\brestored\x12-\n" +
 	"\x06erased\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x06erased\x12Z\n" +
@@ -15267,7 +15403,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06survey\x18\x02 \x01(\bR\x06survey\x12\x19\n" +
 	"\bclose_at\x18\x03 \x01(\x03R\acloseAt\x12\f\n" +
 	"\x01r\x18\x04 \x01(\fR\x01r\x12\x13\n" +
-	"\x04late\x18\xec\x04 \x01(\bR\x04late\"\xc4\x01\n" +
+	"\x04late\x18\xec\x04 \x01(\bR\x04late\"\xf0\x01\n" +
 	"\bReopened\x12\x1f\n" +
 	"\vby_customer\x18\x01 \x01(\bR\n" +
 	"byCustomer\x12\x1f\n" +
@@ -15275,7 +15411,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"snoozeOver\x12\x1e\n" +
 	"\n" +
 	"side_reply\x18\xe0\x12 \x01(\bR\tsideReply\x12\x1b\n" +
-	"\bunmerged\x18\xc4\x13 \x01(\bR\bunmerged\x12\x1b\n" +
+	"\bunmerged\x18\xc4\x13 \x01(\bR\bunmerged\x12*\n" +
+	"\x10unanswered_since\x18\xc5\x13 \x01(\x03R\x0funansweredSince\x12\x1b\n" +
 	"\bresolved\x18\xb4\x01 \x01(\bR\bresolved\x12\x1c\n" +
 	"\tfollow_up\x18\xf8\x05 \x01(\bR\bfollowUp\"\xa7\x01\n" +
 	"\x06Closed\x120\n" +
@@ -15350,11 +15487,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x0e\n" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x1a\n" +
 	"\x05files\x18\x05 \x03(\fB\x04\x80\xb5\x18\x04R\x05files\x12!\n" +
-	"\fwith_subject\x18\x06 \x01(\bR\vwithSubject\"\x8a\x01\n" +
+	"\fwith_subject\x18\x06 \x01(\bR\vwithSubject\"\xa1\x01\n" +
 	"\tRedaction\x121\n" +
 	"\amessage\x18\x01 \x01(\v2\x17.parley.conv.MessageRefR\amessage\x12.\n" +
 	"\x06ranges\x18\x02 \x03(\v2\x16.parley.conv.TextRangeR\x06ranges\x12\x1a\n" +
-	"\basked_by\x18\xc4\x13 \x01(\fR\aaskedBy\"\x99\x01\n" +
+	"\basked_by\x18\xc4\x13 \x01(\fR\aaskedBy\x12\x15\n" +
+	"\x05whole\x18\xc5\x13 \x01(\bR\x05whole\"\x99\x01\n" +
 	"\tTextRange\x122\n" +
 	"\x05field\x18\x01 \x01(\x0e2\x1c.parley.conv.TextRange.FieldR\x05field\x12\x14\n" +
 	"\x05start\x18\x02 \x01(\rR\x05start\x12\x10\n" +
@@ -15774,7 +15912,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 21)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 140)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 141)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -15821,185 +15959,186 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*Merged)(nil),               // 42: parley.conv.Merged
 	(*Relay)(nil),                // 43: parley.conv.Relay
 	(*MergedFrom)(nil),           // 44: parley.conv.MergedFrom
-	(*MessageCopy)(nil),          // 45: parley.conv.MessageCopy
-	(*Ticket)(nil),               // 46: parley.conv.Ticket
-	(*Live)(nil),                 // 47: parley.conv.Live
-	(*SetContact)(nil),           // 48: parley.conv.SetContact
-	(*Record)(nil),               // 49: parley.conv.Record
-	(*Post)(nil),                 // 50: parley.conv.Post
-	(*Addition)(nil),             // 51: parley.conv.Addition
-	(*Choice)(nil),               // 52: parley.conv.Choice
-	(*ArticleCard)(nil),          // 53: parley.conv.ArticleCard
-	(*ExternalAddress)(nil),      // 54: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 55: parley.conv.Receive
-	(*Delivery)(nil),             // 56: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 57: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 58: parley.conv.Resend
-	(*Messaging)(nil),            // 59: parley.conv.Messaging
-	(*MailPeople)(nil),           // 60: parley.conv.MailPeople
-	(*Side)(nil),                 // 61: parley.conv.Side
-	(*SideOrigin)(nil),           // 62: parley.conv.SideOrigin
-	(*SideThread)(nil),           // 63: parley.conv.SideThread
-	(*SidePost)(nil),             // 64: parley.conv.SidePost
-	(*SideReply)(nil),            // 65: parley.conv.SideReply
-	(*SideTicket)(nil),           // 66: parley.conv.SideTicket
-	(*Forward)(nil),              // 67: parley.conv.Forward
-	(*PostWithActions)(nil),      // 68: parley.conv.PostWithActions
-	(*Offer)(nil),                // 69: parley.conv.Offer
-	(*Accept)(nil),               // 70: parley.conv.Accept
-	(*Decline)(nil),              // 71: parley.conv.Decline
-	(*Holds)(nil),                // 72: parley.conv.Holds
-	(*Withdraw)(nil),             // 73: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 74: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 75: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 76: parley.conv.Reroute
-	(*Resolve)(nil),              // 77: parley.conv.Resolve
-	(*Reopen)(nil),               // 78: parley.conv.Reopen
-	(*End)(nil),                  // 79: parley.conv.End
-	(*Delete)(nil),               // 80: parley.conv.Delete
-	(*Restore)(nil),              // 81: parley.conv.Restore
-	(*Erase)(nil),                // 82: parley.conv.Erase
-	(*Assign)(nil),               // 83: parley.conv.Assign
-	(*Unassign)(nil),             // 84: parley.conv.Unassign
-	(*Transfer)(nil),             // 85: parley.conv.Transfer
-	(*HandOver)(nil),             // 86: parley.conv.HandOver
-	(*Invite)(nil),               // 87: parley.conv.Invite
-	(*Leave)(nil),                // 88: parley.conv.Leave
-	(*SetStatus)(nil),            // 89: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 90: parley.conv.SetPriority
-	(*Skills)(nil),               // 91: parley.conv.Skills
-	(*Mute)(nil),                 // 92: parley.conv.Mute
-	(*Transcript)(nil),           // 93: parley.conv.Transcript
-	(*SendMail)(nil),             // 94: parley.conv.SendMail
-	(*Announce)(nil),             // 95: parley.conv.Announce
-	(*MailFailed)(nil),           // 96: parley.conv.MailFailed
-	(*Mail)(nil),                 // 97: parley.conv.Mail
-	(*Banned)(nil),               // 98: parley.conv.Banned
-	(*Rate)(nil),                 // 99: parley.conv.Rate
-	(*Connected)(nil),            // 100: parley.conv.Connected
-	(*Disconnected)(nil),         // 101: parley.conv.Disconnected
-	(*Reply)(nil),                // 102: parley.conv.Reply
-	(*Event)(nil),                // 103: parley.conv.Event
-	(*BotAssigned)(nil),          // 104: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 105: parley.conv.HandedOver
-	(*BotState)(nil),             // 106: parley.conv.BotState
-	(*RuleTimer)(nil),            // 107: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 108: parley.conv.RuleActed
-	(*RuleState)(nil),            // 109: parley.conv.RuleState
-	(*Clock)(nil),                // 110: parley.conv.Clock
-	(*Targets)(nil),              // 111: parley.conv.Targets
-	(*TargetsSet)(nil),           // 112: parley.conv.TargetsSet
-	(*Started)(nil),              // 113: parley.conv.Started
-	(*KindSet)(nil),              // 114: parley.conv.KindSet
-	(*Unattended)(nil),           // 115: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 116: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 117: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 118: parley.conv.Posted
-	(*Queued)(nil),               // 119: parley.conv.Queued
-	(*Overflow)(nil),             // 120: parley.conv.Overflow
-	(*Offered)(nil),              // 121: parley.conv.Offered
-	(*OfferEnded)(nil),           // 122: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 123: parley.conv.Assigned
-	(*Seeking)(nil),              // 124: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 125: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 126: parley.conv.Resolved
-	(*Reopened)(nil),             // 127: parley.conv.Reopened
-	(*Closed)(nil),               // 128: parley.conv.Closed
-	(*Unassigned)(nil),           // 129: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 130: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 131: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 132: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 133: parley.conv.Rated
-	(*RatingRequest)(nil),        // 134: parley.conv.RatingRequest
-	(*RatingState)(nil),          // 135: parley.conv.RatingState
-	(*NotHeld)(nil),              // 136: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 137: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 138: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 139: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 140: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 141: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 142: parley.conv.ActionRefused
-	(*Muted)(nil),                // 143: parley.conv.Muted
-	(*MessageRef)(nil),           // 144: parley.conv.MessageRef
-	(*Redaction)(nil),            // 145: parley.conv.Redaction
-	(*TextRange)(nil),            // 146: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 147: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 148: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 149: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 150: parley.conv.MailPlanned
-	(*Joined)(nil),               // 151: parley.conv.Joined
-	(*Left)(nil),                 // 152: parley.conv.Left
-	(*Transferred)(nil),          // 153: parley.conv.Transferred
-	(*Marks)(nil),                // 154: parley.conv.Marks
-	(*Mark)(nil),                 // 155: parley.conv.Mark
-	(*View)(nil),                 // 156: parley.conv.View
-	(*State)(nil),                // 157: parley.conv.State
-	(*MailLedger)(nil),           // 158: parley.conv.MailLedger
-	(*MailRange)(nil),            // 159: parley.conv.MailRange
-	nil,                          // 160: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 161: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 162: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 163: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 164: parley.event.Actor
-	(*centre.Value)(nil),         // 165: parley.centre.Value
-	(centre.Style)(0),            // 166: parley.centre.Style
-	(*act.Action)(nil),           // 167: parley.act.Action
+	(*Relayed)(nil),              // 45: parley.conv.Relayed
+	(*MessageCopy)(nil),          // 46: parley.conv.MessageCopy
+	(*Ticket)(nil),               // 47: parley.conv.Ticket
+	(*Live)(nil),                 // 48: parley.conv.Live
+	(*SetContact)(nil),           // 49: parley.conv.SetContact
+	(*Record)(nil),               // 50: parley.conv.Record
+	(*Post)(nil),                 // 51: parley.conv.Post
+	(*Addition)(nil),             // 52: parley.conv.Addition
+	(*Choice)(nil),               // 53: parley.conv.Choice
+	(*ArticleCard)(nil),          // 54: parley.conv.ArticleCard
+	(*ExternalAddress)(nil),      // 55: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 56: parley.conv.Receive
+	(*Delivery)(nil),             // 57: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 58: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 59: parley.conv.Resend
+	(*Messaging)(nil),            // 60: parley.conv.Messaging
+	(*MailPeople)(nil),           // 61: parley.conv.MailPeople
+	(*Side)(nil),                 // 62: parley.conv.Side
+	(*SideOrigin)(nil),           // 63: parley.conv.SideOrigin
+	(*SideThread)(nil),           // 64: parley.conv.SideThread
+	(*SidePost)(nil),             // 65: parley.conv.SidePost
+	(*SideReply)(nil),            // 66: parley.conv.SideReply
+	(*SideTicket)(nil),           // 67: parley.conv.SideTicket
+	(*Forward)(nil),              // 68: parley.conv.Forward
+	(*PostWithActions)(nil),      // 69: parley.conv.PostWithActions
+	(*Offer)(nil),                // 70: parley.conv.Offer
+	(*Accept)(nil),               // 71: parley.conv.Accept
+	(*Decline)(nil),              // 72: parley.conv.Decline
+	(*Holds)(nil),                // 73: parley.conv.Holds
+	(*Withdraw)(nil),             // 74: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 75: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 76: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 77: parley.conv.Reroute
+	(*Resolve)(nil),              // 78: parley.conv.Resolve
+	(*Reopen)(nil),               // 79: parley.conv.Reopen
+	(*End)(nil),                  // 80: parley.conv.End
+	(*Delete)(nil),               // 81: parley.conv.Delete
+	(*Restore)(nil),              // 82: parley.conv.Restore
+	(*Erase)(nil),                // 83: parley.conv.Erase
+	(*Assign)(nil),               // 84: parley.conv.Assign
+	(*Unassign)(nil),             // 85: parley.conv.Unassign
+	(*Transfer)(nil),             // 86: parley.conv.Transfer
+	(*HandOver)(nil),             // 87: parley.conv.HandOver
+	(*Invite)(nil),               // 88: parley.conv.Invite
+	(*Leave)(nil),                // 89: parley.conv.Leave
+	(*SetStatus)(nil),            // 90: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 91: parley.conv.SetPriority
+	(*Skills)(nil),               // 92: parley.conv.Skills
+	(*Mute)(nil),                 // 93: parley.conv.Mute
+	(*Transcript)(nil),           // 94: parley.conv.Transcript
+	(*SendMail)(nil),             // 95: parley.conv.SendMail
+	(*Announce)(nil),             // 96: parley.conv.Announce
+	(*MailFailed)(nil),           // 97: parley.conv.MailFailed
+	(*Mail)(nil),                 // 98: parley.conv.Mail
+	(*Banned)(nil),               // 99: parley.conv.Banned
+	(*Rate)(nil),                 // 100: parley.conv.Rate
+	(*Connected)(nil),            // 101: parley.conv.Connected
+	(*Disconnected)(nil),         // 102: parley.conv.Disconnected
+	(*Reply)(nil),                // 103: parley.conv.Reply
+	(*Event)(nil),                // 104: parley.conv.Event
+	(*BotAssigned)(nil),          // 105: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 106: parley.conv.HandedOver
+	(*BotState)(nil),             // 107: parley.conv.BotState
+	(*RuleTimer)(nil),            // 108: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 109: parley.conv.RuleActed
+	(*RuleState)(nil),            // 110: parley.conv.RuleState
+	(*Clock)(nil),                // 111: parley.conv.Clock
+	(*Targets)(nil),              // 112: parley.conv.Targets
+	(*TargetsSet)(nil),           // 113: parley.conv.TargetsSet
+	(*Started)(nil),              // 114: parley.conv.Started
+	(*KindSet)(nil),              // 115: parley.conv.KindSet
+	(*Unattended)(nil),           // 116: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 117: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 118: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 119: parley.conv.Posted
+	(*Queued)(nil),               // 120: parley.conv.Queued
+	(*Overflow)(nil),             // 121: parley.conv.Overflow
+	(*Offered)(nil),              // 122: parley.conv.Offered
+	(*OfferEnded)(nil),           // 123: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 124: parley.conv.Assigned
+	(*Seeking)(nil),              // 125: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 126: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 127: parley.conv.Resolved
+	(*Reopened)(nil),             // 128: parley.conv.Reopened
+	(*Closed)(nil),               // 129: parley.conv.Closed
+	(*Unassigned)(nil),           // 130: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 131: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 132: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 133: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 134: parley.conv.Rated
+	(*RatingRequest)(nil),        // 135: parley.conv.RatingRequest
+	(*RatingState)(nil),          // 136: parley.conv.RatingState
+	(*NotHeld)(nil),              // 137: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 138: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 139: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 140: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 141: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 142: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 143: parley.conv.ActionRefused
+	(*Muted)(nil),                // 144: parley.conv.Muted
+	(*MessageRef)(nil),           // 145: parley.conv.MessageRef
+	(*Redaction)(nil),            // 146: parley.conv.Redaction
+	(*TextRange)(nil),            // 147: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 148: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 149: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 150: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 151: parley.conv.MailPlanned
+	(*Joined)(nil),               // 152: parley.conv.Joined
+	(*Left)(nil),                 // 153: parley.conv.Left
+	(*Transferred)(nil),          // 154: parley.conv.Transferred
+	(*Marks)(nil),                // 155: parley.conv.Marks
+	(*Mark)(nil),                 // 156: parley.conv.Mark
+	(*View)(nil),                 // 157: parley.conv.View
+	(*State)(nil),                // 158: parley.conv.State
+	(*MailLedger)(nil),           // 159: parley.conv.MailLedger
+	(*MailRange)(nil),            // 160: parley.conv.MailRange
+	nil,                          // 161: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 162: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 163: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 164: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 165: parley.event.Actor
+	(*centre.Value)(nil),         // 166: parley.centre.Value
+	(centre.Style)(0),            // 167: parley.centre.Style
+	(*act.Action)(nil),           // 168: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	161, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	162, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
 	24,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
 	31,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
 	26,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
-	50,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	69,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	70,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	71,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	72,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	73,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	74,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	77,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	78,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	79,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	83,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	84,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	99,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	134, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
-	100, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	101, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	75,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	76,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	162, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	163, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	85,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	86,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	89,  // 26: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	90,  // 27: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	68,  // 28: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	91,  // 29: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	92,  // 30: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	87,  // 31: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	88,  // 32: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	48,  // 33: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	144, // 34: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	145, // 35: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	98,  // 36: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	46,  // 37: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	93,  // 38: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	96,  // 39: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	94,  // 40: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	64,  // 41: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
-	65,  // 42: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
-	66,  // 43: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
-	95,  // 44: parley.conv.Command.announce:type_name -> parley.conv.Announce
-	55,  // 45: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	57,  // 46: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	58,  // 47: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	51,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
+	70,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	71,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	72,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	73,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	74,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	75,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	78,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	79,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	80,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	84,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	85,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	100, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	135, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
+	101, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	102, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	76,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	77,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	163, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	164, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	86,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	87,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	90,  // 26: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	91,  // 27: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	69,  // 28: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	92,  // 29: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	93,  // 30: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	88,  // 31: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	89,  // 32: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	49,  // 33: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	145, // 34: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	146, // 35: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	99,  // 36: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	47,  // 37: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	94,  // 38: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	97,  // 39: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	95,  // 40: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	65,  // 41: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
+	66,  // 42: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
+	67,  // 43: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
+	96,  // 44: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	56,  // 45: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	58,  // 46: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	59,  // 47: parley.conv.Command.resend:type_name -> parley.conv.Resend
 	22,  // 48: parley.conv.Command.keep_original:type_name -> parley.conv.Original
 	35,  // 49: parley.conv.Command.link:type_name -> parley.conv.Link
 	33,  // 50: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	80,  // 51: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	81,  // 52: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	47,  // 53: parley.conv.Command.live:type_name -> parley.conv.Live
+	81,  // 51: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	82,  // 52: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	48,  // 53: parley.conv.Command.live:type_name -> parley.conv.Live
 	36,  // 54: parley.conv.Command.merge:type_name -> parley.conv.Merge
 	37,  // 55: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
 	40,  // 56: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
@@ -16007,231 +16146,234 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	41,  // 58: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
 	41,  // 59: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
 	43,  // 60: parley.conv.Command.relay:type_name -> parley.conv.Relay
-	82,  // 61: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	83,  // 61: parley.conv.Command.erase:type_name -> parley.conv.Erase
 	32,  // 62: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
 	30,  // 63: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	113, // 64: parley.conv.Import.started:type_name -> parley.conv.Started
+	114, // 64: parley.conv.Import.started:type_name -> parley.conv.Started
 	27,  // 65: parley.conv.Import.events:type_name -> parley.conv.PastEvent
 	28,  // 66: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
 	42,  // 67: parley.conv.Import.merged:type_name -> parley.conv.Merged
-	164, // 68: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	103, // 69: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	165, // 70: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	133, // 71: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	161, // 72: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	166, // 73: parley.conv.Start.style:type_name -> parley.centre.Style
-	50,  // 74: parley.conv.Start.message:type_name -> parley.conv.Post
-	165, // 75: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	165, // 68: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	104, // 69: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	166, // 70: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	134, // 71: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	162, // 72: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	167, // 73: parley.conv.Start.style:type_name -> parley.centre.Style
+	51,  // 74: parley.conv.Start.message:type_name -> parley.conv.Post
+	166, // 75: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 76: parley.conv.Start.kind:type_name -> parley.conv.Kind
 	34,  // 77: parley.conv.Start.created:type_name -> parley.conv.Creation
-	165, // 78: parley.conv.Start.form:type_name -> parley.centre.Value
-	165, // 79: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	165, // 80: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	166, // 78: parley.conv.Start.form:type_name -> parley.centre.Value
+	166, // 79: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	166, // 80: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
 	8,   // 81: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
 	35,  // 82: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	8,   // 83: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
 	4,   // 84: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 85: parley.conv.Link.status:type_name -> parley.conv.Status
-	41,  // 86: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
-	39,  // 87: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	110, // 88: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	110, // 89: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
-	41,  // 90: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
-	50,  // 91: parley.conv.Relay.message:type_name -> parley.conv.Post
-	44,  // 92: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
-	39,  // 93: parley.conv.Relay.audience:type_name -> parley.conv.Audience
-	50,  // 94: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	165, // 95: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	165, // 96: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	49,  // 97: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	21,  // 98: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	52,  // 99: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	53,  // 100: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
-	44,  // 101: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
-	54,  // 102: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	60,  // 103: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	67,  // 104: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	51,  // 105: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	17,  // 106: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	50,  // 107: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 108: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	56,  // 109: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	54,  // 110: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	56,  // 111: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	62,  // 112: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
-	18,  // 113: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
-	62,  // 114: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
-	50,  // 115: parley.conv.SidePost.message:type_name -> parley.conv.Post
-	62,  // 116: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
-	50,  // 117: parley.conv.SideReply.message:type_name -> parley.conv.Post
-	50,  // 118: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	167, // 119: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	142, // 120: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 121: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 122: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	161, // 123: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 124: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 125: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	167, // 126: parley.conv.Reply.action:type_name -> parley.act.Action
-	113, // 127: parley.conv.Event.started:type_name -> parley.conv.Started
-	118, // 128: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	119, // 129: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	121, // 130: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	122, // 131: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	123, // 132: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	124, // 133: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	125, // 134: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	126, // 135: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	127, // 136: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	128, // 137: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	129, // 138: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	130, // 139: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	131, // 140: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	132, // 141: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	133, // 142: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	134, // 143: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	136, // 144: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	137, // 145: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	147, // 146: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	138, // 147: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	139, // 148: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	162, // 149: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	163, // 150: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	140, // 151: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	141, // 152: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	142, // 153: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	91,  // 154: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	143, // 155: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	148, // 156: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	149, // 157: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	151, // 158: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	152, // 159: parley.conv.Event.left:type_name -> parley.conv.Left
-	104, // 160: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	105, // 161: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	153, // 162: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	48,  // 163: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	144, // 164: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	145, // 165: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	98,  // 166: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	114, // 167: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	150, // 168: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	97,  // 169: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	56,  // 170: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	22,  // 171: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	35,  // 172: parley.conv.Event.linked:type_name -> parley.conv.Link
-	115, // 173: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	117, // 174: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	116, // 175: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	38,  // 176: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	38,  // 177: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	42,  // 178: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	42,  // 179: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	41,  // 180: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	80,  // 181: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	81,  // 182: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	82,  // 183: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	32,  // 184: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	107, // 185: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	108, // 186: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	112, // 187: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 188: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 189: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	107, // 190: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	165, // 191: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	14,  // 192: parley.conv.Clock.target:type_name -> parley.conv.Target
-	15,  // 193: parley.conv.Clock.result:type_name -> parley.conv.Result
-	110, // 194: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	110, // 195: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	111, // 196: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	110, // 197: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	166, // 198: parley.conv.Started.style:type_name -> parley.centre.Style
-	135, // 199: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 200: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	35,  // 201: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 202: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	16,  // 203: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 204: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	166, // 205: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	21,  // 206: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	52,  // 207: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	53,  // 208: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	44,  // 209: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	45,  // 210: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	54,  // 211: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	60,  // 212: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	61,  // 213: parley.conv.Posted.side:type_name -> parley.conv.Side
-	51,  // 214: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	23,  // 215: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	120, // 216: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 217: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 218: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 219: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 220: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 221: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 222: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	19,  // 223: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	134, // 224: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 225: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	167, // 226: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	144, // 227: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	146, // 228: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	20,  // 229: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 230: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 231: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	160, // 232: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	166, // 233: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 234: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 235: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 236: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 237: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	41,  // 238: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	38,  // 239: parley.conv.View.merging:type_name -> parley.conv.Merging
-	29,  // 240: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	118, // 241: parley.conv.View.last:type_name -> parley.conv.Posted
-	135, // 242: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 243: parley.conv.View.kind:type_name -> parley.conv.Kind
-	35,  // 244: parley.conv.View.links:type_name -> parley.conv.Link
-	23,  // 245: parley.conv.View.rank:type_name -> parley.conv.Rank
-	154, // 246: parley.conv.View.marks:type_name -> parley.conv.Marks
-	165, // 247: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 248: parley.conv.View.channel:type_name -> parley.conv.Channel
-	59,  // 249: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	106, // 250: parley.conv.View.bot:type_name -> parley.conv.BotState
-	148, // 251: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	49,  // 252: parley.conv.View.record:type_name -> parley.conv.Record
-	63,  // 253: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	111, // 254: parley.conv.View.targets:type_name -> parley.conv.Targets
-	166, // 255: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 256: parley.conv.State.kind:type_name -> parley.conv.Kind
-	35,  // 257: parley.conv.State.links:type_name -> parley.conv.Link
-	41,  // 258: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	38,  // 259: parley.conv.State.merging:type_name -> parley.conv.Merging
-	29,  // 260: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 261: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 262: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 263: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 264: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	23,  // 265: parley.conv.State.rank:type_name -> parley.conv.Rank
-	124, // 266: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	135, // 267: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	118, // 268: parley.conv.State.last:type_name -> parley.conv.Posted
-	165, // 269: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 270: parley.conv.State.channel:type_name -> parley.conv.Channel
-	59,  // 271: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	106, // 272: parley.conv.State.bot:type_name -> parley.conv.BotState
-	148, // 273: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	49,  // 274: parley.conv.State.record:type_name -> parley.conv.Record
-	158, // 275: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	63,  // 276: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	111, // 277: parley.conv.State.targets:type_name -> parley.conv.Targets
-	109, // 278: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	159, // 279: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	155, // 280: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	281, // [281:281] is the sub-list for method output_type
-	281, // [281:281] is the sub-list for method input_type
-	281, // [281:281] is the sub-list for extension type_name
-	281, // [281:281] is the sub-list for extension extendee
-	0,   // [0:281] is the sub-list for field type_name
+	141, // 86: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
+	41,  // 87: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
+	39,  // 88: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
+	111, // 89: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	111, // 90: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	41,  // 91: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
+	51,  // 92: parley.conv.Relay.message:type_name -> parley.conv.Post
+	44,  // 93: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
+	39,  // 94: parley.conv.Relay.audience:type_name -> parley.conv.Audience
+	46,  // 95: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
+	51,  // 96: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	166, // 97: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	166, // 98: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	50,  // 99: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	21,  // 100: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	53,  // 101: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	54,  // 102: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	44,  // 103: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
+	55,  // 104: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	61,  // 105: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	68,  // 106: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	52,  // 107: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	17,  // 108: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	51,  // 109: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 110: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	57,  // 111: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	55,  // 112: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	57,  // 113: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	63,  // 114: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
+	18,  // 115: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	63,  // 116: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	51,  // 117: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	63,  // 118: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	51,  // 119: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	51,  // 120: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	168, // 121: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	143, // 122: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 123: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 124: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	162, // 125: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 126: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 127: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	168, // 128: parley.conv.Reply.action:type_name -> parley.act.Action
+	114, // 129: parley.conv.Event.started:type_name -> parley.conv.Started
+	119, // 130: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	120, // 131: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	122, // 132: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	123, // 133: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	124, // 134: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	125, // 135: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	126, // 136: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	127, // 137: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	128, // 138: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	129, // 139: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	130, // 140: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	131, // 141: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	132, // 142: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	133, // 143: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	134, // 144: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	135, // 145: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	137, // 146: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	138, // 147: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	148, // 148: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	139, // 149: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	140, // 150: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	163, // 151: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	164, // 152: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	141, // 153: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	142, // 154: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	143, // 155: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	92,  // 156: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	144, // 157: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	149, // 158: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	150, // 159: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	152, // 160: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	153, // 161: parley.conv.Event.left:type_name -> parley.conv.Left
+	105, // 162: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	106, // 163: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	154, // 164: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	49,  // 165: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	145, // 166: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	146, // 167: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	99,  // 168: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	115, // 169: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	151, // 170: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	98,  // 171: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	57,  // 172: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	22,  // 173: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	35,  // 174: parley.conv.Event.linked:type_name -> parley.conv.Link
+	116, // 175: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	118, // 176: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	117, // 177: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	38,  // 178: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	38,  // 179: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	42,  // 180: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	42,  // 181: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	41,  // 182: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	45,  // 183: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	81,  // 184: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	82,  // 185: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	83,  // 186: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	32,  // 187: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	108, // 188: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	109, // 189: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	113, // 190: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 191: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 192: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	108, // 193: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	166, // 194: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	14,  // 195: parley.conv.Clock.target:type_name -> parley.conv.Target
+	15,  // 196: parley.conv.Clock.result:type_name -> parley.conv.Result
+	111, // 197: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	111, // 198: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	112, // 199: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	111, // 200: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	167, // 201: parley.conv.Started.style:type_name -> parley.centre.Style
+	136, // 202: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 203: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	35,  // 204: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 205: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	16,  // 206: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 207: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	167, // 208: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	21,  // 209: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	53,  // 210: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	54,  // 211: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	44,  // 212: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	46,  // 213: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	55,  // 214: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	61,  // 215: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	62,  // 216: parley.conv.Posted.side:type_name -> parley.conv.Side
+	52,  // 217: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	23,  // 218: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	121, // 219: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 220: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 221: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 222: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 223: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 224: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 225: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	19,  // 226: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	135, // 227: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 228: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	168, // 229: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	145, // 230: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	147, // 231: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	20,  // 232: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 233: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 234: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	161, // 235: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	167, // 236: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 237: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 238: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 239: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 240: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	41,  // 241: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	38,  // 242: parley.conv.View.merging:type_name -> parley.conv.Merging
+	29,  // 243: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	119, // 244: parley.conv.View.last:type_name -> parley.conv.Posted
+	136, // 245: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 246: parley.conv.View.kind:type_name -> parley.conv.Kind
+	35,  // 247: parley.conv.View.links:type_name -> parley.conv.Link
+	23,  // 248: parley.conv.View.rank:type_name -> parley.conv.Rank
+	155, // 249: parley.conv.View.marks:type_name -> parley.conv.Marks
+	166, // 250: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 251: parley.conv.View.channel:type_name -> parley.conv.Channel
+	60,  // 252: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	107, // 253: parley.conv.View.bot:type_name -> parley.conv.BotState
+	149, // 254: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	50,  // 255: parley.conv.View.record:type_name -> parley.conv.Record
+	64,  // 256: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	112, // 257: parley.conv.View.targets:type_name -> parley.conv.Targets
+	167, // 258: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 259: parley.conv.State.kind:type_name -> parley.conv.Kind
+	35,  // 260: parley.conv.State.links:type_name -> parley.conv.Link
+	41,  // 261: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	38,  // 262: parley.conv.State.merging:type_name -> parley.conv.Merging
+	29,  // 263: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 264: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 265: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 266: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 267: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	23,  // 268: parley.conv.State.rank:type_name -> parley.conv.Rank
+	125, // 269: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	136, // 270: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	119, // 271: parley.conv.State.last:type_name -> parley.conv.Posted
+	166, // 272: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 273: parley.conv.State.channel:type_name -> parley.conv.Channel
+	60,  // 274: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	107, // 275: parley.conv.State.bot:type_name -> parley.conv.BotState
+	149, // 276: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	50,  // 277: parley.conv.State.record:type_name -> parley.conv.Record
+	159, // 278: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	64,  // 279: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	112, // 280: parley.conv.State.targets:type_name -> parley.conv.Targets
+	110, // 281: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	160, // 282: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	156, // 283: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	284, // [284:284] is the sub-list for method output_type
+	284, // [284:284] is the sub-list for method input_type
+	284, // [284:284] is the sub-list for extension type_name
+	284, // [284:284] is the sub-list for extension extendee
+	0,   // [0:284] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -16302,7 +16444,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Erase)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[82].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[83].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -16357,6 +16499,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_Merged)(nil),
 		(*Event_Unmerged)(nil),
 		(*Event_SourceUpdated)(nil),
+		(*Event_Relayed)(nil),
 		(*Event_Deleted)(nil),
 		(*Event_Restored)(nil),
 		(*Event_Erased)(nil),
@@ -16371,7 +16514,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      21,
-			NumMessages:   140,
+			NumMessages:   141,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
