@@ -1,5 +1,6 @@
 import { ended, type Row } from '@parley/client';
 import { useState } from 'react';
+import { createPortal } from 'react-dom';
 import type { CardOK } from '../contacts/useCard';
 import { t } from '../lists/locales';
 import { allowsCommand } from '../session/role';
@@ -24,7 +25,8 @@ export function DuplicateNotice({ row, card }: { row: Row; card: CardOK | null }
           </button>
         </div>
       )}
-      {merging && <MergeSheet row={row} close={() => setMerging(false)} />}
+      {/* A window that becomes narrow hides the card. */}
+      {merging && createPortal(<MergeSheet row={row} close={() => setMerging(false)} />, document.body)}
     </>
   );
 }

@@ -97,6 +97,9 @@ export function MergeForm({ row, card, chosen, back, close }: Props) {
         <button type="button" className="btn" disabled={busy} onClick={back}>
           {t('mergeChooseOther')}
         </button>
+        <button type="button" className="btn" onClick={close}>
+          {t('mergeCancel')}
+        </button>
       </div>
     </>
   );

@@ -12,6 +12,7 @@ test.each([
   ['a ticket, if the customer has left the chat', ticket, { owner }],
   ['a ticket, if the chat is resolved', ticket, { customer_online: true, status: 'resolved' }],
   ['a ticket, if the reply window has closed', ticket, { messaging: { window_until: NOW - 1 } }],
+  ['the newer of two open chats', { customer_online: true }, { customer_online: true, owner }],
   ['the one with an agent', { ...ticket, owner }, ticket],
   ['the older one', { ...ticket, started_at: 0 }, ticket],
 ])('keeps %s', (_, kept, merged) => {

@@ -42,6 +42,8 @@ export function defaultDirection(a: Row, b: Row, agent: Agent, now: number): Dir
   const preferences: ((row: Row) => boolean)[] = [
     (row) => !mayEnd(row, agent),
     (row) => inChat(row) && !ended(row),
+    // Of two open chats, the customer is more likely to look at the newer one.
+    (row) => inChat(row) && !ended(row) && row.started_at === Math.max(a.started_at, b.started_at),
     (row) => reachesCustomer(row, now),
     (row) => !ended(row),
     (row) => row.owner !== undefined,

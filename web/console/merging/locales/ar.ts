@@ -27,6 +27,7 @@ export const words = {
   mergeRecordsForbidden: 'يجب دمج سجلي العميل أولًا، ودورك لا يسمح بذلك.',
   mergeSubmit: 'دمج #{number} في #{into}',
   mergeChooseOther: 'اختيار محادثة أخرى',
+  mergeCancel: 'إلغاء',
   mergeDone: 'دُمجت #{number} في #{into}',
   mergeFailed: 'لم يتم الدمج. {why}',
   mergeOnlyRecords: 'دُمج سجلا العميل ولم تُدمج المحادثتان. {why}',

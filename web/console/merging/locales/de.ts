@@ -30,6 +30,7 @@ export const words = {
     'Zuerst müssen die beiden Kundeneinträge zusammengeführt werden. Ihre Rolle erlaubt das nicht.',
   mergeSubmit: '#{number} in #{into} zusammenführen',
   mergeChooseOther: 'Anderes wählen',
+  mergeCancel: 'Abbrechen',
   mergeDone: '#{number} in #{into} zusammengeführt',
   mergeFailed: 'Nicht zusammengeführt. {why}',
   mergeOnlyRecords: 'Die Kundeneinträge wurden zusammengeführt, die Gespräche nicht. {why}',

@@ -27,6 +27,7 @@ export const words = {
   mergeRecordsForbidden: 'The two customer records have to be merged first, which your role does not allow.',
   mergeSubmit: 'Merge #{number} into #{into}',
   mergeChooseOther: 'Choose another',
+  mergeCancel: 'Cancel',
   mergeDone: '#{number} merged into #{into}',
   mergeFailed: 'Not merged. {why}',
   mergeOnlyRecords: 'The customer records were merged, but not the conversations. {why}',

@@ -27,6 +27,7 @@ export const words = {
   mergeRecordsForbidden: 'Primero hay que combinar las dos fichas, y tu rol no lo permite.',
   mergeSubmit: 'Combinar #{number} en #{into}',
   mergeChooseOther: 'Elegir otra',
+  mergeCancel: 'Cancelar',
   mergeDone: '#{number} combinada en #{into}',
   mergeFailed: 'No se combinó. {why}',
   mergeOnlyRecords: 'Se combinaron las fichas, pero no las conversaciones. {why}',

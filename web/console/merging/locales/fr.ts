@@ -29,6 +29,7 @@ export const words = {
   mergeRecordsForbidden: 'Il faut d’abord fusionner les deux fiches client, ce que votre rôle ne permet pas.',
   mergeSubmit: 'Fusionner #{number} dans #{into}',
   mergeChooseOther: 'En choisir une autre',
+  mergeCancel: 'Annuler',
   mergeDone: '#{number} fusionnée dans #{into}',
   mergeFailed: 'Fusion non effectuée. {why}',
   mergeOnlyRecords: 'Les fiches client ont été fusionnées, mais pas les conversations. {why}',

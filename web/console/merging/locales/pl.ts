@@ -27,6 +27,7 @@ export const words = {
   mergeRecordsForbidden: 'Najpierw trzeba scalić obie karty klienta, na co Twoja rola nie pozwala.',
   mergeSubmit: 'Scal #{number} z #{into}',
   mergeChooseOther: 'Wybierz inną',
+  mergeCancel: 'Anuluj',
   mergeDone: 'Scalono #{number} z #{into}',
   mergeFailed: 'Nie scalono. {why}',
   mergeOnlyRecords: 'Scalono karty klienta, ale nie rozmowy. {why}',
