@@ -50,7 +50,14 @@ export async function guideScene(place) {
     await page.getByText(text).filter({ visible: true }).first().waitFor();
     return page;
   };
-  return { marta, open, changeQueue, queue: `/settings/queues/${support.id}`, inbox: `/settings/inboxes/${inbox}` };
+  return {
+    marta,
+    write,
+    open,
+    changeQueue,
+    queue: `/settings/queues/${support.id}`,
+    inbox: `/settings/inboxes/${inbox}`,
+  };
 }
 
 /**
@@ -177,6 +184,14 @@ export const GUIDE_PICTURES = {
     const page = await open('/reports/intraday', 'Service level last week');
     await page.setViewportSize(TALL);
     await chooseWorstDay(page);
+    return page;
+  },
+  async merging({ write, open }) {
+    await write(['Greta Holm', 'greta', 'My order 4711 has not arrived.']);
+    const { number } = await write(['Greta Holm', 'greta', 'Any news about order 4711?']);
+    const page = await open(`/c/${number}`, 'Possible duplicate');
+    await page.getByRole('button', { name: 'Merge conversations…' }).click();
+    await page.getByLabel('This is the same person').check();
     return page;
   },
   // This one is last, because all other pages would announce its alert.

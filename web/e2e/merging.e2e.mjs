@@ -1,0 +1,118 @@
+// A customer writes from two browsers and leaves a ticket. Agents merge the conversations, and undo it.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { centre } from './lib/centre.mjs';
+import { png } from './lib/picture.mjs';
+import { administrator, replyAsProgram } from './lib/rest.mjs';
+import { ANNA } from './lib/visitor.mjs';
+
+let place, admin, marta, laptop, phone, first, second, ticket;
+
+/** Starts a chat in a new browser, which Marta accepts. Returns the visitor and the row. */
+async function chat(name, text) {
+  const visitor = await place.visitor();
+  await visitor.open();
+  await visitor.begin({ ...ANNA, name, text });
+  await marta.accept(name);
+  await marta.line(text).waitFor();
+  const number = Number(/\/c\/(\d+)/.exec(marta.page.url())[1]);
+  return [visitor, (await admin.call('find', { number })).row];
+}
+
+const button = (name, within = marta.page) => within.getByRole('button', { name, exact: true });
+const frameOf = ({ number }, within = marta.page) => within.getByRole('group', { name: `Merged from #${number}` });
+const dialog = () => marta.page.getByRole('dialog', { name: 'Merge conversations' });
+const open = ({ number }, { page } = marta) => page.goto(`${place.demo.base}/c/${number}`);
+
+before(async () => {
+  place = await centre();
+  admin = await administrator(place.demo);
+  marta = await place.agent(0);
+  await marta.presence('Online');
+  [laptop, first] = await chat(ANNA.name, 'Where is my tent?');
+  [phone, second] = await chat('Anna V.', 'Me again, from the phone');
+  await phone.attach({ name: 'tent.png', mimeType: 'image/png', buffer: png() });
+  await phone.say('This is the one');
+  await marta.page.locator('.log img').waitFor();
+});
+after(() => place.close());
+
+test('ci: a merge keeps what agent and customer are typing', async () => {
+  await marta.box.fill('It arrives tomorrow.');
+  await phone.box.fill('The order is 4711');
+  await button('Merge conversations…').click();
+  await dialog().getByText(`Replies go to the chat of #${second.number}.`).waitFor();
+  await button('Swap').click();
+  await dialog().getByLabel('This is the same person').check();
+  await button(`Merge #${second.number} into #${first.number}`).click();
+  await frameOf(second).getByText('Me again, from the phone').waitFor();
+  await frameOf(second).locator('img').waitFor();
+  assert.equal(await marta.box.inputValue(), 'It arrives tomorrow.');
+
+  await phone.frame.getByRole('log').getByText('and will answer there').waitFor();
+  await phone.box.press('Enter');
+  await marta.page.getByText(`Written in #${second.number}`).waitFor();
+  await marta.box.press('Enter');
+  await laptop.line('It arrives tomorrow.').waitFor();
+  assert.equal(await marta.line('The order is 4711').count(), 1);
+});
+
+test('ci: neither browser reads the conversation of the other', async () => {
+  assert.deepEqual(await laptop.lines(), ['Where is my tent?', 'It arrives tomorrow.']);
+  assert.equal((await phone.lines()).at(-1), 'The order is 4711');
+  assert.equal(await phone.frame.getByRole('button', { name: /Go to that|Rate/ }).count(), 0);
+});
+
+test('ci: the chat goes on after an undo', async () => {
+  await frameOf(second).getByRole('link', { name: 'Merged from' }).click();
+  await button(`Open #${first.number}`).waitFor();
+  await button('Undo merge').click();
+  await phone.frame.getByRole('log').getByText('This conversation continues here').waitFor();
+  await marta.page.getByRole('region', { name: 'Customer card' }).getByText('On the page').waitFor();
+  await marta.say('Back with you');
+  await phone.line('Back with you').waitFor();
+  await phone.say('Thanks');
+  await marta.line('Thanks').waitFor();
+});
+
+test('ci: the agent of the target is told of a colleague’s merge', async () => {
+  await marta.box.fill('Half a sentence');
+  await admin.call('merge_conversations', { conv: second.conv, into: first.conv });
+  await marta.page.getByRole('link', { name: /^Mentions\s*1/ }).waitFor();
+  await button(`Open #${first.number}`).click();
+  await frameOf(second).getByText('Back with you').waitFor();
+  assert.equal(await marta.box.inputValue(), 'Half a sentence');
+});
+
+test('ci: a chain is shown, and the customer follows it to an own ticket', async () => {
+  ticket = await admin.call('ticket', { conv: first.conv, subject: 'Missing tent', text: 'Ask the carrier' });
+  await replyAsProgram(place.demo, admin, ticket.conv, 'We are asking the carrier.');
+  await laptop.box.fill('One more thing');
+  await button('More').click();
+  await marta.page.getByRole('menuitem', { name: 'Merge conversations…' }).click();
+  // The ticket is preselected if the card knows of it already.
+  await button('Choose another').or(button('Find')).waitFor();
+  if (await button('Choose another').count()) await button('Choose another').click();
+  await dialog().getByLabel('Conversation number').fill(`#${second.number}`);
+  await button('Find').click();
+  await dialog().getByText('is already merged').waitFor();
+  await dialog().getByLabel('Conversation number').fill(String(ticket.number));
+  await button('Find').click();
+  await button('Swap').click();
+  await button(`Merge #${first.number} into #${ticket.number}`).click();
+  await frameOf(second, frameOf(first)).getByText('Me again, from the phone').waitFor();
+  await button('Go to that conversation', laptop.frame).click();
+  await laptop.line('We are asking the carrier.').waitFor();
+  assert.equal(await laptop.box.inputValue(), 'One more thing');
+});
+
+test('ci: an erasure names the sources, and a deleted source leaves the timeline', async () => {
+  const supervisor = await place.supervisor();
+  await open(ticket, supervisor);
+  await button('More', supervisor.page).click();
+  await supervisor.page.getByRole('menuitem', { name: /^Erase/ }).click();
+  await supervisor.page.getByText(`not included: #${first.number}, #${second.number}`).waitFor();
+  await admin.call('delete', { conv: second.conv });
+  await frameOf(second).getByText('You have no access').waitFor();
+  assert.equal(await marta.line('Me again, from the phone').count(), 0);
+});
