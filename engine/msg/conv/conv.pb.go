@@ -11680,6 +11680,7 @@ type RatingState struct {
 	Presses         [][]byte               `protobuf:"bytes,5,rep,name=presses,proto3" json:"presses,omitempty"`                                           // keys of the last presses of a button, because channels repeat them
 	Language        string                 `protobuf:"bytes,6,opt,name=language,proto3" json:"language,omitempty"`                                         // as detected_language of Posted
 	Failed          bool                   `protobuf:"varint,7,opt,name=failed,proto3" json:"failed,omitempty"`                                            // the last request has not reached the customer
+	ByProgram       bool                   `protobuf:"varint,8,opt,name=by_program,json=byProgram,proto3" json:"by_program,omitempty"`                     // the rating is from the survey of a program
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -11759,6 +11760,13 @@ func (x *RatingState) GetLanguage() string {
 func (x *RatingState) GetFailed() bool {
 	if x != nil {
 		return x.Failed
+	}
+	return false
+}
+
+func (x *RatingState) GetByProgram() bool {
+	if x != nil {
+		return x.ByProgram
 	}
 	return false
 }
@@ -15451,7 +15459,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aSKIPPED\x10\x04\x12\r\n" +
 	"\tCANCELLED\x10\x05\x12\n" +
 	"\n" +
-	"\x06FAILED\x10\x06\"\x80\x02\n" +
+	"\x06FAILED\x10\x06\"\x9f\x02\n" +
 	"\vRatingState\x124\n" +
 	"\apending\x18\x01 \x01(\v2\x1a.parley.conv.RatingRequestR\apending\x12\x19\n" +
 	"\basked_at\x18\x02 \x01(\x03R\aaskedAt\x12*\n" +
@@ -15459,7 +15467,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bexcluded\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\bexcluded\x12\x18\n" +
 	"\apresses\x18\x05 \x03(\fR\apresses\x12 \n" +
 	"\blanguage\x18\x06 \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12\x16\n" +
-	"\x06failed\x18\a \x01(\bR\x06failed\"\x17\n" +
+	"\x06failed\x18\a \x01(\bR\x06failed\x12\x1d\n" +
+	"\n" +
+	"by_program\x18\b \x01(\bR\tbyProgram\"\x17\n" +
 	"\aNotHeld\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\"#\n" +
 	"\vReturnWaits\x12\x14\n" +
