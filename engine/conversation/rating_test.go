@@ -80,6 +80,7 @@ func (k *talk) rateByLink(score int32, want error) {
 func TestF39ATicketIsRatedByLinkFor14Days(t *testing.T) {
 	k := answeredTicket(t, nil)
 	k.cfg.Inboxes[inbox].CloseMessagingMs = centre.Immediately
+	k.cfg.Inboxes[inbox].Rating = false
 	k.do(event.Agent(ana), resolve)
 	k.advance(time.Hour - time.Millisecond)
 	k.expectRequests("planned")

@@ -21,7 +21,7 @@ const archived = `
 	Posted.merged_from Posted.copy_of
 	Event.merged Event.unmerged Event.merging Event.merge_failed
 	Event.started Event.posted Event.queued Event.assigned Event.unassigned Event.transferred Event.bot_assigned Event.handed_over Event.kind_set
-	Event.status_set Event.resolved Event.reopened Event.closed Event.rated Event.labelled Event.attributes_set Event.priority_set Event.skills_set
+	Event.status_set Event.resolved Event.reopened Event.closed Event.rated Event.rating_request Event.labelled Event.attributes_set Event.priority_set Event.skills_set
 	Event.muted Event.contact_set Event.banned Event.message_redacted`
 
 // notArchived has the others, by the words with which the manual lists them as left out.
@@ -33,7 +33,7 @@ var notArchived = map[string]string{
 	"the originals and headers of e-mails":        "Posted.mail_id Posted.people Event.original_kept",
 	"how a reply was sent":                        "Posted.sent_by Posted.answer Posted.article Posted.mailed Posted.template Posted.keys Event.mail_planned Event.mail Event.delivery",
 	"the times and notices of messaging channels": "Posted.sent_at Posted.notice",
-	"buttons":           "Posted.choices Posted.value",
+	"buttons":           "Posted.choices Posted.value Posted.asks_rating Posted.detected_language",
 	"article cards":     "Posted.article",
 	"mentions in notes": "Posted.team_members",
 	"offers":            "Event.offered Event.offer_ended Event.seeking Event.seek_ended Event.not_held Event.return_waits Event.owner_lost",
@@ -41,7 +41,8 @@ var notArchived = map[string]string{
 	"links":             "Event.linked",
 	"targets and other deadlines": `Event.targets_set Event.resolve_scheduled Event.resolve_cancelled Event.unattended Event.silence_timed Event.unread_checked
 		Posted.reply_until Posted.awaits Posted.unread_at Posted.silent_until Event.source_updated`,
-	"what rules have done": "Event.rule_scheduled Event.rule_acted Event.action_refused Event.customer_attributes_set",
+	"last asked for a rating": "State.rating_asked",
+	"what rules have done":    "Event.rule_scheduled Event.rule_acted Event.action_refused Event.customer_attributes_set",
 }
 
 func TestWhatIsStoredIsExportedOrDocumentedAsLeftOut(t *testing.T) {

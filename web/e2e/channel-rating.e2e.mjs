@@ -1,4 +1,5 @@
 // An administrator turns ratings on for a messaging channel, and the timeline shows what becomes of the requests.
+import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
@@ -6,13 +7,13 @@ import { test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { desk } from './lib/consoleFixture.mjs';
 import { until } from './lib/listen.mjs';
-import { ask } from './lib/rest.mjs';
 
 async function inspect(one, name, shown) {
   const { page } = one;
   const shot = async (kind) => {
     await shown.scrollIntoViewIfNeeded();
-    if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/${name}-${kind}.png`, animations: 'disabled' });
+    if (process.env.SHOTS)
+      await page.screenshot({ path: `${process.env.SHOTS}/${name}-${kind}.png`, animations: 'disabled' });
   };
   await shot('light');
   await accessible(one, name);
@@ -39,7 +40,6 @@ test('a customer rates with a button, and is not asked twice', async (t) => {
   const admin = one.centre.agents.Lindiwe;
   const inbox = one.ids.shop;
   await page.getByRole('switch', { name: 'Ask for ratings in messaging channels' }).check();
-  await page.getByText('Rating requests', { exact: true }).click();
   const question = page.getByRole('textbox', { name: 'Rating question' });
   await question.fill('How did we do?');
   await page.getByRole('button', { name: /^Save/ }).click();
@@ -49,7 +49,13 @@ test('a customer rates with a button, and is not asked twice', async (t) => {
   const url = `http://127.0.0.1:${connector.address().port}/`;
   await admin.call('put_channel', { inbox, kind: 'api', name: 'Pigeon', url });
   const { token } = await admin.call('create_api_key', { name: 'Survey', role: 'administrator' });
-  const call = async (command, body) => (await ask(one.url, command, body, `Bearer ${token}`)).body;
+  const call = async (command, body) => {
+    const request = { method: 'POST', headers: { Authorization: `Bearer ${token}` }, body: JSON.stringify(body) };
+    const response = await fetch(`${one.url}/api/v1/${command}`, request);
+    const answer = await response.json();
+    assert.ok(response.ok, `${command}: ${answer.code}`);
+    return answer;
+  };
   const receive = (text, value) => call('receive', { inbox, id: text, from: { id: '4917', name: 'Mia' }, text, value });
   const { conv } = await receive('Where is my parcel?');
   await call('send', { conv, text: 'It is on its way.' });

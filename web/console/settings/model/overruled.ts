@@ -59,6 +59,10 @@ const RULINGS: Readonly<Record<string, Ruling>> = {
   ),
   'inbox consent_link': (of) => (of.consent ? '' : t('needsSetting', { label: field('inbox', 'consent').label })),
   'inbox handover_text': (of) => (of.bot ? '' : t('needsSetting', { label: field('inbox', 'bot').label })),
+  'inbox rating_delay_ms': (of) =>
+    of.rating_by_email ? '' : t('needsSetting', { label: field('inbox', 'rating_by_email').label }),
+  'inbox rating_text': (of) =>
+    of.rating_in_messengers ? '' : t('needsSetting', { label: field('inbox', 'rating_in_messengers').label }),
   'inbox mail_after_ms': withoutUnreadMail,
   'inbox mail_every_ms': withoutUnreadMail,
   'inbox proactive_agent': withoutMessage,
