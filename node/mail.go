@@ -24,6 +24,7 @@ func (n *Node) startMail(registry prometheus.Registerer) http.Handler {
 		}
 		return sending + reading
 	})
+	n.checks.Note("ratings", n.sender.RatingStatus)
 	stopReading := mail.Run(fetcher)
 	n.stopMail = func() {
 		stopReading()

@@ -26,12 +26,12 @@ const (
 	descriptionLength = 160 // code points
 )
 
-//go:embed page.html page.css
+//go:embed *.html *.css
 var files embed.FS
 
 var templates = template.Must(template.New("page.html").
 	Funcs(template.FuncMap{"direction": locale.Direction, "nativeName": nativeName}).
-	ParseFS(files, "page.html", "page.css"))
+	ParseFS(files, "*.html", "*.css"))
 
 // page is what the template shows.
 type page struct {

@@ -1,5 +1,5 @@
-// Package helpcentre serves the public pages of articles. They have no scripts and set no cookies.
-// Their links are relative, because a proxy may serve them below a path.
+// Package helpcentre serves the public pages of articles and ratings. They have no scripts and set
+// no cookies. Their links are relative, because a proxy may serve them below a path.
 package helpcentre
 
 import (
@@ -14,6 +14,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
+	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
 	"parley/service/conversations"
@@ -32,21 +33,28 @@ type server struct {
 	cache    pageCache
 	voters   voters
 	requests limit.Buckets[netip.Addr]
+	ratings  limit.Buckets[id.ID] // by conversation
 	answers  *prometheus.CounterVec
 }
 
-// Register adds the routes below /articles/. perMinute limits the requests of one address.
+// Register adds the routes below /articles/ and /rate/.
+// perMinute limits the requests of one address.
 func Register(mux *http.ServeMux, svc *conversations.Service, perMinute int, r prometheus.Registerer) {
 	s := &server{svc: svc}
 	s.answers = promauto.With(r).NewCounterVec(prometheus.CounterOpts{
 		Name: "parley_public_pages_total",
-		Help: "Requests for public pages of articles by how they ended: cached, rendered or the code of the error.",
+		Help: "Requests for public pages of articles and ratings by how they ended: " +
+			"cached, rendered, rated or the code of the error.",
 	}, []string{"result"})
 	s.requests.Rate = float64(perMinute) / 60
 	s.requests.Burst = max(1, perMinute/6)
+	s.ratings.Rate = 1.0 / 60
+	s.ratings.Burst = ratingsAtOnce
 	mux.HandleFunc("GET /articles/{inbox}", s.serve)
 	mux.HandleFunc("GET /articles/{inbox}/{article}", s.serve)
 	mux.HandleFunc("POST /articles/{inbox}/{article}", s.vote)
+	mux.HandleFunc("GET /rate/{token...}", s.serveRating)
+	mux.HandleFunc("POST /rate/{token...}", s.serveRating)
 }
 
 func (s *server) serve(w http.ResponseWriter, r *http.Request) {
@@ -68,9 +76,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request) {
 	}
 	h.Set("Cache-Control", "no-cache")
 	h.Set("Vary", "Accept-Language")
-	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("Referrer-Policy", "no-referrer")
-	h.Set("Content-Security-Policy", policy)
+	setPolicies(h)
 	if err != nil {
 		s.answers.WithLabelValues(err.Code).Inc()
 		w.WriteHeader(err.Row().Status)
@@ -80,6 +86,18 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request) {
 	s.answers.WithLabelValues(result).Inc()
 	h.Set("ETag", page.etag)
 	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(page.body))
+}
+
+func setPolicies(h http.Header) {
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Referrer-Policy", "no-referrer")
+	h.Set("Content-Security-Policy", policy)
+}
+
+func setRetryAfter(h http.Header, err *protocol.Error) {
+	if err.RetryAfterMS > 0 {
+		h.Set("Retry-After", strconv.FormatInt((err.RetryAfterMS+999)/1000, 10))
+	}
 }
 
 // admit returns the address of a request, or an error if it has sent too many.
@@ -97,9 +115,7 @@ func (s *server) admit(r *http.Request) (netip.Addr, *protocol.Error) {
 
 func (s *server) refuse(w http.ResponseWriter, err *protocol.Error) {
 	s.answers.WithLabelValues(err.Code).Inc()
-	if err.RetryAfterMS > 0 {
-		w.Header().Set("Retry-After", strconv.FormatInt((err.RetryAfterMS+999)/1000, 10))
-	}
+	setRetryAfter(w.Header(), err)
 	http.Error(w, err.Message, err.Row().Status)
 }
 

@@ -75,7 +75,7 @@ type Limits struct {
 	PerAddress   int      `yaml:"per_address" range:"1..1000000" doc:"Connections of customers from one address. Signed-in agents, programs and loopback are not counted."`
 	StartsMinute int      `yaml:"starts_minute" range:"1..1000000" doc:"Conversations one address may start in a minute; loopback is not counted."`
 	Commands     int      `yaml:"commands" range:"1..1000000" doc:"Commands of one session in a second, with a burst of twice as many."`
-	PagesMinute  int      `yaml:"pages_minute" range:"1..1000000" doc:"Public pages of articles that one address may request in a minute, a sixth of them at once; loopback is not counted."`
+	PagesMinute  int      `yaml:"pages_minute" range:"1..1000000" doc:"Public pages of articles and ratings that one address may request in a minute, a sixth of them at once; loopback is not counted."`
 	QueryCPU     int      `yaml:"query_cpu" range:"10..100" doc:"Percentage of the node's cores that lists, searches, reports, exports and other queries may use together. Callers take turns."`
 	Queries      int      `yaml:"queries" range:"1..1000" doc:"Queries of one agent, program or address that run at the same time; further ones wait."`
 	Passwords    int      `yaml:"passwords" range:"1..64" doc:"Passwords checked at the same time; each takes 19 MiB of memory."`

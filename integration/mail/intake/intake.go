@@ -89,7 +89,7 @@ const (
 //
 // Errors: *Refused; *Held if only this message has to wait. After any other error, the message has to be taken again.
 func (i *Intake) Take(ctx context.Context, inbox id.ID, raw []byte, checkedBy string) error {
-	t := i.begin(inbox, receive.WithoutSignInLinks(raw), checkedBy)
+	t := i.begin(inbox, receive.WithoutSecretLinks(raw), checkedBy)
 	result, err := t.take(ctx)
 	for why := (*aside)(nil); errors.As(err, &why); {
 		if t.accepted, err = t.setAside(ctx, why); t.accepted {
@@ -169,7 +169,7 @@ func (t *taken) take(ctx context.Context) (string, error) {
 	if t.side != nil && t.isOwnSideMail() {
 		return "", t.reportSideLoop(ctx)
 	}
-	if m.Kind == receive.AutoReply && t.side == nil {
+	if (m.Kind == receive.AutoReply || t.acknowledgesRating()) && t.side == nil {
 		return "", &aside{reason: asd.Reason_AUTOMATIC, detail: m.Reason}
 	}
 	if t.from.Address == "" {

@@ -23,6 +23,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/integration/mail/oauth"
+	"parley/integration/mail/receive"
 	"parley/integration/mail/text"
 	"parley/internal/outgoing"
 )
@@ -154,6 +155,9 @@ func (s *Sender) attempt(ctx context.Context, source id.Ref, seq uint64, e entit
 		s.hurried(e)
 	}
 	mail.ID = s.derive().MessageID(account.From, source.ID, seq)
+	if mail.Kind == text.Rating {
+		mail.ID = text.RatingID(mail.ID)
+	}
 	copies := carbonCopies(slices.Concat(mail.Cc, mail.Bcc), s.Now().Sub(time.UnixMilli(m.At)))
 	if err := s.deliver(ctx, e.Target.ID, account, mail, copies...); err != nil {
 		return nil, err
@@ -171,7 +175,7 @@ func (s *Sender) verdict(err error, m *conv.Mail, source id.Ref) error {
 	f, ofServer := errors.AsType[*failure](err)
 	switch {
 	case ofServer:
-		detail = f.err.Error()
+		detail = string(receive.WithoutSecretLinks([]byte(f.err.Error()))) // spam filters name links
 	case errors.Is(err, actors.ErrStoreUnavailable), errors.Is(err, errUnwritable):
 		detail = err.Error()
 	default:
@@ -204,6 +208,9 @@ type notSent struct {
 // delayed shows in the conversation that an e-mail is not sent yet, as soon as it is certain to be late or if an agent waits for the result.
 func (s *Sender) delayed(source id.Ref, e entity.Send, err error, next time.Time) {
 	m, detail := e.Body.(*conv.Mail), ""
+	if m.Kind == conv.MailKind_RATING { // nobody waits for it, so the ticket is not listed as unsent
+		return
+	}
 	if !m.Again && next.Sub(time.UnixMilli(m.At)) <= tellAfter {
 		return
 	}
@@ -232,6 +239,10 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 	v, ok := found.(*conv.View)
 	if !ok {
 		return nil, 0, errors.New("the conversation has no view")
+	}
+	if m.Kind == conv.MailKind_RATING {
+		out, err := s.composeRating(ctx, c, inbox, v, m)
+		return out, m.Upto, err
 	}
 	ticket, replies := v.Kind == conv.Kind_KIND_TICKET, m.Kind == conv.MailKind_UNREAD
 	if v.DeletedAt != 0 || replies && v.CloseReason == conv.CloseReason_BANNED || replies && !ticket && v.Marks.GetOf()["c"].GetSeen() >= m.Upto {

@@ -31,6 +31,7 @@ const (
 	Reply                  // replies to a ticket
 	Side                   // a message to a third party
 	Transcript             // a whole conversation
+	Rating                 // asks the customer to rate a ticket
 	Test                   // shows an administrator that the account works
 	Invitation             // has the link with which an agent signs in
 	Reset                  // has the link with which an agent sets a new password
@@ -57,7 +58,7 @@ type Mail struct {
 	Zone      *time.Location
 	Messages  []Message
 	Side      SideContent
-	Link      string // to the chat; empty = none
+	Link      string // to the chat or the rating page; empty = none
 	Answers   bool   // an answer to the e-mail reaches the conversation
 	Colour    string // #rrggbb
 	Logo      string // a data: address
@@ -83,7 +84,7 @@ func (m *Mail) Content() (subject, plain, page string) {
 	language, w := wordsOf(m.Language)
 	subject = w.unreadSubject
 	switch m.Kind {
-	case Reply:
+	case Reply, Rating:
 		switch subject = "Re: {subject}"; {
 		case m.Subject == "" || m.Subject == NoSubject:
 			subject = w.transcriptSubject
@@ -132,6 +133,9 @@ func directionOf(text, otherwise string) string {
 func (m *Mail) paragraphs(o markup.Renderer, w words) []string {
 	if m.Kind == Side {
 		return m.sideParagraphs(o, w)
+	}
+	if m.Kind == Rating {
+		return m.ratingParagraphs(o)
 	}
 	var all []string
 	for p := range strings.SplitSeq(cmp.Or(strings.ReplaceAll(m.Template, "\r\n", "\n"), Template), "\n\n") {

@@ -2,6 +2,8 @@
 import { unfold } from './folds.mjs';
 import { chooseWorstDay } from './intraday.mjs';
 import { until } from './listen.mjs';
+import { startPagetest } from './pagetest.mjs';
+import { ratingMail } from './ratingMail.mjs';
 import { administrator, stranger } from './rest.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -112,6 +114,18 @@ export const GUIDE_PICTURES = {
     await page.goto(new URL(`/articles/${inbox.split('/').at(-1)}?q=returns`, page.url()).href);
     await page.getByRole('link', { name: 'Returns and refunds' }).click();
     await page.getByRole('table').waitFor();
+    return page;
+  },
+  async 'rating-page'({ open, inbox }) {
+    const page = await open(`${inbox}/privacy`, 'Sensitive data');
+    const centres = await startPagetest(); // the demo has no mail server
+    try {
+      const { html } = await ratingMail(await centres.open(), 'en');
+      await page.setViewportSize({ width: 960, height: 640 });
+      await page.goto(/http[^"]+score=good/.exec(html)[0]);
+    } finally {
+      await centres.close();
+    }
     return page;
   },
   async masking({ open, inbox }) {

@@ -59,6 +59,7 @@ func start(ctx context.Context, behind time.Duration) (*centre, error) {
 		return nil, err
 	}
 	conf := config.Default()
+	conf.PublicURL = "http://" + l.Addr().String()
 	conf.Limits.DiskReserve = 0
 	conf.Outgoing.Allow = "127.0.0.1"
 	c.node, err = node.Start(ctx, node.Options{

@@ -21,18 +21,19 @@ const (
 	minBase64Line = 60 // programs write 64 to 76 characters
 )
 
-// WithoutSignInLinks returns a message in which the secrets of parley's sign-in links are overwritten with x. Replies to an invitation quote
-// its link, and so do bounces. Whoever reads it in a ticket could sign in as the invited agent. The bytes of the message are changed, and not
-// the parsed text, because the original is kept too.
-func WithoutSignInLinks(raw []byte) []byte {
-	if hidden := hideSignInLinks(raw, maxForwards); hidden != nil {
+// WithoutSecretLinks returns a message in which the secrets of parley's sign-in and rating links
+// are overwritten with x. Replies and bounces quote such links. Whoever reads one in a ticket could
+// sign in as the invited agent, or rate as the customer. The bytes of the message are changed, and
+// not the parsed text, because the original is kept too.
+func WithoutSecretLinks(raw []byte) []byte {
+	if hidden := hideLinks(raw, maxForwards); hidden != nil {
 		return hidden
 	}
 	return raw
 }
 
-// hideSignInLinks returns a changed copy of the same length, or nil if there is no link. It decodes Base64 up to the given depth.
-func hideSignInLinks(text []byte, depth int) (hidden []byte) {
+// hideLinks returns a changed copy of the same length, or nil if there is no link. It decodes Base64 up to the given depth.
+func hideLinks(text []byte, depth int) (hidden []byte) {
 	overwrite := func(at int, with []byte) {
 		if hidden == nil {
 			hidden = bytes.Clone(text)
@@ -43,6 +44,9 @@ func hideSignInLinks(text []byte, depth int) (hidden []byte) {
 		for _, at := range signInSecret.FindAllSubmatchIndex(text, -1) {
 			overwrite(at[2], secretCharacter.ReplaceAll(text[at[2]:at[3]], []byte("x")))
 		}
+	}
+	for at := range ratingSignatures(text) {
+		overwrite(at, []byte("x"))
 	}
 	for at := 0; at < len(text) && depth > 0; {
 		n, encoded := nextBlock(text[at:])
@@ -72,10 +76,10 @@ func nextBlock(text []byte) (n int, encoded bool) {
 	return n, true
 }
 
-// hideInBase64 is hideSignInLinks for lines of Base64. The lines keep their lengths.
+// hideInBase64 is hideLinks for lines of Base64. The lines keep their lengths.
 func hideInBase64(block []byte, depth int) []byte {
 	content, _ := base64.StdEncoding.AppendDecode(nil, block) // what precedes an error is read
-	if content = hideSignInLinks(content, depth); content == nil {
+	if content = hideLinks(content, depth); content == nil {
 		return nil
 	}
 	encoded, block := base64.StdEncoding.AppendEncode(nil, content), bytes.Clone(block)

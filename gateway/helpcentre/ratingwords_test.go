@@ -1,0 +1,11 @@
+package helpcentre
+
+import "testing"
+
+func TestRatingPageHasEveryLanguage(t *testing.T) {
+	for _, w := range catalogues {
+		if ratingCatalogues[w.Tag].Question == "" {
+			t.Errorf("no texts in %s", w.Tag)
+		}
+	}
+}

@@ -1,0 +1,91 @@
+package receive
+
+import (
+	"bytes"
+	"iter"
+	"strings"
+
+	"parley/service/ratinglink"
+)
+
+// ratingSignatures yields the position of each character in the signatures of rating links.
+// It is no regular expression, because those take seconds for a large message.
+func ratingSignatures(text []byte) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for start, c := range text {
+			if c != ratinglink.Prefix[0] {
+				continue
+			}
+			for _, at := range ratingSignature(text, start) {
+				if !yield(at) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// ratingSignature returns the positions of a signature if a token begins at a position.
+func ratingSignature(text []byte, at int) (positions []int) {
+	for i := range len(ratinglink.Prefix) {
+		if at == len(text) || text[at] != ratinglink.Prefix[i] {
+			return nil
+		}
+		at = skipWrapping(text, at+1)
+	}
+	for range ratinglink.SignatureLength {
+		if at == len(text) || strings.IndexByte(ratinglink.Alphabet, text[at]) < 0 {
+			return nil
+		}
+		positions = append(positions, at)
+		at = skipWrapping(text, at+1)
+	}
+	return positions
+}
+
+// skipWrapping skips what mail programs put into a long word: line breaks with their quotation
+// marks, and <wbr>.
+func skipWrapping(text []byte, at int) int {
+	if at < len(text) && text[at] > '>' { // a letter, which is the usual case
+		return at
+	}
+	wrapped := false
+	for {
+		before := at
+		for _, lineBreak := range []string{"\r\n", "\n", " \r\n", " \n", "=20\r\n", "=20\n"} {
+			at = skipLiteral(text, at, lineBreak)
+		}
+		wrapped = wrapped || at > before
+		if wrapped {
+			at = skipLiteral(text, skipLiteral(text, at, ">"), " ")
+		}
+		at = skipSoftBreak(text, skipLiteral(text, at, "<wbr>"))
+		if at == before {
+			return at
+		}
+	}
+}
+
+// skipLiteral returns the position behind a literal, or the same position if that is not there.
+func skipLiteral(text []byte, at int, literal string) int {
+	end := at
+	for i := range len(literal) {
+		end = skipSoftBreak(text, end)
+		if end == len(text) || text[end] != literal[i] {
+			return at
+		}
+		end++
+	}
+	return end
+}
+
+// skipSoftBreak skips a line break of quoted-printable.
+func skipSoftBreak(text []byte, at int) int {
+	switch {
+	case bytes.HasPrefix(text[at:], []byte("=\r\n")):
+		return at + 3
+	case bytes.HasPrefix(text[at:], []byte("=\n")):
+		return at + 2
+	}
+	return at
+}

@@ -1,0 +1,79 @@
+package send
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"parley/actors"
+	"parley/engine/conversation"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/gateway/gatewaytest"
+)
+
+func TestRatingMailThatWaits(t *testing.T) {
+	for _, tt := range []struct {
+		name      string
+		meanwhile func(r *rig, ticket id.ID)
+		want      int // e-mails, the reply included
+	}{
+		{"nothing", func(*rig, id.ID) {}, 2},
+		{"reopened", func(r *rig, ticket id.ID) { r.node.Write(ticket, "It has not come.") }, 1},
+		{"erased", func(r *rig, ticket id.ID) {
+			contact := id.Ref{Kind: id.Contact, ID: id.FromBytes(r.node.Conversation(ticket).Contact)}
+			erase := &ctc.Erase{At: time.Now().UnixMilli()}
+			r.node.Do(event.System, contact, &ctc.Command{Body: &ctc.Command_Erase{Erase: erase}})
+		}, 1},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			attempts := 0
+			greylist := func(_ *client, verb string) string {
+				if verb != "RCPT" {
+					return ""
+				}
+				attempts++
+				if time.Now().UTC().Hour() == 1 && time.Now().UTC().Minute() < 5 { // bubbles begin at midnight
+					return "450 4.2.0 greylisted"
+				}
+				return ""
+			}
+			inRig(t, &provider{script: greylist}, func(t *testing.T, r *rig) {
+				r.sender.ChatURL = "https://chat.example"
+				ticket := r.ticket(gatewaytest.Inbox)
+				r.node.PlanRating(ticket)
+				pass(time.Hour)
+				if attempts < 2 || len(r.accepted) != 1 {
+					t.Fatalf("%d attempts, %d e-mails", attempts, len(r.accepted))
+				}
+				tt.meanwhile(r, ticket)
+				pass(30 * time.Minute)
+				if len(r.accepted) != tt.want || r.sender.RatingStatus() != "" {
+					t.Errorf("%d e-mails, status %q", len(r.accepted), r.sender.RatingStatus())
+				}
+			})
+		})
+	}
+}
+
+func TestRatingMailNeedsAPublicURL(t *testing.T) {
+	inRig(t, &provider{}, func(t *testing.T, r *rig) {
+		ticket := r.ticket(gatewaytest.Inbox)
+		before := r.sender.RatingStatus()
+		r.node.PlanRating(ticket)
+		if before != "" || !strings.Contains(r.sender.RatingStatus(), "public_url") {
+			t.Errorf("the status is %q, and then %q", before, r.sender.RatingStatus())
+		}
+		pass(time.Hour)
+		events, err := r.node.History(t.Context(), actors.History{Target: id.Ref{Kind: id.Conversation, ID: ticket}, Limit: page})
+		var why string
+		for _, e := range events {
+			why += e.Body.(*conv.Event).GetMail().GetWhy()
+		}
+		if why != conversation.MailNoURL || len(r.accepted) != 1 {
+			t.Errorf("%d e-mails, failures %q, %v", len(r.accepted), why, err)
+		}
+	})
+}
