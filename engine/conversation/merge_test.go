@@ -173,7 +173,7 @@ func TestMergesInARing(t *testing.T) {
 	})
 }
 
-func TestMergesInAnyOrder(t *testing.T) {
+func TestT37MergesInAnyOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w, one := newDuplicates(t, 4), rapid.IntRange(0, 3)
 		try := func(t *rapid.T, by event.Author, cmd *conv.Command) {
@@ -241,7 +241,7 @@ func TestWhatHappensDuringAMerge(t *testing.T) {
 	})
 }
 
-func TestMergesAreUndoneInAnyOrder(t *testing.T) {
+func TestT39MergesAreUndoneInAnyOrder(t *testing.T) {
 	for first := range 2 {
 		w := newDuplicates(t, 3)
 		config := w.all[0].Config
@@ -269,6 +269,20 @@ func TestMergesAreUndoneInAnyOrder(t *testing.T) {
 		if !slices.Equal(got, want) {
 			t.Errorf("got  %q\nwant %q", got, want)
 		}
+	}
+}
+
+func TestT38AMessageWakesTheEndOfItsChain(t *testing.T) {
+	w := newDuplicates(t, 3)
+	for i := range 2 {
+		w.merge(i, i+1)
+		w.settle()
+	}
+	w.do(2, event.Agent(sue), resolve)
+	w.do(0, customer, say("One more thing"))
+	w.expect(1, 2, -1)
+	if v := w.view(2); v.Status != conv.Status_NEW || v.Last.Text != "One more thing" {
+		t.Error(v)
 	}
 }
 

@@ -207,8 +207,7 @@ func (d *draft) resume() {
 		grace := &conv.CustomerDisconnected{GraceUntil: d.after(d.env.Config.CustomerGrace())}
 		d.emit(&conv.Event{Body: &conv.Event_CustomerDisconnected{CustomerDisconnected: grace}})
 	}
-	d.returns = true
-	d.seekReturn()
+	d.seekReturn() // within the limits, because the freed slot may be in use by now
 }
 
 // applyMerge applies the events of merges, on both sides.
