@@ -46,7 +46,7 @@ func cardSubscription(contact string) protocol.Subscribe {
 // endedSubscription returns that of an agent who has ended a conversation today.
 func endedSubscription(self string) protocol.Subscribe {
 	query := protocol.List{
-		Owner: self, Ended: new(true), EndedSince: midnight(),
+		Owner: self, Ended: new(true), Merged: new(false), EndedSince: midnight(),
 		Since: midnight() - 14*day.Milliseconds(), Limit: new(1),
 	}
 	s := subscription("list", query, "total")

@@ -115,7 +115,7 @@ test('ci: the overview of last week says why customers wrote, what grew, and who
       .filter((body) => body.since === since)
       .map((body) => body.by ?? body.interval ?? 'main')
       .toSorted(),
-    ['agent', 'attribute', 'hour', 'inbox', 'main', 'queue'],
+    ['agent', 'attribute', 'channel', 'hour', 'inbox', 'main', 'queue'],
   );
   await reasons
     .getByRole('row', { name: /^Not set/ })
