@@ -291,79 +291,79 @@ func (KeyUse) EnumDescriptor() ([]byte, []int) {
 }
 
 type Inbox struct {
-	state                protoimpl.MessageState `protogen:"open.v1"`
-	Id                   []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	Name                 string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
-	Style                Style                  `protobuf:"varint,3,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
-	Queue                []byte                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`
-	Anonymous            bool                   `protobuf:"varint,5,opt,name=anonymous,proto3" json:"anonymous,omitempty"`
-	Peek                 bool                   `protobuf:"varint,6,opt,name=peek,proto3" json:"peek,omitempty"`
-	Rating               bool                   `protobuf:"varint,7,opt,name=rating,proto3" json:"rating,omitempty"`
-	RatingByEmail        bool                   `protobuf:"varint,2300,opt,name=rating_by_email,json=ratingByEmail,proto3" json:"rating_by_email,omitempty"`
-	RatingDelayMs        int64                  `protobuf:"varint,2301,opt,name=rating_delay_ms,json=ratingDelayMs,proto3" json:"rating_delay_ms,omitempty"`
-	RatingInMessengers   bool                   `protobuf:"varint,2302,opt,name=rating_in_messengers,json=ratingInMessengers,proto3" json:"rating_in_messengers,omitempty"`
-	RatingText           string                 `protobuf:"bytes,2303,opt,name=rating_text,json=ratingText,proto3" json:"rating_text,omitempty"` // empty = the built-in question
-	RatingIntervalMs     int64                  `protobuf:"varint,2304,opt,name=rating_interval_ms,json=ratingIntervalMs,proto3" json:"rating_interval_ms,omitempty"`
-	RatingIntervalInChat bool                   `protobuf:"varint,2305,opt,name=rating_interval_in_chat,json=ratingIntervalInChat,proto3" json:"rating_interval_in_chat,omitempty"`
-	Greeting             string                 `protobuf:"bytes,8,opt,name=greeting,proto3" json:"greeting,omitempty"`
-	Origins              []string               `protobuf:"bytes,9,rep,name=origins,proto3" json:"origins,omitempty"`
-	CloseAfterMs         int64                  `protobuf:"varint,10,opt,name=close_after_ms,json=closeAfterMs,proto3" json:"close_after_ms,omitempty"`
-	Brand                string                 `protobuf:"bytes,11,opt,name=brand,proto3" json:"brand,omitempty"`
-	Proactive            string                 `protobuf:"bytes,12,opt,name=proactive,proto3" json:"proactive,omitempty"`
-	ProactivePages       []string               `protobuf:"bytes,13,rep,name=proactive_pages,json=proactivePages,proto3" json:"proactive_pages,omitempty"`
-	ProactiveAfterMs     int64                  `protobuf:"varint,14,opt,name=proactive_after_ms,json=proactiveAfterMs,proto3" json:"proactive_after_ms,omitempty"`
-	ProactiveAgent       []byte                 `protobuf:"bytes,15,opt,name=proactive_agent,json=proactiveAgent,proto3" json:"proactive_agent,omitempty"`
-	PullOnly             bool                   `protobuf:"varint,70,opt,name=pull_only,json=pullOnly,proto3" json:"pull_only,omitempty"` // offered to nobody (F57)
-	Bot                  []byte                 `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`                          // answers before an agent does (F25)
-	VerifiedOnly         bool                   `protobuf:"varint,40,opt,name=verified_only,json=verifiedOnly,proto3" json:"verified_only,omitempty"`
-	Form                 []string               `protobuf:"bytes,50,rep,name=form,proto3" json:"form,omitempty"`
-	FormRequired         []string               `protobuf:"bytes,51,rep,name=form_required,json=formRequired,proto3" json:"form_required,omitempty"`
-	Topics               []*Topic               `protobuf:"bytes,52,rep,name=topics,proto3" json:"topics,omitempty"`
-	Consent              string                 `protobuf:"bytes,53,opt,name=consent,proto3" json:"consent,omitempty"`
-	ConsentLink          string                 `protobuf:"bytes,54,opt,name=consent_link,json=consentLink,proto3" json:"consent_link,omitempty"`
-	AskEmail             bool                   `protobuf:"varint,55,opt,name=ask_email,json=askEmail,proto3" json:"ask_email,omitempty"`
-	Logo                 string                 `protobuf:"bytes,60,opt,name=logo,proto3" json:"logo,omitempty"`
-	Side                 string                 `protobuf:"bytes,61,opt,name=side,proto3" json:"side,omitempty"`
-	GapSide              int32                  `protobuf:"varint,62,opt,name=gap_side,json=gapSide,proto3" json:"gap_side,omitempty"`
-	GapBelow             int32                  `protobuf:"varint,63,opt,name=gap_below,json=gapBelow,proto3" json:"gap_below,omitempty"`
-	Notice               string                 `protobuf:"bytes,64,opt,name=notice,proto3" json:"notice,omitempty"`
-	Links                []string               `protobuf:"bytes,65,rep,name=links,proto3" json:"links,omitempty"`
-	MailUnreadOff        bool                   `protobuf:"varint,120,opt,name=mail_unread_off,json=mailUnreadOff,proto3" json:"mail_unread_off,omitempty"`
-	MailAfterMs          int64                  `protobuf:"varint,121,opt,name=mail_after_ms,json=mailAfterMs,proto3" json:"mail_after_ms,omitempty"`
-	MailEveryMs          int64                  `protobuf:"varint,122,opt,name=mail_every_ms,json=mailEveryMs,proto3" json:"mail_every_ms,omitempty"`
-	MailMessages         int32                  `protobuf:"varint,123,opt,name=mail_messages,json=mailMessages,proto3" json:"mail_messages,omitempty"`
-	MailSignature        string                 `protobuf:"bytes,124,opt,name=mail_signature,json=mailSignature,proto3" json:"mail_signature,omitempty"`
-	MailPage             string                 `protobuf:"bytes,125,opt,name=mail_page,json=mailPage,proto3" json:"mail_page,omitempty"`
-	MailText             string                 `protobuf:"bytes,126,opt,name=mail_text,json=mailText,proto3" json:"mail_text,omitempty"`
-	FormSenders          []string               `protobuf:"bytes,720,rep,name=form_senders,json=formSenders,proto3" json:"form_senders,omitempty"`
-	ForwardDomains       []string               `protobuf:"bytes,2400,rep,name=forward_domains,json=forwardDomains,proto3" json:"forward_domains,omitempty"`           // empty = any
-	ForwardRecipients    int32                  `protobuf:"varint,2401,opt,name=forward_recipients,json=forwardRecipients,proto3" json:"forward_recipients,omitempty"` // an hour; 0 = default
-	TicketForm           []string               `protobuf:"bytes,160,rep,name=ticket_form,json=ticketForm,proto3" json:"ticket_form,omitempty"`                        // empty = e-mail address, subject and text
-	TicketRequired       []string               `protobuf:"bytes,161,rep,name=ticket_required,json=ticketRequired,proto3" json:"ticket_required,omitempty"`
-	VisitorStarts        int32                  `protobuf:"varint,140,opt,name=visitor_starts,json=visitorStarts,proto3" json:"visitor_starts,omitempty"` // conversations an hour; 0 = default
-	AddressStarts        int32                  `protobuf:"varint,141,opt,name=address_starts,json=addressStarts,proto3" json:"address_starts,omitempty"` // a minute; 0 = default
-	InboxStarts          int32                  `protobuf:"varint,142,opt,name=inbox_starts,json=inboxStarts,proto3" json:"inbox_starts,omitempty"`       // a minute; 0 = no limit
-	Issuer               string                 `protobuf:"bytes,150,opt,name=issuer,proto3" json:"issuer,omitempty"`                                     // of signed tokens; empty = any
-	RetentionDays        int32                  `protobuf:"varint,480,opt,name=retention_days,json=retentionDays,proto3" json:"retention_days,omitempty"` // 0 = conversations are kept for ever
-	Redact               []string               `protobuf:"bytes,1500,rep,name=redact,proto3" json:"redact,omitempty"`                                    // kinds of numbers, see engine/redact
-	RedactPatterns       []string               `protobuf:"bytes,1501,rep,name=redact_patterns,json=redactPatterns,proto3" json:"redact_patterns,omitempty"`
-	MailOriginals        string                 `protobuf:"bytes,1502,opt,name=mail_originals,json=mailOriginals,proto3" json:"mail_originals,omitempty"` // empty = always
-	Language             string                 `protobuf:"bytes,431,opt,name=language,proto3" json:"language,omitempty"`                                 // BCP 47; of the articles for readers whose language has none
-	Articles             bool                   `protobuf:"varint,430,opt,name=articles,proto3" json:"articles,omitempty"`                                // suggested before the conversation begins (F11)
-	NoForm               bool                   `protobuf:"varint,740,opt,name=no_form,json=noForm,proto3" json:"no_form,omitempty"`
-	NameLabel            string                 `protobuf:"bytes,741,opt,name=name_label,json=nameLabel,proto3" json:"name_label,omitempty"`
-	EmailLabel           string                 `protobuf:"bytes,742,opt,name=email_label,json=emailLabel,proto3" json:"email_label,omitempty"`
-	SubjectLabel         string                 `protobuf:"bytes,743,opt,name=subject_label,json=subjectLabel,proto3" json:"subject_label,omitempty"`
-	TopicLabel           string                 `protobuf:"bytes,744,opt,name=topic_label,json=topicLabel,proto3" json:"topic_label,omitempty"`
-	TextLabel            string                 `protobuf:"bytes,745,opt,name=text_label,json=textLabel,proto3" json:"text_label,omitempty"`
-	CloseLiveMs          int64                  `protobuf:"varint,746,opt,name=close_live_ms,json=closeLiveMs,proto3" json:"close_live_ms,omitempty"`
-	CloseLiveReturnMs    int64                  `protobuf:"varint,747,opt,name=close_live_return_ms,json=closeLiveReturnMs,proto3" json:"close_live_return_ms,omitempty"`
-	CloseMessagingMs     int64                  `protobuf:"varint,748,opt,name=close_messaging_ms,json=closeMessagingMs,proto3" json:"close_messaging_ms,omitempty"`
-	HandoverText         string                 `protobuf:"bytes,1171,opt,name=handover_text,json=handoverText,proto3" json:"handover_text,omitempty"`          // empty = the built-in sentence
-	PublicName           string                 `protobuf:"bytes,1800,opt,name=public_name,json=publicName,proto3" json:"public_name,omitempty"`                // empty = the centre's name
-	RememberOnSite       bool                   `protobuf:"varint,1900,opt,name=remember_on_site,json=rememberOnSite,proto3" json:"remember_on_site,omitempty"` // the page's origin keeps what a visitor needs to resume
-	unknownFields        protoimpl.UnknownFields
-	sizeCache            protoimpl.SizeCache
+	state                    protoimpl.MessageState `protogen:"open.v1"`
+	Id                       []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Name                     string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Style                    Style                  `protobuf:"varint,3,opt,name=style,proto3,enum=parley.centre.Style" json:"style,omitempty"`
+	Queue                    []byte                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`
+	Anonymous                bool                   `protobuf:"varint,5,opt,name=anonymous,proto3" json:"anonymous,omitempty"`
+	Peek                     bool                   `protobuf:"varint,6,opt,name=peek,proto3" json:"peek,omitempty"`
+	Rating                   bool                   `protobuf:"varint,7,opt,name=rating,proto3" json:"rating,omitempty"`
+	RatingByEmail            bool                   `protobuf:"varint,2300,opt,name=rating_by_email,json=ratingByEmail,proto3" json:"rating_by_email,omitempty"`
+	RatingDelayMs            int64                  `protobuf:"varint,2301,opt,name=rating_delay_ms,json=ratingDelayMs,proto3" json:"rating_delay_ms,omitempty"`
+	RatingInMessengers       bool                   `protobuf:"varint,2302,opt,name=rating_in_messengers,json=ratingInMessengers,proto3" json:"rating_in_messengers,omitempty"`
+	RatingText               string                 `protobuf:"bytes,2303,opt,name=rating_text,json=ratingText,proto3" json:"rating_text,omitempty"` // empty = the built-in question
+	RatingIntervalMs         int64                  `protobuf:"varint,2304,opt,name=rating_interval_ms,json=ratingIntervalMs,proto3" json:"rating_interval_ms,omitempty"`
+	RatingIntervalInChat     bool                   `protobuf:"varint,2305,opt,name=rating_interval_in_chat,json=ratingIntervalInChat,proto3" json:"rating_interval_in_chat,omitempty"`
+	Greeting                 string                 `protobuf:"bytes,8,opt,name=greeting,proto3" json:"greeting,omitempty"`
+	Origins                  []string               `protobuf:"bytes,9,rep,name=origins,proto3" json:"origins,omitempty"`
+	CloseAfterMs             int64                  `protobuf:"varint,10,opt,name=close_after_ms,json=closeAfterMs,proto3" json:"close_after_ms,omitempty"`
+	Brand                    string                 `protobuf:"bytes,11,opt,name=brand,proto3" json:"brand,omitempty"`
+	Proactive                string                 `protobuf:"bytes,12,opt,name=proactive,proto3" json:"proactive,omitempty"`
+	ProactivePages           []string               `protobuf:"bytes,13,rep,name=proactive_pages,json=proactivePages,proto3" json:"proactive_pages,omitempty"`
+	ProactiveAfterMs         int64                  `protobuf:"varint,14,opt,name=proactive_after_ms,json=proactiveAfterMs,proto3" json:"proactive_after_ms,omitempty"`
+	ProactiveAgent           []byte                 `protobuf:"bytes,15,opt,name=proactive_agent,json=proactiveAgent,proto3" json:"proactive_agent,omitempty"`
+	PullOnly                 bool                   `protobuf:"varint,70,opt,name=pull_only,json=pullOnly,proto3" json:"pull_only,omitempty"` // offered to nobody (F57)
+	Bot                      []byte                 `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`                          // answers before an agent does (F25)
+	VerifiedOnly             bool                   `protobuf:"varint,40,opt,name=verified_only,json=verifiedOnly,proto3" json:"verified_only,omitempty"`
+	Form                     []string               `protobuf:"bytes,50,rep,name=form,proto3" json:"form,omitempty"`
+	FormRequired             []string               `protobuf:"bytes,51,rep,name=form_required,json=formRequired,proto3" json:"form_required,omitempty"`
+	Topics                   []*Topic               `protobuf:"bytes,52,rep,name=topics,proto3" json:"topics,omitempty"`
+	Consent                  string                 `protobuf:"bytes,53,opt,name=consent,proto3" json:"consent,omitempty"`
+	ConsentLink              string                 `protobuf:"bytes,54,opt,name=consent_link,json=consentLink,proto3" json:"consent_link,omitempty"`
+	AskEmail                 bool                   `protobuf:"varint,55,opt,name=ask_email,json=askEmail,proto3" json:"ask_email,omitempty"`
+	Logo                     string                 `protobuf:"bytes,60,opt,name=logo,proto3" json:"logo,omitempty"`
+	Side                     string                 `protobuf:"bytes,61,opt,name=side,proto3" json:"side,omitempty"`
+	GapSide                  int32                  `protobuf:"varint,62,opt,name=gap_side,json=gapSide,proto3" json:"gap_side,omitempty"`
+	GapBelow                 int32                  `protobuf:"varint,63,opt,name=gap_below,json=gapBelow,proto3" json:"gap_below,omitempty"`
+	Notice                   string                 `protobuf:"bytes,64,opt,name=notice,proto3" json:"notice,omitempty"`
+	Links                    []string               `protobuf:"bytes,65,rep,name=links,proto3" json:"links,omitempty"`
+	MailUnreadOff            bool                   `protobuf:"varint,120,opt,name=mail_unread_off,json=mailUnreadOff,proto3" json:"mail_unread_off,omitempty"`
+	MailAfterMs              int64                  `protobuf:"varint,121,opt,name=mail_after_ms,json=mailAfterMs,proto3" json:"mail_after_ms,omitempty"`
+	MailEveryMs              int64                  `protobuf:"varint,122,opt,name=mail_every_ms,json=mailEveryMs,proto3" json:"mail_every_ms,omitempty"`
+	MailMessages             int32                  `protobuf:"varint,123,opt,name=mail_messages,json=mailMessages,proto3" json:"mail_messages,omitempty"`
+	MailSignature            string                 `protobuf:"bytes,124,opt,name=mail_signature,json=mailSignature,proto3" json:"mail_signature,omitempty"`
+	MailPage                 string                 `protobuf:"bytes,125,opt,name=mail_page,json=mailPage,proto3" json:"mail_page,omitempty"`
+	MailText                 string                 `protobuf:"bytes,126,opt,name=mail_text,json=mailText,proto3" json:"mail_text,omitempty"`
+	FormSenders              []string               `protobuf:"bytes,720,rep,name=form_senders,json=formSenders,proto3" json:"form_senders,omitempty"`
+	ForwardDomains           []string               `protobuf:"bytes,2400,rep,name=forward_domains,json=forwardDomains,proto3" json:"forward_domains,omitempty"`                                    // empty = any
+	ForwardRecipientsPerHour int32                  `protobuf:"varint,2401,opt,name=forward_recipients_per_hour,json=forwardRecipientsPerHour,proto3" json:"forward_recipients_per_hour,omitempty"` // 0 = default
+	TicketForm               []string               `protobuf:"bytes,160,rep,name=ticket_form,json=ticketForm,proto3" json:"ticket_form,omitempty"`                                                 // empty = e-mail address, subject and text
+	TicketRequired           []string               `protobuf:"bytes,161,rep,name=ticket_required,json=ticketRequired,proto3" json:"ticket_required,omitempty"`
+	VisitorStarts            int32                  `protobuf:"varint,140,opt,name=visitor_starts,json=visitorStarts,proto3" json:"visitor_starts,omitempty"` // conversations an hour; 0 = default
+	AddressStarts            int32                  `protobuf:"varint,141,opt,name=address_starts,json=addressStarts,proto3" json:"address_starts,omitempty"` // a minute; 0 = default
+	InboxStarts              int32                  `protobuf:"varint,142,opt,name=inbox_starts,json=inboxStarts,proto3" json:"inbox_starts,omitempty"`       // a minute; 0 = no limit
+	Issuer                   string                 `protobuf:"bytes,150,opt,name=issuer,proto3" json:"issuer,omitempty"`                                     // of signed tokens; empty = any
+	RetentionDays            int32                  `protobuf:"varint,480,opt,name=retention_days,json=retentionDays,proto3" json:"retention_days,omitempty"` // 0 = conversations are kept for ever
+	Redact                   []string               `protobuf:"bytes,1500,rep,name=redact,proto3" json:"redact,omitempty"`                                    // kinds of numbers, see engine/redact
+	RedactPatterns           []string               `protobuf:"bytes,1501,rep,name=redact_patterns,json=redactPatterns,proto3" json:"redact_patterns,omitempty"`
+	MailOriginals            string                 `protobuf:"bytes,1502,opt,name=mail_originals,json=mailOriginals,proto3" json:"mail_originals,omitempty"` // empty = always
+	Language                 string                 `protobuf:"bytes,431,opt,name=language,proto3" json:"language,omitempty"`                                 // BCP 47; of the articles for readers whose language has none
+	Articles                 bool                   `protobuf:"varint,430,opt,name=articles,proto3" json:"articles,omitempty"`                                // suggested before the conversation begins (F11)
+	NoForm                   bool                   `protobuf:"varint,740,opt,name=no_form,json=noForm,proto3" json:"no_form,omitempty"`
+	NameLabel                string                 `protobuf:"bytes,741,opt,name=name_label,json=nameLabel,proto3" json:"name_label,omitempty"`
+	EmailLabel               string                 `protobuf:"bytes,742,opt,name=email_label,json=emailLabel,proto3" json:"email_label,omitempty"`
+	SubjectLabel             string                 `protobuf:"bytes,743,opt,name=subject_label,json=subjectLabel,proto3" json:"subject_label,omitempty"`
+	TopicLabel               string                 `protobuf:"bytes,744,opt,name=topic_label,json=topicLabel,proto3" json:"topic_label,omitempty"`
+	TextLabel                string                 `protobuf:"bytes,745,opt,name=text_label,json=textLabel,proto3" json:"text_label,omitempty"`
+	CloseLiveMs              int64                  `protobuf:"varint,746,opt,name=close_live_ms,json=closeLiveMs,proto3" json:"close_live_ms,omitempty"`
+	CloseLiveReturnMs        int64                  `protobuf:"varint,747,opt,name=close_live_return_ms,json=closeLiveReturnMs,proto3" json:"close_live_return_ms,omitempty"`
+	CloseMessagingMs         int64                  `protobuf:"varint,748,opt,name=close_messaging_ms,json=closeMessagingMs,proto3" json:"close_messaging_ms,omitempty"`
+	HandoverText             string                 `protobuf:"bytes,1171,opt,name=handover_text,json=handoverText,proto3" json:"handover_text,omitempty"`          // empty = the built-in sentence
+	PublicName               string                 `protobuf:"bytes,1800,opt,name=public_name,json=publicName,proto3" json:"public_name,omitempty"`                // empty = the centre's name
+	RememberOnSite           bool                   `protobuf:"varint,1900,opt,name=remember_on_site,json=rememberOnSite,proto3" json:"remember_on_site,omitempty"` // the page's origin keeps what a visitor needs to resume
+	unknownFields            protoimpl.UnknownFields
+	sizeCache                protoimpl.SizeCache
 }
 
 func (x *Inbox) Reset() {
@@ -711,9 +711,9 @@ func (x *Inbox) GetForwardDomains() []string {
 	return nil
 }
 
-func (x *Inbox) GetForwardRecipients() int32 {
+func (x *Inbox) GetForwardRecipientsPerHour() int32 {
 	if x != nil {
-		return x.ForwardRecipients
+		return x.ForwardRecipientsPerHour
 	}
 	return 0
 }
@@ -3484,7 +3484,7 @@ var File_engine_centre_centre_proto protoreflect.FileDescriptor
 
 const file_engine_centre_centre_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/centre/centre.proto\x12\rparley.centre\x1a engine/sensitive/sensitive.proto\"\x9c\x14\n" +
+	"\x1aengine/centre/centre.proto\x12\rparley.centre\x1a engine/sensitive/sensitive.proto\"\xac\x14\n" +
 	"\x05Inbox\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12*\n" +
@@ -3532,8 +3532,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\tmail_page\x18} \x01(\tB\x04\x80\xb5\x18\x01R\bmailPage\x12!\n" +
 	"\tmail_text\x18~ \x01(\tB\x04\x80\xb5\x18\x01R\bmailText\x12(\n" +
 	"\fform_senders\x18\xd0\x05 \x03(\tB\x04\x80\xb5\x18\x01R\vformSenders\x12.\n" +
-	"\x0fforward_domains\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x01R\x0eforwardDomains\x12.\n" +
-	"\x12forward_recipients\x18\xe1\x12 \x01(\x05R\x11forwardRecipients\x12&\n" +
+	"\x0fforward_domains\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x01R\x0eforwardDomains\x12>\n" +
+	"\x1bforward_recipients_per_hour\x18\xe1\x12 \x01(\x05R\x18forwardRecipientsPerHour\x12&\n" +
 	"\vticket_form\x18\xa0\x01 \x03(\tB\x04\x80\xb5\x18\x01R\n" +
 	"ticketForm\x12.\n" +
 	"\x0fticket_required\x18\xa1\x01 \x03(\tB\x04\x80\xb5\x18\x01R\x0eticketRequired\x12&\n" +

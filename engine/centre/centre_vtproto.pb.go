@@ -50,8 +50,8 @@ func (m *Inbox) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
-	if m.ForwardRecipients != 0 {
-		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ForwardRecipients))
+	if m.ForwardRecipientsPerHour != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ForwardRecipientsPerHour))
 		i--
 		dAtA[i] = 0x1
 		i--
@@ -3382,8 +3382,8 @@ func (m *Inbox) SizeVT() (n int) {
 			n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
 	}
-	if m.ForwardRecipients != 0 {
-		n += 3 + protohelpers.SizeOfVarint(uint64(m.ForwardRecipients))
+	if m.ForwardRecipientsPerHour != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.ForwardRecipientsPerHour))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -6269,9 +6269,9 @@ func (m *Inbox) UnmarshalVT(dAtA []byte) error {
 			iNdEx = postIndex
 		case 2401:
 			if wireType != 0 {
-				return fmt.Errorf("proto: wrong wireType = %d for field ForwardRecipients", wireType)
+				return fmt.Errorf("proto: wrong wireType = %d for field ForwardRecipientsPerHour", wireType)
 			}
-			m.ForwardRecipients = 0
+			m.ForwardRecipientsPerHour = 0
 			for shift := uint(0); ; shift += 7 {
 				if shift >= 64 {
 					return protohelpers.ErrIntOverflow
@@ -6281,7 +6281,7 @@ func (m *Inbox) UnmarshalVT(dAtA []byte) error {
 				}
 				b := dAtA[iNdEx]
 				iNdEx++
-				m.ForwardRecipients |= int32(b&0x7F) << shift
+				m.ForwardRecipientsPerHour |= int32(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

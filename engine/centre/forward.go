@@ -25,7 +25,7 @@ func (i *Inbox) ForwardsTo(address string) bool {
 	return len(i.GetForwardDomains()) == 0 || slices.ContainsFunc(i.ForwardDomains, covers)
 }
 
-// ForwardRecipientsPerHour returns to how many third parties one agent or program can write.
-func (i *Inbox) ForwardRecipientsPerHour() int {
-	return cmp.Or(int(i.GetForwardRecipients()), defaultForwardRecipients)
+// HourlyRecipients returns to how many third parties one agent or program can write.
+func (i *Inbox) HourlyRecipients() int {
+	return cmp.Or(int(i.GetForwardRecipientsPerHour()), defaultForwardRecipients)
 }

@@ -180,7 +180,7 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 		Section: "mail", Label: "Allowed domains for third parties", TakesEffect: nextMail,
 		Hint: "Limits side conversations, CC and BCC. For example: carrier.example",
 		Doc:  "Side conversations, and people whom agents add in CC or BCC, are limited to these domains and their subdomains, such as carrier.example."},
-	{Name: "forward_recipients", Type: Number, Since: 6, Min: 1, Max: 100_000, Default: defaultForwardRecipients,
+	{Name: "forward_recipients_per_hour", Type: Number, Since: 6, Min: 1, Max: 100_000, Default: defaultForwardRecipients,
 		Section: "mail", Label: "Third-party recipients per agent", Unit: "per hour", TakesEffect: atOnce,
 		Hint: "Counts each recipient of side conversations, and people added in CC or BCC.",
 		Doc:  "The most recipients of side conversations, and people added in CC or BCC, for one agent or API key on each server of the cluster."},

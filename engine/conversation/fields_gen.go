@@ -95,6 +95,7 @@ type fields struct {
 	reason           conv.CloseReason
 	score            int32
 	channel          conv.Channel
+	wokenBy          conv.WokenBy
 	returnWaited     bool
 	lost             bool
 	answered         bool
@@ -102,6 +103,7 @@ type fields struct {
 	lastByCustomer   bool
 	muted            bool
 	verified         bool
+	reopenedForSide  bool
 	queueByRule      bool
 	reminded         bool
 }
@@ -189,6 +191,8 @@ func (f *fields) toState() *conv.State {
 		BlindCopied:      f.blindCopied,
 		Sides:            f.sides,
 		SideTicket:       f.sideTicket.Bytes(),
+		ReopenedForSide:  f.reopenedForSide,
+		WokenBy:          f.wokenBy,
 		Awaiting:         f.awaiting,
 		ReopenedAt:       f.reopenedAt,
 		QueueByRule:      f.queueByRule,
@@ -287,6 +291,8 @@ func (f *fields) fromState(m *conv.State) {
 	f.blindCopied = m.BlindCopied
 	f.sides = m.Sides
 	f.sideTicket = id.FromBytes(m.SideTicket)
+	f.reopenedForSide = m.ReopenedForSide
+	f.wokenBy = m.WokenBy
 	f.awaiting = m.Awaiting
 	f.reopenedAt = m.ReopenedAt
 	f.queueByRule = m.QueueByRule
@@ -371,6 +377,7 @@ func (f *fields) toView(earlier *conv.View) *conv.View {
 		BlindCopied:      f.blindCopied,
 		Sides:            f.sides,
 		SideTicket:       sharedID(f.sideTicket, earlier.GetSideTicket()),
+		ReopenedForSide:  f.reopenedForSide,
 		Awaiting:         f.awaiting,
 		ReopenedAt:       f.reopenedAt,
 		QueueByRule:      f.queueByRule,
@@ -448,6 +455,7 @@ func (f *fields) fromView(m *conv.View) {
 	f.blindCopied = m.BlindCopied
 	f.sides = m.Sides
 	f.sideTicket = id.FromBytes(m.SideTicket)
+	f.reopenedForSide = m.ReopenedForSide
 	f.awaiting = m.Awaiting
 	f.reopenedAt = m.ReopenedAt
 	f.queueByRule = m.QueueByRule

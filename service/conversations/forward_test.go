@@ -131,7 +131,7 @@ func TestForwardRefusesInvalidInput(t *testing.T) {
 
 func TestThirdPartyRecipientsAreLimited(t *testing.T) {
 	withSides(t, func(_ *testing.T, r *sideRig) {
-		r.setInbox("forward_recipients", 2)
+		r.setInbox("forward_recipients_per_hour", 2)
 		r.expectCode(r.ana.Call("forward", r.body(map[string]any{"subject": ""})), "invalid")
 		key, two := r.Key(), r.body(map[string]any{"cc": []string{"b@carrier.example"}})
 		for range 2 {

@@ -51,7 +51,7 @@ func (svc *Service) countRecipients(
 	x *service.Exec, v *conv.View, n int,
 ) (uncount func(), _ *protocol.Error) {
 	sender := mailSender{caller: x.Caller.ID, inbox: id.FromBytes(v.Inbox)}
-	most := x.Backend.Config().Inbox(sender.inbox).ForwardRecipientsPerHour()
+	most := x.Backend.Config().Inbox(sender.inbox).HourlyRecipients()
 	key := service.HashedKey(slices.Concat(x.Key[:], v.Id)) // in another conversation it is no repetition
 	uncount, ok := svc.recipients.Reserve(sender, n, key, x.Now(), float64(most)/time.Hour.Seconds(), most)
 	if !ok {

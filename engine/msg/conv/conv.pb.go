@@ -1004,6 +1004,56 @@ func (TicketOrigin) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
 }
 
+// WokenBy is why a conversation looks for an agent again, if its customer knows nothing of that.
+type WokenBy int32
+
+const (
+	WokenBy_WOKEN_BY_UNSET      WokenBy = 0
+	WokenBy_WOKEN_BY_SIDE_REPLY WokenBy = 1
+	WokenBy_WOKEN_BY_MERGE      WokenBy = 2 // or its undoing
+)
+
+// Enum value maps for WokenBy.
+var (
+	WokenBy_name = map[int32]string{
+		0: "WOKEN_BY_UNSET",
+		1: "WOKEN_BY_SIDE_REPLY",
+		2: "WOKEN_BY_MERGE",
+	}
+	WokenBy_value = map[string]int32{
+		"WOKEN_BY_UNSET":      0,
+		"WOKEN_BY_SIDE_REPLY": 1,
+		"WOKEN_BY_MERGE":      2,
+	}
+)
+
+func (x WokenBy) Enum() *WokenBy {
+	p := new(WokenBy)
+	*p = x
+	return p
+}
+
+func (x WokenBy) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (WokenBy) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[17].Descriptor()
+}
+
+func (WokenBy) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[17]
+}
+
+func (x WokenBy) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use WokenBy.Descriptor instead.
+func (WokenBy) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+}
+
 type Addition_Kind int32
 
 const (
@@ -1064,11 +1114,11 @@ func (x Addition_Kind) String() string {
 }
 
 func (Addition_Kind) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[17].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[18].Descriptor()
 }
 
 func (Addition_Kind) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[17]
+	return &file_engine_msg_conv_conv_proto_enumTypes[18]
 }
 
 func (x Addition_Kind) Number() protoreflect.EnumNumber {
@@ -1113,11 +1163,11 @@ func (x SideThread_State) String() string {
 }
 
 func (SideThread_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[18].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[19].Descriptor()
 }
 
 func (SideThread_State) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[18]
+	return &file_engine_msg_conv_conv_proto_enumTypes[19]
 }
 
 func (x SideThread_State) Number() protoreflect.EnumNumber {
@@ -1174,11 +1224,11 @@ func (x RatingRequest_State) String() string {
 }
 
 func (RatingRequest_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[19].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[20].Descriptor()
 }
 
 func (RatingRequest_State) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[19]
+	return &file_engine_msg_conv_conv_proto_enumTypes[20]
 }
 
 func (x RatingRequest_State) Number() protoreflect.EnumNumber {
@@ -1223,11 +1273,11 @@ func (x TextRange_Field) String() string {
 }
 
 func (TextRange_Field) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[20].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[21].Descriptor()
 }
 
 func (TextRange_Field) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[20]
+	return &file_engine_msg_conv_conv_proto_enumTypes[21]
 }
 
 func (x TextRange_Field) Number() protoreflect.EnumNumber {
@@ -5768,6 +5818,7 @@ type SideThread struct {
 	At            int64                  `protobuf:"varint,6,opt,name=at,proto3" json:"at,omitempty"`     // of the last message that is not automatic
 	Sent          uint64                 `protobuf:"varint,7,opt,name=sent,proto3" json:"sent,omitempty"` // seq of the last outgoing message
 	Origin        *SideOrigin            `protobuf:"bytes,8,opt,name=origin,proto3" json:"origin,omitempty"`
+	Author        []byte                 `protobuf:"bytes,9,opt,name=author,proto3" json:"author,omitempty"` // of the last outgoing message
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5858,6 +5909,13 @@ func (x *SideThread) GetOrigin() *SideOrigin {
 	return nil
 }
 
+func (x *SideThread) GetAuthor() []byte {
+	if x != nil {
+		return x.Author
+	}
+	return nil
+}
+
 // SidePost sends an e-mail to a third party.
 type SidePost struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -5931,9 +5989,13 @@ func (x *SidePost) GetMessages() []uint64 {
 type SideReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Origin        *SideOrigin            `protobuf:"bytes,1,opt,name=origin,proto3" json:"origin,omitempty"`   // also if it began in this conversation
-	Subject       string                 `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"` // of the side conversation
+	Subject       string                 `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"` // empty = that of the side conversation
 	Message       *Post                  `protobuf:"bytes,3,opt,name=message,proto3" json:"message,omitempty"`
 	Automatic     bool                   `protobuf:"varint,4,opt,name=automatic,proto3" json:"automatic,omitempty"`
+	Thread        *SideThread            `protobuf:"bytes,5,opt,name=thread,proto3" json:"thread,omitempty"`     // its state in the conversation that the e-mail names
+	Customer      []string               `protobuf:"bytes,6,rep,name=customer,proto3" json:"customer,omitempty"` // the customer's addresses in the conversations that it has passed
+	Copied        []string               `protobuf:"bytes,7,rep,name=copied,proto3" json:"copied,omitempty"`     // the people in copy of those conversations
+	Further       bool                   `protobuf:"varint,8,opt,name=further,proto3" json:"further,omitempty"`  // it is not the first message of its e-mail
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5992,6 +6054,34 @@ func (x *SideReply) GetMessage() *Post {
 func (x *SideReply) GetAutomatic() bool {
 	if x != nil {
 		return x.Automatic
+	}
+	return false
+}
+
+func (x *SideReply) GetThread() *SideThread {
+	if x != nil {
+		return x.Thread
+	}
+	return nil
+}
+
+func (x *SideReply) GetCustomer() []string {
+	if x != nil {
+		return x.Customer
+	}
+	return nil
+}
+
+func (x *SideReply) GetCopied() []string {
+	if x != nil {
+		return x.Copied
+	}
+	return nil
+}
+
+func (x *SideReply) GetFurther() bool {
+	if x != nil {
+		return x.Further
 	}
 	return false
 }
@@ -11186,6 +11276,7 @@ type Reopened struct {
 	ByCustomer      bool                   `protobuf:"varint,1,opt,name=by_customer,json=byCustomer,proto3" json:"by_customer,omitempty"`                   // T14
 	SnoozeOver      bool                   `protobuf:"varint,2,opt,name=snooze_over,json=snoozeOver,proto3" json:"snooze_over,omitempty"`                   // T16; neither = T19
 	SideReply       bool                   `protobuf:"varint,2400,opt,name=side_reply,json=sideReply,proto3" json:"side_reply,omitempty"`                   // a third party has answered. Since cluster version 6
+	ForMerge        bool                   `protobuf:"varint,2401,opt,name=for_merge,json=forMerge,proto3" json:"for_merge,omitempty"`                      // a conversation that needs an answer is merged into it. Since cluster version 6
 	Unmerged        bool                   `protobuf:"varint,2500,opt,name=unmerged,proto3" json:"unmerged,omitempty"`                                      // its merge was undone. Since cluster version 6
 	UnansweredSince int64                  `protobuf:"varint,2501,opt,name=unanswered_since,json=unansweredSince,proto3" json:"unanswered_since,omitempty"` // with unmerged: a later message has got no answer in the target
 	Resolved        bool                   `protobuf:"varint,180,opt,name=resolved,proto3" json:"resolved,omitempty"`                                       // it was resolved, and not only parked
@@ -11241,6 +11332,13 @@ func (x *Reopened) GetSnoozeOver() bool {
 func (x *Reopened) GetSideReply() bool {
 	if x != nil {
 		return x.SideReply
+	}
+	return false
+}
+
+func (x *Reopened) GetForMerge() bool {
+	if x != nil {
+		return x.ForMerge
 	}
 	return false
 }
@@ -12167,6 +12265,7 @@ type MessageRef struct {
 	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`                                       // the agent or customer who wrote it
 	Files         [][]byte               `protobuf:"bytes,5,rep,name=files,proto3" json:"files,omitempty"`                                 // hashes of its attachments that no other message has
 	WithSubject   bool                   `protobuf:"varint,6,opt,name=with_subject,json=withSubject,proto3" json:"with_subject,omitempty"` // the subject repeats what is deleted or masked, and is removed too. Since cluster version 5
+	Side          uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"`                               // of an e-mail to a third party: its side conversation, whose subject is masked too
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -12241,6 +12340,13 @@ func (x *MessageRef) GetWithSubject() bool {
 		return x.WithSubject
 	}
 	return false
+}
+
+func (x *MessageRef) GetSide() uint32 {
+	if x != nil {
+		return x.Side
+	}
+	return 0
 }
 
 // Redaction masks parts of a stored message. It is both the command and its event, and contains no text.
@@ -12983,6 +13089,7 @@ type View struct {
 	BlindCopied       []string               `protobuf:"bytes,2400,rep,name=blind_copied,json=blindCopied,proto3" json:"blind_copied,omitempty"`
 	Sides             []*SideThread          `protobuf:"bytes,2401,rep,name=sides,proto3" json:"sides,omitempty"`
 	SideTicket        []byte                 `protobuf:"bytes,2402,opt,name=side_ticket,json=sideTicket,proto3" json:"side_ticket,omitempty"`
+	ReopenedForSide   bool                   `protobuf:"varint,2403,opt,name=reopened_for_side,json=reopenedForSide,proto3" json:"reopened_for_side,omitempty"`
 	Answered          bool                   `protobuf:"varint,160,opt,name=answered,proto3" json:"answered,omitempty"`                            // a human agent has written publicly
 	Awaiting          []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                     // times of the customer's messages without a reply, oldest first, at most 50
 	ReopenedAt        int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`      // when it was last reopened after it was resolved; 0 = never
@@ -13535,6 +13642,13 @@ func (x *View) GetSideTicket() []byte {
 	return nil
 }
 
+func (x *View) GetReopenedForSide() bool {
+	if x != nil {
+		return x.ReopenedForSide
+	}
+	return false
+}
+
 func (x *View) GetAnswered() bool {
 	if x != nil {
 		return x.Answered
@@ -13665,13 +13779,15 @@ type State struct {
 	Mentioned        [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`     // agents who were mentioned in notes, newest last
 	Record           *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`          // what agents see instead of the contact; none = the contact itself
 	Mail             *MailLedger            `protobuf:"bytes,120,opt,name=mail,proto3" json:"mail,omitempty"`
-	Copies           []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                               // who gets a reply to all beside the customer: the people of the last e-mail
-	Copied           []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`                               // everybody who has been among them, newest last; their replies join the conversation
-	BlindCopied      []string               `protobuf:"bytes,2400,rep,name=blind_copied,json=blindCopied,proto3" json:"blind_copied,omitempty"` // everybody who has been in bcc of a reply, newest last
-	Sides            []*SideThread          `protobuf:"bytes,2401,rep,name=sides,proto3" json:"sides,omitempty"`                                // side conversations, oldest first
-	SideTicket       []byte                 `protobuf:"bytes,2402,opt,name=side_ticket,json=sideTicket,proto3" json:"side_ticket,omitempty"`    // the ticket in which they continue after the conversation has closed
-	Awaiting         []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                   // as in View
-	ReopenedAt       int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`    // after it was resolved
+	Copies           []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                                              // who gets a reply to all beside the customer: the people of the last e-mail
+	Copied           []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`                                              // everybody who has been among them, newest last; their replies join the conversation
+	BlindCopied      []string               `protobuf:"bytes,2400,rep,name=blind_copied,json=blindCopied,proto3" json:"blind_copied,omitempty"`                // everybody who has been in bcc of a reply, newest last
+	Sides            []*SideThread          `protobuf:"bytes,2401,rep,name=sides,proto3" json:"sides,omitempty"`                                               // side conversations, oldest first
+	SideTicket       []byte                 `protobuf:"bytes,2402,opt,name=side_ticket,json=sideTicket,proto3" json:"side_ticket,omitempty"`                   // the ticket in which they continue after the conversation has closed
+	ReopenedForSide  bool                   `protobuf:"varint,2403,opt,name=reopened_for_side,json=reopenedForSide,proto3" json:"reopened_for_side,omitempty"` // a third party has reopened it after its resolution, and the customer has not written since
+	WokenBy          WokenBy                `protobuf:"varint,2404,opt,name=woken_by,json=wokenBy,proto3,enum=parley.conv.WokenBy" json:"woken_by,omitempty"`  // until an agent has it, or the customer writes
+	Awaiting         []int64                `protobuf:"varint,180,rep,packed,name=awaiting,proto3" json:"awaiting,omitempty"`                                  // as in View
+	ReopenedAt       int64                  `protobuf:"varint,181,opt,name=reopened_at,json=reopenedAt,proto3" json:"reopened_at,omitempty"`                   // after it was resolved
 	QueueByRule      bool                   `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"`
 	ReplyUntil       int64                  `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
 	UnattendedN      uint64                 `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
@@ -14282,6 +14398,20 @@ func (x *State) GetSideTicket() []byte {
 		return x.SideTicket
 	}
 	return nil
+}
+
+func (x *State) GetReopenedForSide() bool {
+	if x != nil {
+		return x.ReopenedForSide
+	}
+	return false
+}
+
+func (x *State) GetWokenBy() WokenBy {
+	if x != nil {
+		return x.WokenBy
+	}
+	return WokenBy_WOKEN_BY_UNSET
 }
 
 func (x *State) GetAwaiting() []int64 {
@@ -14977,7 +15107,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"SideOrigin\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
-	"\x02id\x18\x02 \x01(\rR\x02id\"\xa2\x02\n" +
+	"\x02id\x18\x02 \x01(\rR\x02id\"\xba\x02\n" +
 	"\n" +
 	"SideThread\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\rR\x02id\x12\x1e\n" +
@@ -14987,7 +15117,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05state\x18\x05 \x01(\x0e2\x1d.parley.conv.SideThread.StateR\x05state\x12\x0e\n" +
 	"\x02at\x18\x06 \x01(\x03R\x02at\x12\x12\n" +
 	"\x04sent\x18\a \x01(\x04R\x04sent\x12/\n" +
-	"\x06origin\x18\b \x01(\v2\x17.parley.conv.SideOriginR\x06origin\".\n" +
+	"\x06origin\x18\b \x01(\v2\x17.parley.conv.SideOriginR\x06origin\x12\x16\n" +
+	"\x06author\x18\t \x01(\fR\x06author\".\n" +
 	"\x05State\x12\v\n" +
 	"\aWAITING\x10\x00\x12\f\n" +
 	"\bANSWERED\x10\x01\x12\n" +
@@ -14997,12 +15128,16 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04side\x18\x01 \x01(\rR\x04side\x12\x1e\n" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12+\n" +
 	"\amessage\x18\x03 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x1a\n" +
-	"\bmessages\x18\x04 \x03(\x04R\bmessages\"\xa7\x01\n" +
+	"\bmessages\x18\x04 \x03(\x04R\bmessages\"\xb2\x02\n" +
 	"\tSideReply\x12/\n" +
 	"\x06origin\x18\x01 \x01(\v2\x17.parley.conv.SideOriginR\x06origin\x12\x1e\n" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12+\n" +
 	"\amessage\x18\x03 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x1c\n" +
-	"\tautomatic\x18\x04 \x01(\bR\tautomatic\"&\n" +
+	"\tautomatic\x18\x04 \x01(\bR\tautomatic\x12/\n" +
+	"\x06thread\x18\x05 \x01(\v2\x17.parley.conv.SideThreadR\x06thread\x12 \n" +
+	"\bcustomer\x18\x06 \x03(\tB\x04\x80\xb5\x18\x03R\bcustomer\x12\x1c\n" +
+	"\x06copied\x18\a \x03(\tB\x04\x80\xb5\x18\x03R\x06copied\x12\x18\n" +
+	"\afurther\x18\b \x01(\bR\afurther\"&\n" +
 	"\n" +
 	"SideTicket\x12\x18\n" +
 	"\adeleted\x18\x01 \x01(\fR\adeleted\"9\n" +
@@ -15419,14 +15554,15 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06survey\x18\x02 \x01(\bR\x06survey\x12\x19\n" +
 	"\bclose_at\x18\x03 \x01(\x03R\acloseAt\x12\f\n" +
 	"\x01r\x18\x04 \x01(\fR\x01r\x12\x13\n" +
-	"\x04late\x18\xec\x04 \x01(\bR\x04late\"\xf0\x01\n" +
+	"\x04late\x18\xec\x04 \x01(\bR\x04late\"\x8e\x02\n" +
 	"\bReopened\x12\x1f\n" +
 	"\vby_customer\x18\x01 \x01(\bR\n" +
 	"byCustomer\x12\x1f\n" +
 	"\vsnooze_over\x18\x02 \x01(\bR\n" +
 	"snoozeOver\x12\x1e\n" +
 	"\n" +
-	"side_reply\x18\xe0\x12 \x01(\bR\tsideReply\x12\x1b\n" +
+	"side_reply\x18\xe0\x12 \x01(\bR\tsideReply\x12\x1c\n" +
+	"\tfor_merge\x18\xe1\x12 \x01(\bR\bforMerge\x12\x1b\n" +
 	"\bunmerged\x18\xc4\x13 \x01(\bR\bunmerged\x12*\n" +
 	"\x10unanswered_since\x18\xc5\x13 \x01(\x03R\x0funansweredSince\x12\x1b\n" +
 	"\bresolved\x18\xb4\x01 \x01(\bR\bresolved\x12\x1c\n" +
@@ -15497,7 +15633,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04code\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\"4\n" +
 	"\x05Muted\x12\x10\n" +
 	"\x03off\x18\x01 \x01(\bR\x03off\x12\x19\n" +
-	"\bclose_at\x18\x02 \x01(\x03R\acloseAt\"\x8f\x01\n" +
+	"\bclose_at\x18\x02 \x01(\x03R\acloseAt\"\xa4\x01\n" +
 	"\n" +
 	"MessageRef\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
@@ -15505,7 +15641,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x0e\n" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x1a\n" +
 	"\x05files\x18\x05 \x03(\fB\x04\x80\xb5\x18\x04R\x05files\x12!\n" +
-	"\fwith_subject\x18\x06 \x01(\bR\vwithSubject\"\xa1\x01\n" +
+	"\fwith_subject\x18\x06 \x01(\bR\vwithSubject\x12\x13\n" +
+	"\x04side\x18\xe0\x12 \x01(\rR\x04side\"\xa1\x01\n" +
 	"\tRedaction\x121\n" +
 	"\amessage\x18\x01 \x01(\v2\x17.parley.conv.MessageRefR\amessage\x12.\n" +
 	"\x06ranges\x18\x02 \x03(\v2\x16.parley.conv.TextRangeR\x06ranges\x12\x1a\n" +
@@ -15560,7 +15697,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xe6\x15\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\x93\x16\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -15645,7 +15782,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\fblind_copied\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\vblindCopied\x12.\n" +
 	"\x05sides\x18\xe1\x12 \x03(\v2\x17.parley.conv.SideThreadR\x05sides\x12 \n" +
 	"\vside_ticket\x18\xe2\x12 \x01(\fR\n" +
-	"sideTicket\x12\x1b\n" +
+	"sideTicket\x12+\n" +
+	"\x11reopened_for_side\x18\xe3\x12 \x01(\bR\x0freopenedForSide\x12\x1b\n" +
 	"\banswered\x18\xa0\x01 \x01(\bR\banswered\x12\x1b\n" +
 	"\bawaiting\x18\xb4\x01 \x03(\x03R\bawaiting\x12 \n" +
 	"\vreopened_at\x18\xb5\x01 \x01(\x03R\n" +
@@ -15654,7 +15792,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\x9f\x19\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xfe\x19\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -15751,7 +15889,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\fblind_copied\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\vblindCopied\x12.\n" +
 	"\x05sides\x18\xe1\x12 \x03(\v2\x17.parley.conv.SideThreadR\x05sides\x12 \n" +
 	"\vside_ticket\x18\xe2\x12 \x01(\fR\n" +
-	"sideTicket\x12\x1b\n" +
+	"sideTicket\x12+\n" +
+	"\x11reopened_for_side\x18\xe3\x12 \x01(\bR\x0freopenedForSide\x120\n" +
+	"\bwoken_by\x18\xe4\x12 \x01(\x0e2\x14.parley.conv.WokenByR\awokenBy\x12\x1b\n" +
 	"\bawaiting\x18\xb4\x01 \x03(\x03R\bawaiting\x12 \n" +
 	"\vreopened_at\x18\xb5\x01 \x01(\x03R\n" +
 	"reopenedAt\x12#\n" +
@@ -15916,7 +16056,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\fTicketOrigin\x12\x17\n" +
 	"\x13TICKET_ORIGIN_UNSET\x10\x00\x12\x19\n" +
 	"\x15TICKET_ORIGIN_ENTERED\x10\x01\x12\x1b\n" +
-	"\x17TICKET_ORIGIN_DELEGATED\x10\x02B\x18Z\x16parley/engine/msg/convb\x06proto3"
+	"\x17TICKET_ORIGIN_DELEGATED\x10\x02*J\n" +
+	"\aWokenBy\x12\x12\n" +
+	"\x0eWOKEN_BY_UNSET\x10\x00\x12\x17\n" +
+	"\x13WOKEN_BY_SIDE_REPLY\x10\x01\x12\x12\n" +
+	"\x0eWOKEN_BY_MERGE\x10\x02B\x18Z\x16parley/engine/msg/convb\x06proto3"
 
 var (
 	file_engine_msg_conv_conv_proto_rawDescOnce sync.Once
@@ -15930,7 +16074,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 	return file_engine_msg_conv_conv_proto_rawDescData
 }
 
-var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 21)
+var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 22)
 var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 141)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
@@ -15950,449 +16094,452 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Target)(0),                  // 14: parley.conv.Target
 	(Result)(0),                  // 15: parley.conv.Result
 	(TicketOrigin)(0),            // 16: parley.conv.TicketOrigin
-	(Addition_Kind)(0),           // 17: parley.conv.Addition.Kind
-	(SideThread_State)(0),        // 18: parley.conv.SideThread.State
-	(RatingRequest_State)(0),     // 19: parley.conv.RatingRequest.State
-	(TextRange_Field)(0),         // 20: parley.conv.TextRange.Field
-	(*Attachment)(nil),           // 21: parley.conv.Attachment
-	(*Original)(nil),             // 22: parley.conv.Original
-	(*Rank)(nil),                 // 23: parley.conv.Rank
-	(*Wait)(nil),                 // 24: parley.conv.Wait
-	(*Command)(nil),              // 25: parley.conv.Command
-	(*Import)(nil),               // 26: parley.conv.Import
-	(*PastEvent)(nil),            // 27: parley.conv.PastEvent
-	(*ImportEnd)(nil),            // 28: parley.conv.ImportEnd
-	(*ImportState)(nil),          // 29: parley.conv.ImportState
-	(*ExpectOwner)(nil),          // 30: parley.conv.ExpectOwner
-	(*Start)(nil),                // 31: parley.conv.Start
-	(*CustomerAttributes)(nil),   // 32: parley.conv.CustomerAttributes
-	(*CreateTicket)(nil),         // 33: parley.conv.CreateTicket
-	(*Creation)(nil),             // 34: parley.conv.Creation
-	(*Link)(nil),                 // 35: parley.conv.Link
-	(*Merge)(nil),                // 36: parley.conv.Merge
-	(*Unmerge)(nil),              // 37: parley.conv.Unmerge
-	(*Merging)(nil),              // 38: parley.conv.Merging
-	(*Audience)(nil),             // 39: parley.conv.Audience
-	(*AddSource)(nil),            // 40: parley.conv.AddSource
-	(*MergeSource)(nil),          // 41: parley.conv.MergeSource
-	(*Merged)(nil),               // 42: parley.conv.Merged
-	(*Relay)(nil),                // 43: parley.conv.Relay
-	(*MergedFrom)(nil),           // 44: parley.conv.MergedFrom
-	(*Relayed)(nil),              // 45: parley.conv.Relayed
-	(*MessageCopy)(nil),          // 46: parley.conv.MessageCopy
-	(*Ticket)(nil),               // 47: parley.conv.Ticket
-	(*Live)(nil),                 // 48: parley.conv.Live
-	(*SetContact)(nil),           // 49: parley.conv.SetContact
-	(*Record)(nil),               // 50: parley.conv.Record
-	(*Post)(nil),                 // 51: parley.conv.Post
-	(*Addition)(nil),             // 52: parley.conv.Addition
-	(*Choice)(nil),               // 53: parley.conv.Choice
-	(*ArticleCard)(nil),          // 54: parley.conv.ArticleCard
-	(*ExternalAddress)(nil),      // 55: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 56: parley.conv.Receive
-	(*Delivery)(nil),             // 57: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 58: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 59: parley.conv.Resend
-	(*Messaging)(nil),            // 60: parley.conv.Messaging
-	(*MailPeople)(nil),           // 61: parley.conv.MailPeople
-	(*Side)(nil),                 // 62: parley.conv.Side
-	(*SideOrigin)(nil),           // 63: parley.conv.SideOrigin
-	(*SideThread)(nil),           // 64: parley.conv.SideThread
-	(*SidePost)(nil),             // 65: parley.conv.SidePost
-	(*SideReply)(nil),            // 66: parley.conv.SideReply
-	(*SideTicket)(nil),           // 67: parley.conv.SideTicket
-	(*Forward)(nil),              // 68: parley.conv.Forward
-	(*PostWithActions)(nil),      // 69: parley.conv.PostWithActions
-	(*Offer)(nil),                // 70: parley.conv.Offer
-	(*Accept)(nil),               // 71: parley.conv.Accept
-	(*Decline)(nil),              // 72: parley.conv.Decline
-	(*Holds)(nil),                // 73: parley.conv.Holds
-	(*Withdraw)(nil),             // 74: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 75: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 76: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 77: parley.conv.Reroute
-	(*Resolve)(nil),              // 78: parley.conv.Resolve
-	(*Reopen)(nil),               // 79: parley.conv.Reopen
-	(*End)(nil),                  // 80: parley.conv.End
-	(*Delete)(nil),               // 81: parley.conv.Delete
-	(*Restore)(nil),              // 82: parley.conv.Restore
-	(*Erase)(nil),                // 83: parley.conv.Erase
-	(*Assign)(nil),               // 84: parley.conv.Assign
-	(*Unassign)(nil),             // 85: parley.conv.Unassign
-	(*Transfer)(nil),             // 86: parley.conv.Transfer
-	(*HandOver)(nil),             // 87: parley.conv.HandOver
-	(*Invite)(nil),               // 88: parley.conv.Invite
-	(*Leave)(nil),                // 89: parley.conv.Leave
-	(*SetStatus)(nil),            // 90: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 91: parley.conv.SetPriority
-	(*Skills)(nil),               // 92: parley.conv.Skills
-	(*Mute)(nil),                 // 93: parley.conv.Mute
-	(*Transcript)(nil),           // 94: parley.conv.Transcript
-	(*SendMail)(nil),             // 95: parley.conv.SendMail
-	(*Announce)(nil),             // 96: parley.conv.Announce
-	(*MailFailed)(nil),           // 97: parley.conv.MailFailed
-	(*Mail)(nil),                 // 98: parley.conv.Mail
-	(*Banned)(nil),               // 99: parley.conv.Banned
-	(*Rate)(nil),                 // 100: parley.conv.Rate
-	(*Connected)(nil),            // 101: parley.conv.Connected
-	(*Disconnected)(nil),         // 102: parley.conv.Disconnected
-	(*Reply)(nil),                // 103: parley.conv.Reply
-	(*Event)(nil),                // 104: parley.conv.Event
-	(*BotAssigned)(nil),          // 105: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 106: parley.conv.HandedOver
-	(*BotState)(nil),             // 107: parley.conv.BotState
-	(*RuleTimer)(nil),            // 108: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 109: parley.conv.RuleActed
-	(*RuleState)(nil),            // 110: parley.conv.RuleState
-	(*Clock)(nil),                // 111: parley.conv.Clock
-	(*Targets)(nil),              // 112: parley.conv.Targets
-	(*TargetsSet)(nil),           // 113: parley.conv.TargetsSet
-	(*Started)(nil),              // 114: parley.conv.Started
-	(*KindSet)(nil),              // 115: parley.conv.KindSet
-	(*Unattended)(nil),           // 116: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 117: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 118: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 119: parley.conv.Posted
-	(*Queued)(nil),               // 120: parley.conv.Queued
-	(*Overflow)(nil),             // 121: parley.conv.Overflow
-	(*Offered)(nil),              // 122: parley.conv.Offered
-	(*OfferEnded)(nil),           // 123: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 124: parley.conv.Assigned
-	(*Seeking)(nil),              // 125: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 126: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 127: parley.conv.Resolved
-	(*Reopened)(nil),             // 128: parley.conv.Reopened
-	(*Closed)(nil),               // 129: parley.conv.Closed
-	(*Unassigned)(nil),           // 130: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 131: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 132: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 133: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 134: parley.conv.Rated
-	(*RatingRequest)(nil),        // 135: parley.conv.RatingRequest
-	(*RatingState)(nil),          // 136: parley.conv.RatingState
-	(*NotHeld)(nil),              // 137: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 138: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 139: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 140: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 141: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 142: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 143: parley.conv.ActionRefused
-	(*Muted)(nil),                // 144: parley.conv.Muted
-	(*MessageRef)(nil),           // 145: parley.conv.MessageRef
-	(*Redaction)(nil),            // 146: parley.conv.Redaction
-	(*TextRange)(nil),            // 147: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 148: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 149: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 150: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 151: parley.conv.MailPlanned
-	(*Joined)(nil),               // 152: parley.conv.Joined
-	(*Left)(nil),                 // 153: parley.conv.Left
-	(*Transferred)(nil),          // 154: parley.conv.Transferred
-	(*Marks)(nil),                // 155: parley.conv.Marks
-	(*Mark)(nil),                 // 156: parley.conv.Mark
-	(*View)(nil),                 // 157: parley.conv.View
-	(*State)(nil),                // 158: parley.conv.State
-	(*MailLedger)(nil),           // 159: parley.conv.MailLedger
-	(*MailRange)(nil),            // 160: parley.conv.MailRange
-	nil,                          // 161: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 162: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 163: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 164: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 165: parley.event.Actor
-	(*centre.Value)(nil),         // 166: parley.centre.Value
-	(centre.Style)(0),            // 167: parley.centre.Style
-	(*act.Action)(nil),           // 168: parley.act.Action
+	(WokenBy)(0),                 // 17: parley.conv.WokenBy
+	(Addition_Kind)(0),           // 18: parley.conv.Addition.Kind
+	(SideThread_State)(0),        // 19: parley.conv.SideThread.State
+	(RatingRequest_State)(0),     // 20: parley.conv.RatingRequest.State
+	(TextRange_Field)(0),         // 21: parley.conv.TextRange.Field
+	(*Attachment)(nil),           // 22: parley.conv.Attachment
+	(*Original)(nil),             // 23: parley.conv.Original
+	(*Rank)(nil),                 // 24: parley.conv.Rank
+	(*Wait)(nil),                 // 25: parley.conv.Wait
+	(*Command)(nil),              // 26: parley.conv.Command
+	(*Import)(nil),               // 27: parley.conv.Import
+	(*PastEvent)(nil),            // 28: parley.conv.PastEvent
+	(*ImportEnd)(nil),            // 29: parley.conv.ImportEnd
+	(*ImportState)(nil),          // 30: parley.conv.ImportState
+	(*ExpectOwner)(nil),          // 31: parley.conv.ExpectOwner
+	(*Start)(nil),                // 32: parley.conv.Start
+	(*CustomerAttributes)(nil),   // 33: parley.conv.CustomerAttributes
+	(*CreateTicket)(nil),         // 34: parley.conv.CreateTicket
+	(*Creation)(nil),             // 35: parley.conv.Creation
+	(*Link)(nil),                 // 36: parley.conv.Link
+	(*Merge)(nil),                // 37: parley.conv.Merge
+	(*Unmerge)(nil),              // 38: parley.conv.Unmerge
+	(*Merging)(nil),              // 39: parley.conv.Merging
+	(*Audience)(nil),             // 40: parley.conv.Audience
+	(*AddSource)(nil),            // 41: parley.conv.AddSource
+	(*MergeSource)(nil),          // 42: parley.conv.MergeSource
+	(*Merged)(nil),               // 43: parley.conv.Merged
+	(*Relay)(nil),                // 44: parley.conv.Relay
+	(*MergedFrom)(nil),           // 45: parley.conv.MergedFrom
+	(*Relayed)(nil),              // 46: parley.conv.Relayed
+	(*MessageCopy)(nil),          // 47: parley.conv.MessageCopy
+	(*Ticket)(nil),               // 48: parley.conv.Ticket
+	(*Live)(nil),                 // 49: parley.conv.Live
+	(*SetContact)(nil),           // 50: parley.conv.SetContact
+	(*Record)(nil),               // 51: parley.conv.Record
+	(*Post)(nil),                 // 52: parley.conv.Post
+	(*Addition)(nil),             // 53: parley.conv.Addition
+	(*Choice)(nil),               // 54: parley.conv.Choice
+	(*ArticleCard)(nil),          // 55: parley.conv.ArticleCard
+	(*ExternalAddress)(nil),      // 56: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 57: parley.conv.Receive
+	(*Delivery)(nil),             // 58: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 59: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 60: parley.conv.Resend
+	(*Messaging)(nil),            // 61: parley.conv.Messaging
+	(*MailPeople)(nil),           // 62: parley.conv.MailPeople
+	(*Side)(nil),                 // 63: parley.conv.Side
+	(*SideOrigin)(nil),           // 64: parley.conv.SideOrigin
+	(*SideThread)(nil),           // 65: parley.conv.SideThread
+	(*SidePost)(nil),             // 66: parley.conv.SidePost
+	(*SideReply)(nil),            // 67: parley.conv.SideReply
+	(*SideTicket)(nil),           // 68: parley.conv.SideTicket
+	(*Forward)(nil),              // 69: parley.conv.Forward
+	(*PostWithActions)(nil),      // 70: parley.conv.PostWithActions
+	(*Offer)(nil),                // 71: parley.conv.Offer
+	(*Accept)(nil),               // 72: parley.conv.Accept
+	(*Decline)(nil),              // 73: parley.conv.Decline
+	(*Holds)(nil),                // 74: parley.conv.Holds
+	(*Withdraw)(nil),             // 75: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 76: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 77: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 78: parley.conv.Reroute
+	(*Resolve)(nil),              // 79: parley.conv.Resolve
+	(*Reopen)(nil),               // 80: parley.conv.Reopen
+	(*End)(nil),                  // 81: parley.conv.End
+	(*Delete)(nil),               // 82: parley.conv.Delete
+	(*Restore)(nil),              // 83: parley.conv.Restore
+	(*Erase)(nil),                // 84: parley.conv.Erase
+	(*Assign)(nil),               // 85: parley.conv.Assign
+	(*Unassign)(nil),             // 86: parley.conv.Unassign
+	(*Transfer)(nil),             // 87: parley.conv.Transfer
+	(*HandOver)(nil),             // 88: parley.conv.HandOver
+	(*Invite)(nil),               // 89: parley.conv.Invite
+	(*Leave)(nil),                // 90: parley.conv.Leave
+	(*SetStatus)(nil),            // 91: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 92: parley.conv.SetPriority
+	(*Skills)(nil),               // 93: parley.conv.Skills
+	(*Mute)(nil),                 // 94: parley.conv.Mute
+	(*Transcript)(nil),           // 95: parley.conv.Transcript
+	(*SendMail)(nil),             // 96: parley.conv.SendMail
+	(*Announce)(nil),             // 97: parley.conv.Announce
+	(*MailFailed)(nil),           // 98: parley.conv.MailFailed
+	(*Mail)(nil),                 // 99: parley.conv.Mail
+	(*Banned)(nil),               // 100: parley.conv.Banned
+	(*Rate)(nil),                 // 101: parley.conv.Rate
+	(*Connected)(nil),            // 102: parley.conv.Connected
+	(*Disconnected)(nil),         // 103: parley.conv.Disconnected
+	(*Reply)(nil),                // 104: parley.conv.Reply
+	(*Event)(nil),                // 105: parley.conv.Event
+	(*BotAssigned)(nil),          // 106: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 107: parley.conv.HandedOver
+	(*BotState)(nil),             // 108: parley.conv.BotState
+	(*RuleTimer)(nil),            // 109: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 110: parley.conv.RuleActed
+	(*RuleState)(nil),            // 111: parley.conv.RuleState
+	(*Clock)(nil),                // 112: parley.conv.Clock
+	(*Targets)(nil),              // 113: parley.conv.Targets
+	(*TargetsSet)(nil),           // 114: parley.conv.TargetsSet
+	(*Started)(nil),              // 115: parley.conv.Started
+	(*KindSet)(nil),              // 116: parley.conv.KindSet
+	(*Unattended)(nil),           // 117: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 118: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 119: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 120: parley.conv.Posted
+	(*Queued)(nil),               // 121: parley.conv.Queued
+	(*Overflow)(nil),             // 122: parley.conv.Overflow
+	(*Offered)(nil),              // 123: parley.conv.Offered
+	(*OfferEnded)(nil),           // 124: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 125: parley.conv.Assigned
+	(*Seeking)(nil),              // 126: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 127: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 128: parley.conv.Resolved
+	(*Reopened)(nil),             // 129: parley.conv.Reopened
+	(*Closed)(nil),               // 130: parley.conv.Closed
+	(*Unassigned)(nil),           // 131: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 132: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 133: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 134: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 135: parley.conv.Rated
+	(*RatingRequest)(nil),        // 136: parley.conv.RatingRequest
+	(*RatingState)(nil),          // 137: parley.conv.RatingState
+	(*NotHeld)(nil),              // 138: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 139: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 140: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 141: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 142: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 143: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 144: parley.conv.ActionRefused
+	(*Muted)(nil),                // 145: parley.conv.Muted
+	(*MessageRef)(nil),           // 146: parley.conv.MessageRef
+	(*Redaction)(nil),            // 147: parley.conv.Redaction
+	(*TextRange)(nil),            // 148: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 149: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 150: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 151: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 152: parley.conv.MailPlanned
+	(*Joined)(nil),               // 153: parley.conv.Joined
+	(*Left)(nil),                 // 154: parley.conv.Left
+	(*Transferred)(nil),          // 155: parley.conv.Transferred
+	(*Marks)(nil),                // 156: parley.conv.Marks
+	(*Mark)(nil),                 // 157: parley.conv.Mark
+	(*View)(nil),                 // 158: parley.conv.View
+	(*State)(nil),                // 159: parley.conv.State
+	(*MailLedger)(nil),           // 160: parley.conv.MailLedger
+	(*MailRange)(nil),            // 161: parley.conv.MailRange
+	nil,                          // 162: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 163: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 164: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 165: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 166: parley.event.Actor
+	(*centre.Value)(nil),         // 167: parley.centre.Value
+	(centre.Style)(0),            // 168: parley.centre.Style
+	(*act.Action)(nil),           // 169: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	162, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	24,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
-	31,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
-	26,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
-	51,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	70,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	71,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	72,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	73,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	74,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	75,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	78,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	79,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	80,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	84,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	85,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	100, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	135, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
-	101, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	102, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	76,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	77,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	163, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	164, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	86,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	87,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	90,  // 26: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	91,  // 27: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	69,  // 28: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	92,  // 29: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	93,  // 30: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	88,  // 31: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	89,  // 32: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	49,  // 33: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	145, // 34: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	146, // 35: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	99,  // 36: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	47,  // 37: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	94,  // 38: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	97,  // 39: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	95,  // 40: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	65,  // 41: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
-	66,  // 42: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
-	67,  // 43: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
-	96,  // 44: parley.conv.Command.announce:type_name -> parley.conv.Announce
-	56,  // 45: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	58,  // 46: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	59,  // 47: parley.conv.Command.resend:type_name -> parley.conv.Resend
-	22,  // 48: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	35,  // 49: parley.conv.Command.link:type_name -> parley.conv.Link
-	33,  // 50: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	81,  // 51: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	82,  // 52: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	48,  // 53: parley.conv.Command.live:type_name -> parley.conv.Live
-	36,  // 54: parley.conv.Command.merge:type_name -> parley.conv.Merge
-	37,  // 55: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
-	40,  // 56: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
-	41,  // 57: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
-	41,  // 58: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
-	41,  // 59: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
-	43,  // 60: parley.conv.Command.relay:type_name -> parley.conv.Relay
-	83,  // 61: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	32,  // 62: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	30,  // 63: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	114, // 64: parley.conv.Import.started:type_name -> parley.conv.Started
-	27,  // 65: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	28,  // 66: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	42,  // 67: parley.conv.Import.merged:type_name -> parley.conv.Merged
-	165, // 68: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	104, // 69: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	166, // 70: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	134, // 71: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	162, // 72: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	167, // 73: parley.conv.Start.style:type_name -> parley.centre.Style
-	51,  // 74: parley.conv.Start.message:type_name -> parley.conv.Post
-	166, // 75: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	163, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	25,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	32,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	27,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
+	52,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
+	71,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	72,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	73,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	74,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	75,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	76,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	79,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	80,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	81,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	85,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	86,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	101, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	136, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
+	102, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	103, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	77,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	78,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	164, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	165, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	87,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	88,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	91,  // 26: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	92,  // 27: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	70,  // 28: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	93,  // 29: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	94,  // 30: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	89,  // 31: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	90,  // 32: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	50,  // 33: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	146, // 34: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	147, // 35: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	100, // 36: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	48,  // 37: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	95,  // 38: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	98,  // 39: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	96,  // 40: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	66,  // 41: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
+	67,  // 42: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
+	68,  // 43: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
+	97,  // 44: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	57,  // 45: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	59,  // 46: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	60,  // 47: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	23,  // 48: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	36,  // 49: parley.conv.Command.link:type_name -> parley.conv.Link
+	34,  // 50: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	82,  // 51: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	83,  // 52: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	49,  // 53: parley.conv.Command.live:type_name -> parley.conv.Live
+	37,  // 54: parley.conv.Command.merge:type_name -> parley.conv.Merge
+	38,  // 55: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
+	41,  // 56: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
+	42,  // 57: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
+	42,  // 58: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
+	42,  // 59: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
+	44,  // 60: parley.conv.Command.relay:type_name -> parley.conv.Relay
+	84,  // 61: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	33,  // 62: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	31,  // 63: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	115, // 64: parley.conv.Import.started:type_name -> parley.conv.Started
+	28,  // 65: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	29,  // 66: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	43,  // 67: parley.conv.Import.merged:type_name -> parley.conv.Merged
+	166, // 68: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	105, // 69: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	167, // 70: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	135, // 71: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	163, // 72: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	168, // 73: parley.conv.Start.style:type_name -> parley.centre.Style
+	52,  // 74: parley.conv.Start.message:type_name -> parley.conv.Post
+	167, // 75: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 76: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	34,  // 77: parley.conv.Start.created:type_name -> parley.conv.Creation
-	166, // 78: parley.conv.Start.form:type_name -> parley.centre.Value
-	166, // 79: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	166, // 80: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	35,  // 77: parley.conv.Start.created:type_name -> parley.conv.Creation
+	167, // 78: parley.conv.Start.form:type_name -> parley.centre.Value
+	167, // 79: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	167, // 80: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
 	8,   // 81: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	35,  // 82: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	36,  // 82: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	8,   // 83: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
 	4,   // 84: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 85: parley.conv.Link.status:type_name -> parley.conv.Status
-	141, // 86: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
-	41,  // 87: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
-	39,  // 88: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	111, // 89: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	111, // 90: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
-	41,  // 91: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
-	51,  // 92: parley.conv.Relay.message:type_name -> parley.conv.Post
-	44,  // 93: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
-	39,  // 94: parley.conv.Relay.audience:type_name -> parley.conv.Audience
-	46,  // 95: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
-	51,  // 96: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	166, // 97: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	166, // 98: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	50,  // 99: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	21,  // 100: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	53,  // 101: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	54,  // 102: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
-	44,  // 103: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
-	55,  // 104: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	61,  // 105: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	68,  // 106: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	52,  // 107: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	17,  // 108: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	51,  // 109: parley.conv.Receive.message:type_name -> parley.conv.Post
+	142, // 86: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
+	42,  // 87: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
+	40,  // 88: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
+	112, // 89: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	112, // 90: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	42,  // 91: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
+	52,  // 92: parley.conv.Relay.message:type_name -> parley.conv.Post
+	45,  // 93: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
+	40,  // 94: parley.conv.Relay.audience:type_name -> parley.conv.Audience
+	47,  // 95: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
+	52,  // 96: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	167, // 97: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	167, // 98: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	51,  // 99: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	22,  // 100: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	54,  // 101: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	55,  // 102: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	45,  // 103: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
+	56,  // 104: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	62,  // 105: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	69,  // 106: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	53,  // 107: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	18,  // 108: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	52,  // 109: parley.conv.Receive.message:type_name -> parley.conv.Post
 	9,   // 110: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	57,  // 111: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	55,  // 112: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	57,  // 113: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	63,  // 114: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
-	18,  // 115: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
-	63,  // 116: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
-	51,  // 117: parley.conv.SidePost.message:type_name -> parley.conv.Post
-	63,  // 118: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
-	51,  // 119: parley.conv.SideReply.message:type_name -> parley.conv.Post
-	51,  // 120: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	168, // 121: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	143, // 122: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 123: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 124: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	162, // 125: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 126: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 127: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	168, // 128: parley.conv.Reply.action:type_name -> parley.act.Action
-	114, // 129: parley.conv.Event.started:type_name -> parley.conv.Started
-	119, // 130: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	120, // 131: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	122, // 132: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	123, // 133: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	124, // 134: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	125, // 135: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	126, // 136: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	127, // 137: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	128, // 138: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	129, // 139: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	130, // 140: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	131, // 141: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	132, // 142: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	133, // 143: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	134, // 144: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	135, // 145: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	137, // 146: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	138, // 147: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	148, // 148: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	139, // 149: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	140, // 150: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	163, // 151: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	164, // 152: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	141, // 153: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	142, // 154: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	143, // 155: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	92,  // 156: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	144, // 157: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	149, // 158: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	150, // 159: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	152, // 160: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	153, // 161: parley.conv.Event.left:type_name -> parley.conv.Left
-	105, // 162: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	106, // 163: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	154, // 164: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	49,  // 165: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	145, // 166: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	146, // 167: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	99,  // 168: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	115, // 169: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	151, // 170: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	98,  // 171: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	57,  // 172: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	22,  // 173: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	35,  // 174: parley.conv.Event.linked:type_name -> parley.conv.Link
-	116, // 175: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	118, // 176: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	117, // 177: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	38,  // 178: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	38,  // 179: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	42,  // 180: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	42,  // 181: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	41,  // 182: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	45,  // 183: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	81,  // 184: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	82,  // 185: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	83,  // 186: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	32,  // 187: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	108, // 188: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	109, // 189: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	113, // 190: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 191: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 192: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	108, // 193: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	166, // 194: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	14,  // 195: parley.conv.Clock.target:type_name -> parley.conv.Target
-	15,  // 196: parley.conv.Clock.result:type_name -> parley.conv.Result
-	111, // 197: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	111, // 198: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	112, // 199: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	111, // 200: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	167, // 201: parley.conv.Started.style:type_name -> parley.centre.Style
-	136, // 202: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 203: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	35,  // 204: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 205: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	16,  // 206: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 207: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	167, // 208: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	21,  // 209: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	53,  // 210: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	54,  // 211: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	44,  // 212: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	46,  // 213: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	55,  // 214: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	61,  // 215: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	62,  // 216: parley.conv.Posted.side:type_name -> parley.conv.Side
-	52,  // 217: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	23,  // 218: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	121, // 219: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 220: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 221: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 222: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 223: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 224: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 225: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	19,  // 226: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	135, // 227: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 228: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	168, // 229: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	145, // 230: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	147, // 231: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	20,  // 232: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 233: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 234: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	161, // 235: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	167, // 236: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 237: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 238: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 239: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 240: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	41,  // 241: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	38,  // 242: parley.conv.View.merging:type_name -> parley.conv.Merging
-	29,  // 243: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	119, // 244: parley.conv.View.last:type_name -> parley.conv.Posted
-	136, // 245: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 246: parley.conv.View.kind:type_name -> parley.conv.Kind
-	35,  // 247: parley.conv.View.links:type_name -> parley.conv.Link
-	23,  // 248: parley.conv.View.rank:type_name -> parley.conv.Rank
-	155, // 249: parley.conv.View.marks:type_name -> parley.conv.Marks
-	166, // 250: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 251: parley.conv.View.channel:type_name -> parley.conv.Channel
-	60,  // 252: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	107, // 253: parley.conv.View.bot:type_name -> parley.conv.BotState
-	149, // 254: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	50,  // 255: parley.conv.View.record:type_name -> parley.conv.Record
-	64,  // 256: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	112, // 257: parley.conv.View.targets:type_name -> parley.conv.Targets
-	167, // 258: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 259: parley.conv.State.kind:type_name -> parley.conv.Kind
-	35,  // 260: parley.conv.State.links:type_name -> parley.conv.Link
-	41,  // 261: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	38,  // 262: parley.conv.State.merging:type_name -> parley.conv.Merging
-	29,  // 263: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 264: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 265: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 266: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 267: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	23,  // 268: parley.conv.State.rank:type_name -> parley.conv.Rank
-	125, // 269: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	136, // 270: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	119, // 271: parley.conv.State.last:type_name -> parley.conv.Posted
-	166, // 272: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 273: parley.conv.State.channel:type_name -> parley.conv.Channel
-	60,  // 274: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	107, // 275: parley.conv.State.bot:type_name -> parley.conv.BotState
-	149, // 276: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	50,  // 277: parley.conv.State.record:type_name -> parley.conv.Record
-	159, // 278: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	64,  // 279: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	112, // 280: parley.conv.State.targets:type_name -> parley.conv.Targets
-	110, // 281: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	160, // 282: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	156, // 283: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	284, // [284:284] is the sub-list for method output_type
-	284, // [284:284] is the sub-list for method input_type
-	284, // [284:284] is the sub-list for extension type_name
-	284, // [284:284] is the sub-list for extension extendee
-	0,   // [0:284] is the sub-list for field type_name
+	58,  // 111: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	56,  // 112: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	58,  // 113: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	64,  // 114: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
+	19,  // 115: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	64,  // 116: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	52,  // 117: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	64,  // 118: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	52,  // 119: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	65,  // 120: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
+	52,  // 121: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	169, // 122: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	144, // 123: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 124: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 125: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	163, // 126: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 127: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 128: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	169, // 129: parley.conv.Reply.action:type_name -> parley.act.Action
+	115, // 130: parley.conv.Event.started:type_name -> parley.conv.Started
+	120, // 131: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	121, // 132: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	123, // 133: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	124, // 134: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	125, // 135: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	126, // 136: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	127, // 137: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	128, // 138: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	129, // 139: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	130, // 140: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	131, // 141: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	132, // 142: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	133, // 143: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	134, // 144: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	135, // 145: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	136, // 146: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	138, // 147: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	139, // 148: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	149, // 149: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	140, // 150: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	141, // 151: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	164, // 152: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	165, // 153: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	142, // 154: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	143, // 155: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	144, // 156: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	93,  // 157: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	145, // 158: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	150, // 159: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	151, // 160: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	153, // 161: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	154, // 162: parley.conv.Event.left:type_name -> parley.conv.Left
+	106, // 163: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	107, // 164: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	155, // 165: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	50,  // 166: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	146, // 167: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	147, // 168: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	100, // 169: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	116, // 170: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	152, // 171: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	99,  // 172: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	58,  // 173: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	23,  // 174: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	36,  // 175: parley.conv.Event.linked:type_name -> parley.conv.Link
+	117, // 176: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	119, // 177: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	118, // 178: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	39,  // 179: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	39,  // 180: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	43,  // 181: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	43,  // 182: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	42,  // 183: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	46,  // 184: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	82,  // 185: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	83,  // 186: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	84,  // 187: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	33,  // 188: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	109, // 189: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	110, // 190: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	114, // 191: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 192: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 193: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	109, // 194: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	167, // 195: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	14,  // 196: parley.conv.Clock.target:type_name -> parley.conv.Target
+	15,  // 197: parley.conv.Clock.result:type_name -> parley.conv.Result
+	112, // 198: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	112, // 199: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	113, // 200: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	112, // 201: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	168, // 202: parley.conv.Started.style:type_name -> parley.centre.Style
+	137, // 203: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 204: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	36,  // 205: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 206: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	16,  // 207: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 208: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	168, // 209: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	22,  // 210: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	54,  // 211: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	55,  // 212: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	45,  // 213: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	47,  // 214: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	56,  // 215: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	62,  // 216: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	63,  // 217: parley.conv.Posted.side:type_name -> parley.conv.Side
+	53,  // 218: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	24,  // 219: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	122, // 220: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 221: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 222: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 223: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 224: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 225: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 226: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	20,  // 227: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	136, // 228: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 229: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	169, // 230: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	146, // 231: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	148, // 232: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	21,  // 233: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 234: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 235: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	162, // 236: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	168, // 237: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 238: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 239: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 240: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 241: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	42,  // 242: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	39,  // 243: parley.conv.View.merging:type_name -> parley.conv.Merging
+	30,  // 244: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	120, // 245: parley.conv.View.last:type_name -> parley.conv.Posted
+	137, // 246: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 247: parley.conv.View.kind:type_name -> parley.conv.Kind
+	36,  // 248: parley.conv.View.links:type_name -> parley.conv.Link
+	24,  // 249: parley.conv.View.rank:type_name -> parley.conv.Rank
+	156, // 250: parley.conv.View.marks:type_name -> parley.conv.Marks
+	167, // 251: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 252: parley.conv.View.channel:type_name -> parley.conv.Channel
+	61,  // 253: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	108, // 254: parley.conv.View.bot:type_name -> parley.conv.BotState
+	150, // 255: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	51,  // 256: parley.conv.View.record:type_name -> parley.conv.Record
+	65,  // 257: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	113, // 258: parley.conv.View.targets:type_name -> parley.conv.Targets
+	168, // 259: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 260: parley.conv.State.kind:type_name -> parley.conv.Kind
+	36,  // 261: parley.conv.State.links:type_name -> parley.conv.Link
+	42,  // 262: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	39,  // 263: parley.conv.State.merging:type_name -> parley.conv.Merging
+	30,  // 264: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 265: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 266: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 267: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 268: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	24,  // 269: parley.conv.State.rank:type_name -> parley.conv.Rank
+	126, // 270: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	137, // 271: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	120, // 272: parley.conv.State.last:type_name -> parley.conv.Posted
+	167, // 273: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 274: parley.conv.State.channel:type_name -> parley.conv.Channel
+	61,  // 275: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	108, // 276: parley.conv.State.bot:type_name -> parley.conv.BotState
+	150, // 277: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	51,  // 278: parley.conv.State.record:type_name -> parley.conv.Record
+	160, // 279: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	65,  // 280: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	17,  // 281: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	113, // 282: parley.conv.State.targets:type_name -> parley.conv.Targets
+	111, // 283: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	161, // 284: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	157, // 285: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	286, // [286:286] is the sub-list for method output_type
+	286, // [286:286] is the sub-list for method input_type
+	286, // [286:286] is the sub-list for extension type_name
+	286, // [286:286] is the sub-list for extension extendee
+	0,   // [0:286] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -16532,7 +16679,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
-			NumEnums:      21,
+			NumEnums:      22,
 			NumMessages:   141,
 			NumExtensions: 0,
 			NumServices:   0,

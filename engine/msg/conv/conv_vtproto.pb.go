@@ -5266,6 +5266,13 @@ func (m *SideThread) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.Author) > 0 {
+		i -= len(m.Author)
+		copy(dAtA[i:], m.Author)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Author)))
+		i--
+		dAtA[i] = 0x4a
+	}
 	if m.Origin != nil {
 		size, err := m.Origin.MarshalToSizedBufferVT(dAtA[:i])
 		if err != nil {
@@ -5428,6 +5435,44 @@ func (m *SideReply) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.Further {
+		i--
+		if m.Further {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x40
+	}
+	if len(m.Copied) > 0 {
+		for iNdEx := len(m.Copied) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.Copied[iNdEx])
+			copy(dAtA[i:], m.Copied[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Copied[iNdEx])))
+			i--
+			dAtA[i] = 0x3a
+		}
+	}
+	if len(m.Customer) > 0 {
+		for iNdEx := len(m.Customer) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.Customer[iNdEx])
+			copy(dAtA[i:], m.Customer[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Customer[iNdEx])))
+			i--
+			dAtA[i] = 0x32
+		}
+	}
+	if m.Thread != nil {
+		size, err := m.Thread.MarshalToSizedBufferVT(dAtA[:i])
+		if err != nil {
+			return 0, err
+		}
+		i -= size
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+		i--
+		dAtA[i] = 0x2a
 	}
 	if m.Automatic {
 		i--
@@ -11196,6 +11241,20 @@ func (m *Reopened) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0xa0
 	}
+	if m.ForMerge {
+		i--
+		if m.ForMerge {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0x88
+	}
 	if m.SideReply {
 		i--
 		if m.SideReply {
@@ -12104,6 +12163,15 @@ func (m *MessageRef) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Side != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Side))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0x80
+	}
 	if m.WithSubject {
 		i--
 		if m.WithSubject {
@@ -12850,6 +12918,20 @@ func (m *View) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		dAtA[i] = 0x9c
 		i--
 		dAtA[i] = 0xa2
+	}
+	if m.ReopenedForSide {
+		i--
+		if m.ReopenedForSide {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0x98
 	}
 	if len(m.SideTicket) > 0 {
 		i -= len(m.SideTicket)
@@ -13679,6 +13761,29 @@ func (m *State) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		dAtA[i] = 0x9c
 		i--
 		dAtA[i] = 0xa2
+	}
+	if m.WokenBy != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.WokenBy))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0xa0
+	}
+	if m.ReopenedForSide {
+		i--
+		if m.ReopenedForSide {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0x98
 	}
 	if len(m.SideTicket) > 0 {
 		i -= len(m.SideTicket)
@@ -17025,6 +17130,10 @@ func (m *SideThread) SizeVT() (n int) {
 		l = m.Origin.SizeVT()
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	l = len(m.Author)
+	if l > 0 {
+		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -17076,6 +17185,25 @@ func (m *SideReply) SizeVT() (n int) {
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
 	if m.Automatic {
+		n += 2
+	}
+	if m.Thread != nil {
+		l = m.Thread.SizeVT()
+		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if len(m.Customer) > 0 {
+		for _, s := range m.Customer {
+			l = len(s)
+			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
+	if len(m.Copied) > 0 {
+		for _, s := range m.Copied {
+			l = len(s)
+			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
+	if m.Further {
 		n += 2
 	}
 	n += len(m.unknownFields)
@@ -19514,6 +19642,9 @@ func (m *Reopened) SizeVT() (n int) {
 	if m.SideReply {
 		n += 4
 	}
+	if m.ForMerge {
+		n += 4
+	}
 	if m.Unmerged {
 		n += 4
 	}
@@ -19849,6 +19980,9 @@ func (m *MessageRef) SizeVT() (n int) {
 	}
 	if m.WithSubject {
 		n += 2
+	}
+	if m.Side != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.Side))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -20397,6 +20531,9 @@ func (m *View) SizeVT() (n int) {
 	if l > 0 {
 		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	if m.ReopenedForSide {
+		n += 4
+	}
 	l = len(m.MergedInto)
 	if l > 0 {
 		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
@@ -20763,6 +20900,12 @@ func (m *State) SizeVT() (n int) {
 	l = len(m.SideTicket)
 	if l > 0 {
 		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.ReopenedForSide {
+		n += 4
+	}
+	if m.WokenBy != 0 {
+		n += 3 + protohelpers.SizeOfVarint(uint64(m.WokenBy))
 	}
 	l = len(m.MergedInto)
 	if l > 0 {
@@ -32800,6 +32943,40 @@ func (m *SideThread) UnmarshalVT(dAtA []byte) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 9:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Author", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Author = append(m.Author[:0], dAtA[iNdEx:postIndex]...)
+			if m.Author == nil {
+				m.Author = []byte{}
+			}
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -33189,6 +33366,126 @@ func (m *SideReply) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Automatic = bool(v != 0)
+		case 5:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Thread", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			if m.Thread == nil {
+				m.Thread = &SideThread{}
+			}
+			if err := m.Thread.UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+				return err
+			}
+			iNdEx = postIndex
+		case 6:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Customer", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Customer = append(m.Customer, string(dAtA[iNdEx:postIndex]))
+			iNdEx = postIndex
+		case 7:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Copied", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Copied = append(m.Copied, string(dAtA[iNdEx:postIndex]))
+			iNdEx = postIndex
+		case 8:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Further", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Further = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -45683,6 +45980,26 @@ func (m *Reopened) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.SideReply = bool(v != 0)
+		case 2401:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ForMerge", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.ForMerge = bool(v != 0)
 		case 2500:
 			if wireType != 0 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Unmerged", wireType)
@@ -47699,6 +48016,25 @@ func (m *MessageRef) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.WithSubject = bool(v != 0)
+		case 2400:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Side", wireType)
+			}
+			m.Side = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Side |= uint32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -51426,6 +51762,26 @@ func (m *View) UnmarshalVT(dAtA []byte) error {
 				m.SideTicket = []byte{}
 			}
 			iNdEx = postIndex
+		case 2403:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ReopenedForSide", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.ReopenedForSide = bool(v != 0)
 		case 2500:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field MergedInto", wireType)
@@ -53997,6 +54353,45 @@ func (m *State) UnmarshalVT(dAtA []byte) error {
 				m.SideTicket = []byte{}
 			}
 			iNdEx = postIndex
+		case 2403:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ReopenedForSide", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.ReopenedForSide = bool(v != 0)
+		case 2404:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field WokenBy", wireType)
+			}
+			m.WokenBy = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.WokenBy |= WokenBy(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		case 2500:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field MergedInto", wireType)

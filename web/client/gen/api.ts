@@ -10327,7 +10327,7 @@ export interface components {
              * Format: int32
              * @description The most recipients of side conversations, and people added in CC or BCC, for one agent or API key on each server of the cluster. 1 to 100000. Default: 200. A change without this field leaves it as it is.
              */
-            forward_recipients?: number;
+            forward_recipients_per_hour?: number;
             /**
              * Format: int32
              * @description The distance from the chat button to the bottom of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
@@ -12481,7 +12481,7 @@ export interface components {
              * Format: int32
              * @description The most recipients of side conversations, and people added in CC or BCC, for one agent or API key on each server of the cluster. 1 to 100000. Default: 200. A change without this field leaves it as it is.
              */
-            forward_recipients?: number;
+            forward_recipients_per_hour?: number;
             /**
              * Format: int32
              * @description The distance from the chat button to the bottom of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.

@@ -61,7 +61,7 @@ export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fre
         id="third-parties"
         title={t('mailThirdParties')}
         of={key}
-        names={['forward_domains', 'forward_recipients']}
+        names={['forward_domains', 'forward_recipients_per_hour']}
       />
       <Group id="forms" title={t('mailForms')} of={key} names={['form_senders']} />
       <Group

@@ -405,9 +405,9 @@ export const words = {
     'inbox.forward_domains.hint': 'Begrenzt Nebengespräche, Cc und Bcc. Beispiel: carrier.example',
     'inbox.forward_domains.doc':
       'Begrenzt Nebengespräche, Cc und Bcc auf diese Domains samt Subdomains, etwa carrier.example.',
-    'inbox.forward_recipients': 'Externe Empfänger pro Agent',
-    'inbox.forward_recipients.hint': 'Zählt Empfänger von Nebengesprächen und hinzugefügte Kopien.',
-    'inbox.forward_recipients.doc':
+    'inbox.forward_recipients_per_hour': 'Externe Empfänger pro Agent',
+    'inbox.forward_recipients_per_hour.hint': 'Zählt Empfänger von Nebengesprächen und hinzugefügte Kopien.',
+    'inbox.forward_recipients_per_hour.doc':
       'Zählt je Server die Empfänger von Nebengesprächen und hinzugefügte Personen in Cc oder Bcc.',
     'inbox.mail_page': 'Chat-Link in E-Mails',
     'inbox.mail_page.doc': 'Adresse, auf die E-Mails verweisen, damit Kunden das Gespräch dort fortsetzen können.',
