@@ -78,7 +78,7 @@ func (c *core) apply(e *event.Event) {
 	case *conv.Event_Delivery:
 		c.applyDelivery(b.Delivery)
 	case *conv.Event_Rated:
-		c.applyRated(b.Rated, e.Key, at)
+		c.applyRated(b.Rated, e.By, e.Key, at)
 	case *conv.Event_RatingRequest:
 		c.applyRatingRequest(b.RatingRequest, at)
 	case *conv.Event_Mail:

@@ -120,7 +120,10 @@ func slowest(c *core) int64 {
 	for _, t := range c.ruleState.GetTimers() {
 		all = append(all, t.At)
 	}
-	all = append(all, c.deliveryDeadline(), c.ratingState.GetPending().GetUntil())
+	all = append(all, c.deliveryDeadline())
+	if c.mail.due == 0 && !c.mail.sending {
+		all = append(all, c.ratingState.GetPending().GetUntil())
+	}
 	all = append(all, c.targetDeadline(), c.botDeadline())
 	for _, i := range c.invitations {
 		all = append(all, i.Until)

@@ -77,6 +77,9 @@ func (d *draft) moved(a *entity.Answered) error {
 	if err := r.UnmarshalVT(a.Reply); err != nil {
 		return entity.ErrInvalid
 	}
+	if a.Code == "" {
+		d.cancelRating(ratingReopened)
+	}
 	d.out.Reply = &conv.Reply{Moved: a.Code == "", Conversation: r.Conversation, Number: r.Number, Pub: r.Pub, Seq: r.Seq, At: r.At}
 	return nil
 }

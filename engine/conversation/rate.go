@@ -59,13 +59,16 @@ func (d *draft) rateByLink(c *conv.Rate) error {
 }
 
 // rateOnRequest records the answer to an e-mail or to buttons. The conversation may be open again,
-// because many customers write their thanks before they rate.
+// because many customers write their thanks before they rate. It may also have been merged since.
 //
 // Errors: ErrScore, ErrNotAsked, ErrRatingOver.
 func (d *draft) rateOnRequest(c *conv.Rate) error {
+	if c.ByLink && c.Comment == "" { // the page does not show an earlier comment
+		c = &conv.Rate{Score: c.Score, Comment: d.comment}
+	}
 	askedAt := d.ratingState.GetAskedAt()
 	switch {
-	case askedAt == 0 || d.unratable():
+	case askedAt == 0 || d.reason == conv.CloseReason_BANNED:
 		return ErrNotAsked
 	case d.now() > askedAt+RatingValidFor.Milliseconds():
 		return ErrRatingOver
@@ -79,7 +82,7 @@ func (d *draft) rateOnRequest(c *conv.Rate) error {
 	return nil
 }
 
-// rateByProgram records a rating from a program's own survey.
+// rateByProgram records a rating from a program's own survey. It never replaces the customer's.
 //
 // Errors: ErrNotAsked unless the conversation has ended, ErrNotMember, entity.ErrForbidden,
 // entity.ErrClusterVersion, those of checkRating.
@@ -95,6 +98,8 @@ func (d *draft) rateByProgram(who *centre.Agent, c *conv.Rate) error {
 		return ErrNotAsked
 	case d.hasRating(c):
 		return nil
+	case d.score > 0 && !d.ratingState.GetByProgram():
+		return ErrRatingOver
 	}
 	if err := d.checkRating(c); err != nil {
 		return err
@@ -137,11 +142,14 @@ func (d *draft) recordRating(c *conv.Rate, by event.Author) {
 	d.answer()
 }
 
-func (c *core) applyRated(b *conv.Rated, key id.ID, at int64) {
+func (c *core) applyRated(b *conv.Rated, by event.Author, key id.ID, at int64) {
 	if c.ratedAt == 0 {
 		c.ratedAt = at
 	}
 	c.score, c.comment = b.Score, b.Comment
+	if by.IsProgram() != c.ratingState.GetByProgram() {
+		c.editRatingState().ByProgram = by.IsProgram()
+	}
 	if c.messaging == nil || c.ratingState.GetAskedAt() == 0 || key.IsZero() {
 		return
 	}

@@ -18,8 +18,19 @@ import (
 
 var ratedContact = event.Entity(id.Ref{Kind: id.Contact, ID: contact})
 
-// answeredTicket returns a ticket with ana's reply, in an inbox that asks for ratings by e-mail.
+// answeredTicket returns a ticket whose reply has been sent, if it has an address.
 func answeredTicket(t *testing.T, change func(*conv.Start)) *talk {
+	t.Helper()
+	k := ticketWithUnsentReply(t, change)
+	k.advance(20 * time.Second)
+	if k.s.View().Email != "" && k.s.View().Kind == conv.Kind_KIND_TICKET {
+		k.mailed(k.mail(), "", nil)
+	}
+	return k
+}
+
+// ticketWithUnsentReply returns a ticket with ana's reply, in an inbox that asks for ratings by e-mail.
+func ticketWithUnsentReply(t *testing.T, change func(*conv.Start)) *talk {
 	t.Helper()
 	k := newTalk(t)
 	k.cfg.Mailboxes = sending
@@ -72,6 +83,7 @@ func (k *talk) rateByLink(score int32, want error) {
 	k.t.Helper()
 	c := rate(score)
 	c.GetRate().ByLink = true
+	c.GetRate().Comment = ""
 	if _, err := k.step(entity.Input{By: event.System, Body: c}); !errors.Is(err, want) {
 		k.t.Fatalf("got %v, want %v", err, want)
 	}
@@ -103,7 +115,7 @@ func TestF39ATicketIsRatedByLinkFor14Days(t *testing.T) {
 }
 
 func TestF39TheRequestFollowsTheLastReply(t *testing.T) {
-	k := answeredTicket(t, nil)
+	k := ticketWithUnsentReply(t, nil)
 	k.cfg.Inboxes[inbox].RatingDelayMs = centre.Immediately
 	k.do(event.Agent(ana), resolve)
 	k.advance(19 * time.Second)
@@ -112,9 +124,65 @@ func TestF39TheRequestFollowsTheLastReply(t *testing.T) {
 	if m := k.mail(); m.GetKind() != conv.MailKind_UNREAD {
 		t.Fatalf("e-mail %v", m)
 	}
+	reply := k.mail()
+	k.advance(time.Hour)
+	k.expectRequests("planned")
+	k.mailed(reply, "", nil)
+	k.advance(time.Millisecond)
 	k.grant(k.claim())
 	k.mailed(k.mail(), conversation.MailRefused, nil)
 	k.expectRequests("planned", "checking", "asked", "failed undelivered")
+}
+
+func TestF39NoRequestFollowsAFailedReply(t *testing.T) {
+	k := ticketWithUnsentReply(t, nil)
+	k.cfg.Inboxes[inbox].RatingDelayMs = centre.Immediately
+	k.do(event.Agent(ana), resolve)
+	k.advance(20 * time.Second)
+	k.mailed(k.mail(), conversation.MailRejected, nil)
+	k.advance(time.Millisecond)
+	k.expectRequests("planned", "skipped undelivered")
+}
+
+func TestF39AFollowUpCancelsTheRequest(t *testing.T) {
+	k := answeredTicket(t, nil)
+	k.cfg.Inboxes[inbox].CloseMessagingMs = centre.Immediately
+	k.do(event.Agent(ana), resolve)
+	k.do(customer, say("Not yet"))
+	k.grant(k.last[0])
+	k.advance(2 * time.Hour)
+	k.expectRequests("planned", "cancelled reopened")
+}
+
+func TestF39ASecondLinkKeepsTheComment(t *testing.T) {
+	k := answeredTicket(t, nil)
+	k.do(event.Agent(ana), resolve)
+	k.advance(time.Hour)
+	k.grant(k.claim())
+	first := rate(1)
+	first.GetRate().ByLink = true
+	first.GetRate().Comment = "Slow"
+	k.do(event.System, first)
+	k.rateByLink(2, nil)
+	if v := k.s.View(); v.Score != 2 || v.Comment != "Slow" {
+		t.Fatalf("score %d with %q", v.Score, v.Comment)
+	}
+}
+
+func TestF39AProgramCannotReplaceTheCustomersRating(t *testing.T) {
+	k := answeredTicket(t, nil)
+	program := event.Program(id.ID{77})
+	k.cfg.APIKeys = map[id.ID]*centre.APIKey{
+		program.ID: {Id: program.ID.Bytes(), Role: centre.Role_SUPERVISOR},
+	}
+	k.do(event.Agent(ana), resolve)
+	k.do(program, rate(2))
+	k.do(program, rate(3))
+	k.do(customer, rate(1))
+	_, err := k.step(entity.Input{By: program, Body: rate(3)})
+	if !errors.Is(err, conversation.ErrRatingOver) {
+		t.Fatalf("got %v", err)
+	}
 }
 
 func TestF39WhatCancelsARequest(t *testing.T) {

@@ -56,8 +56,8 @@ func (d *draft) ratingQuestion() *conv.Posted {
 	return p
 }
 
-// ratingButtonsObstacle returns why the question cannot be sent, or "".
-func (d *draft) ratingButtonsObstacle() string {
+// buttonsSkipReason returns why the question cannot be sent, or "".
+func (d *draft) buttonsSkipReason() string {
 	question := d.ratingQuestion()
 	limits, refusal := d.channelLimits(false)
 	switch {

@@ -13,6 +13,7 @@ const (
 	RatingAskedRecently = "asked_recently"
 	RatingBanned        = "banned"
 
+	ratingReopened    = "reopened"
 	ratingUndelivered = "undelivered"
 	ratingAutomatic   = "automatic_sender"
 	ratingUnconfirmed = "unconfirmed_sender"
@@ -51,8 +52,8 @@ func (d *draft) requestsRating() bool {
 	return d.ticket() && inbox.GetRatingByEmail()
 }
 
-// ratingUnwanted returns why the conversation needs no request, or "".
-func (c *core) ratingUnwanted() string {
+// ratingCancelReason returns why the conversation needs no request, or "".
+func (c *core) ratingCancelReason() string {
 	switch {
 	case c.deletedAt != 0:
 		return "deleted"
@@ -61,7 +62,7 @@ func (c *core) ratingUnwanted() string {
 	case c.reason == conv.CloseReason_BANNED:
 		return RatingBanned
 	case !c.ended():
-		return "reopened"
+		return ratingReopened
 	case c.muted:
 		return "muted"
 	case c.score > 0:
@@ -70,15 +71,15 @@ func (c *core) ratingUnwanted() string {
 	return ""
 }
 
-// ratingObstacle returns why the customer cannot be asked, or "".
-func (d *draft) ratingObstacle() string {
+// ratingSkipReason returns why the customer cannot be asked, or "".
+func (d *draft) ratingSkipReason() string {
 	switch {
 	case !d.requestsRating():
 		return "turned_off"
 	case !d.replied():
 		return "no_reply"
 	case d.messaging != nil:
-		return d.ratingButtonsObstacle()
+		return d.buttonsSkipReason()
 	case d.email == "":
 		return "no_address"
 	case spelling.NoReply(d.email) || d.env.Config.OwnsAddress(d.email):

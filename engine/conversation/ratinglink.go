@@ -10,8 +10,7 @@ import (
 
 // TakesRatingLink reports whether the link of a rating e-mail still leads to a conversation.
 func TakesRatingLink(v *conv.View) bool {
-	void := v.CloseReason == conv.CloseReason_MERGED || v.CloseReason == conv.CloseReason_BANNED
-	return !void && v.DeletedAt == 0 && v.ErasedAt == 0
+	return v.CloseReason != conv.CloseReason_BANNED && v.DeletedAt == 0 && v.ErasedAt == 0
 }
 
 // RatingFinal reports whether a conversation has a rating that can no longer be changed.

@@ -22,7 +22,7 @@ const RatingRequestSince = 6
 // longer wanted. It runs after each decision.
 func (d *draft) settleRating() {
 	if d.ratingState.GetPending() != nil {
-		d.cancelRating(d.ratingUnwanted())
+		d.cancelRating(d.ratingCancelReason())
 	}
 	if d.finished && d.env.ClusterVersion >= RatingRequestSince {
 		d.planRating()
@@ -31,7 +31,7 @@ func (d *draft) settleRating() {
 
 func (d *draft) planRating() {
 	inbox := d.env.Config.Inbox(d.inbox)
-	if d.ratingUnwanted() != "" || d.unratable() {
+	if d.ratingCancelReason() != "" || d.unratable() {
 		return
 	}
 	if inbox.GetRatingIntervalInChat() && d.inChat() && d.survey {
@@ -44,31 +44,40 @@ func (d *draft) planRating() {
 		}
 	case d.messaging != nil: // the reply window is running out
 		d.ratingDue()
-	case d.ratingObstacle() != "":
-		d.emitRatingRequest(conv.RatingRequest_SKIPPED, d.ratingObstacle(), 0)
 	default:
-		due := d.after(inbox.RatingDelay())
-		if d.mail.reply > d.mail.sent { // the last reply goes first
-			due = max(due, cmp.Or(d.mail.due, d.after(ticketMail)))
-		}
-		d.emitRatingRequest(conv.RatingRequest_PLANNED, "", due)
+		d.planRatingMail()
 	}
 }
 
-// ratingDeadline is when a planned request is due.
-func (c *core) ratingDeadline() int64 { return c.ratingState.GetPending().GetUntil() }
+func (d *draft) planRatingMail() {
+	reason := d.ratingSkipReason()
+	if reason != "" {
+		d.emitRatingRequest(conv.RatingRequest_SKIPPED, reason, 0)
+		return
+	}
+	delay := d.env.Config.Inbox(d.inbox).RatingDelay()
+	d.emitRatingRequest(conv.RatingRequest_PLANNED, "", d.after(delay))
+}
+
+// ratingDeadline is when a planned request is due. The request waits for the e-mails with replies,
+// so that it neither precedes one nor follows one that has failed.
+func (c *core) ratingDeadline() int64 {
+	if c.mail.sending || c.mail.due != 0 {
+		return 0
+	}
+	return c.ratingState.GetPending().GetUntil()
+}
 
 // renewRatingDeadline corrects a request that was planned while the clock was ahead.
 func (d *draft) renewRatingDeadline() {
 	if d.env.TooFar(d.ratingDeadline(), centre.MaxRatingDelay) {
-		delay := d.env.Config.Inbox(d.inbox).RatingDelay()
-		d.emitRatingRequest(conv.RatingRequest_PLANNED, "", d.after(delay))
+		d.planRatingMail()
 	}
 }
 
 // ratingDue lets the customer's record decide, which knows the requests of other conversations.
 func (d *draft) ratingDue() {
-	reason := cmp.Or(d.ratingUnwanted(), d.ratingObstacle())
+	reason := cmp.Or(d.ratingCancelReason(), d.ratingSkipReason())
 	if reason == "" && !d.ratingState.GetFailed() && d.withinRatingInterval(d.ratingState.GetAskedAt()) {
 		reason = RatingAskedRecently
 	}
@@ -90,7 +99,7 @@ func (d *draft) ratingClaimed(a *entity.Answered) {
 	var reason string
 	switch a.Code {
 	case "":
-		reason = d.ratingObstacle()
+		reason = d.ratingSkipReason()
 	case RatingAskedRecently:
 		reason = RatingAskedRecently
 	default:
@@ -125,7 +134,7 @@ func (d *draft) cancelRating(reason string) {
 // ratingFailed records that the last request has not reached the customer.
 func (d *draft) ratingFailed() {
 	if d.ratingState.GetAskedAt() != 0 && !d.ratingState.Failed && d.score == 0 {
-		d.emitRatingRequest(conv.RatingRequest_FAILED, cmp.Or(d.ratingUnwanted(), ratingUndelivered), 0)
+		d.emitRatingRequest(conv.RatingRequest_FAILED, cmp.Or(d.ratingCancelReason(), ratingUndelivered), 0)
 	}
 }
 

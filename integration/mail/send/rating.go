@@ -53,8 +53,7 @@ func awaitsRating(v *conv.View, m *conv.Mail) bool {
 	if !conversation.TakesRatingLink(v) || v.Muted || v.Score != 0 || v.Email != m.To {
 		return false
 	}
-	ended := v.Status == conv.Status_RESOLVED || v.Status == conv.Status_CLOSED
-	return ended && v.ReopenedAt <= m.At
+	return conversation.Ended(v) && len(v.MergedInto) == 0 && v.ReopenedAt <= m.At
 }
 
 // ratingCanWait reports whether a request for a rating gives way to other e-mails. In a reopened
