@@ -9,7 +9,8 @@ var folders = []struct {
 	{"start", "Start", []string{index, "tour", "install", "limitations"}},
 	{"guides", "Guides", []string{
 		"agents", "supervisors", "administration", "brands", "automation", "assistant",
-		"articles", "finding-articles", "email", "side-conversations", "whatsapp", "simulation", "staffing",
+		"articles", "finding-articles", "email", "side-conversations", "merging", "ratings",
+		"whatsapp", "simulation", "staffing",
 		"sign-in", "roles", "privacy", "redaction", "changing-settings",
 		"centre-files", "moving", "chatwoot-zendesk", "tables",
 	}},
