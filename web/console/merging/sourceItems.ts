@@ -7,11 +7,20 @@ interface Reader {
   role: string;
 }
 
+/** Leaves out what the customer has written during any merge into the present target, which has it too. */
+export function withoutCopies(events: readonly Event[], row: Pick<Row, 'conv' | 'merged_into'>): Event[] {
+  let copied = false;
+  return events.filter((e) => {
+    if ((e.ev === 'merged' || e.ev === 'unmerged') && e.body.conv === row.conv) {
+      copied = e.ev === 'merged' && e.body.into === row.merged_into;
+    }
+    return !copied || e.ev !== 'message' || e.body.from.kind !== 'customer';
+  });
+}
+
 /** Returns what a target shows of a source: its messages, notes and own sources, without the routing. */
 export function sourceItems(events: readonly Event[], row: Row, reader: Reader): TimelineItem[] {
-  // The target has a copy of what the customer has written since.
-  const mergedAt = events.findLast((e) => e.ev === 'merged' && e.body.conv === row.conv)?.seq ?? 0;
-  const own = events.filter((e) => e.seq < mergedAt || e.ev !== 'message' || e.body.from.kind !== 'customer');
+  const own = withoutCopies(events, row);
   const { id: self, name, role } = reader;
   const look = { self, name, leads: role !== 'agent', row, divider: Infinity, outbox: [], notes: [] };
   return timeline(own, look)

@@ -1,0 +1,15 @@
+import type { Event } from '@parley/client';
+import { expect, test } from 'vitest';
+import { withoutCopies } from './sourceItems';
+
+test('a source shows only the messages that its present target lacks', () => {
+  const message = (seq: number) => ({ ev: 'message', seq, body: { from: { kind: 'customer' } } });
+  const during = (into: string, seq: number) => [
+    { ev: 'merged', body: { conv: 'a', into } },
+    message(seq),
+    { ev: 'unmerged', body: { conv: 'a', into } },
+  ];
+  const events = [...during('b', 1), message(2), ...during('c', 3), ...during('b', 4)] as Event[];
+  const shown = withoutCopies(events, { conv: 'a', merged_into: 'b' });
+  expect(shown.filter((e) => e.ev === 'message').map((e) => e.seq)).toEqual([2, 3]);
+});
