@@ -22,7 +22,7 @@ func (d *draft) announce(c *conv.Announce) error {
 		return entity.ErrForbidden
 	case d.ended():
 		return ErrEnded
-	case d.ticket() && d.messages == 0:
+	case d.internal():
 		return ErrTicketInternal
 	}
 	if err := CheckPost(&conv.Post{Text: c.Text}); err != nil {

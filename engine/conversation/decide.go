@@ -62,7 +62,7 @@ func (d *draft) decide() error {
 // customer handles the commands of the customer.
 func (d *draft) customer(cmd *conv.Command) error {
 	// An internal ticket takes a reply to its transcript, and the end of a session that has connected to an earlier release.
-	internal := d.ticket() && d.messages == 0 && cmd.GetPost().GetVia() == "" && cmd.GetDisconnected() == nil
+	internal := d.internal() && cmd.GetPost().GetVia() == "" && cmd.GetDisconnected() == nil
 	if d.in.By.ID != d.contact || internal {
 		return entity.ErrUnknownEntity
 	}

@@ -72,6 +72,7 @@ func (d *draft) remove(who *centre.Agent) error {
 	case d.status != conv.Status_CLOSED:
 		d.shut(conv.CloseReason_BY_AGENT, false)
 	}
+	d.withdrawNeeds()
 	d.emit(&conv.Event{Body: &conv.Event_Deleted{Deleted: &conv.Delete{}}})
 	d.answer()
 	return nil

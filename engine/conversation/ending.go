@@ -76,6 +76,9 @@ func (d *draft) end() error {
 
 // finish resolves the conversation, and closes it at once if its style requires that. who is zero for the sender of the input.
 func (d *draft) finish(by conv.CloseReason, who event.Author) {
+	if by != conv.CloseReason_BY_AGENT {
+		d.releaseSources(isUnanswered)
+	}
 	owner, r, queued := d.owner, d.r, d.queuedN
 	if d.route == conv.Route_OFFERED {
 		d.endOffer(conv.OfferEnd_CONVERSATION_ENDED)
@@ -109,11 +112,10 @@ func (d *draft) finish(by conv.CloseReason, who event.Author) {
 
 // shut closes the conversation from any status and releases its reservations.
 func (d *draft) shut(reason conv.CloseReason, survey bool) {
-	sources := d.merged
-	d.closeWith(&conv.Closed{Reason: reason, Survey: survey, Late: d.overdue && d.queuedN != 0})
 	if reason == conv.CloseReason_ABANDONED || reason == conv.CloseReason_MAX_WAIT {
-		d.releaseUnanswered(sources)
+		d.releaseSources(isUnfinished)
 	}
+	d.closeWith(&conv.Closed{Reason: reason, Survey: survey, Late: d.overdue && d.queuedN != 0})
 }
 
 // closeWith is shut for a given event.

@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"slices"
 
 	"parley/engine/event"
@@ -98,7 +99,7 @@ func (c *core) apply(e *event.Event) {
 		c.applyStatus(body, e.By.ID, at)
 		c.applySession(body)
 		c.applyInvitation(body)
-		c.applyMerge(body)
+		c.applyMerge(body, at)
 	}
 	if withBot && !c.withBot() {
 		c.changeBot(func(s *conv.BotState) { s.Until = e.Seq })
@@ -126,7 +127,7 @@ func (c *core) apply(e *event.Event) {
 	if c.unansweredSince == 0 || c.status != conv.Status_OPEN {
 		c.replyUntil, c.unattendedN = 0, 0
 	}
-	c.settleSources()
+	c.settleSources(body.GetResolved() != nil)
 }
 
 // applyRouting applies events about the queue, offers and the owner.
@@ -200,6 +201,7 @@ func (c *core) applyStatus(body *conv.Event, by id.ID, at int64) {
 		if b.Reopened.Resolved {
 			c.reopenedAt = at
 		}
+		c.unansweredSince = cmp.Or(c.unansweredSince, b.Reopened.UnansweredSince)
 		if b.Reopened.FollowUp {
 			c.snoozeEndedAt = at
 		}
@@ -260,7 +262,7 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 		return
 	}
 	if b.MergedFrom != nil {
-		c.applyRelayed(b.MergedFrom)
+		c.applyRelayed(b, at)
 	}
 	if b.Note && (b.People.GetInCopy() || b.MergedFrom != nil && !b.Notice) { // it changes neither the last message nor the copies of a reply, which the customer can read
 		c.applyIncoming(b, at)
@@ -294,7 +296,9 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	c.lastByCustomer = c.byCustomer(e.By)
 	c.noteLastMessage(e)
 	if c.lastByCustomer {
-		c.applyPeople(b.People)
+		if b.MergedFrom.GetNumber() == 0 { // the people of a source do not join the target
+			c.applyPeople(b.People)
+		}
 		c.applyRatingFacts(b)
 		c.applyIncoming(b, at)
 		return

@@ -389,10 +389,12 @@ func merges(k *talk) {
 	}
 	k.mergesInto(name("target"), conversation.ErrMerging.Code)
 	k.mergesInto(name("target"), "")
-	k.do(event.Agent(sue), unmerge)
-	if _, err := k.answered(k.last[0], "", nil); err != nil {
+	k.do(customer, say("Are you there?"))
+	stored := &conv.Reply{Conversation: name("target").Bytes(), Seq: 9, At: k.now.UnixMilli()}
+	if _, err := k.answered(k.last[0], "", stored); err != nil {
 		k.t.Fatalf("verdict: %v", err)
 	}
+	k.undoesMerge()
 	r, _ := k.reserve()
 	k.do(fromAgent, offer(r, sue, k.s.View().N))
 }

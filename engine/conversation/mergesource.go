@@ -63,7 +63,7 @@ func (d *draft) asSource() *conv.MergeSource {
 	if d.status == conv.Status_RESOLVED {
 		return s
 	}
-	s.UnansweredSince = d.unansweredSince
+	s.UnansweredSince, s.Unresolved = d.unansweredSince, !d.merging.GetResolved()
 	if d.withBot() && d.bot.Owes {
 		s.UnansweredSince = d.bot.OwedSince
 	}
@@ -103,7 +103,7 @@ func (d *draft) failMerge() {
 
 // endAsMerged closes the conversation, and tells the target what has changed since it was asked.
 func (d *draft) endAsMerged(asked *conv.MergeSource, target *conv.Reply) {
-	now, had := d.asSource(), d.assignee()
+	current, had := d.asSource(), d.assignee()
 	wrote := d.seq > asked.Attempt && d.customerWroteSince(asked.At)
 	d.actor = d.env.Config.Author(idOf(asked.By))
 	d.emit(&conv.Event{Body: &conv.Event_Merged{Merged: &conv.Merged{
@@ -115,8 +115,10 @@ func (d *draft) endAsMerged(asked *conv.MergeSource, target *conv.Reply) {
 		closed.ContinuesIn = d.merging.Into
 	}
 	d.closeWith(closed)
-	if wrote || now.Priority != asked.Priority || now.UnansweredSince != asked.UnansweredSince {
-		d.updateTarget(now)
+	changed := current.Priority != asked.Priority || current.Unresolved != asked.Unresolved ||
+		current.UnansweredSince != asked.UnansweredSince
+	if wrote || changed {
+		d.updateTarget(current)
 	}
 	noted := &agt.AuditAction{Body: &agt.AuditAction_Merged{Merged: d.auditActionOfMerge(had)}}
 	d.noteAuditAction(idOf(asked.By), id.ID{}, noted)
@@ -135,6 +137,16 @@ func (d *draft) auditActionOfMerge(had id.ID) *agt.AuditAction_Conversation {
 func (d *draft) updateTarget(s *conv.MergeSource) {
 	update := &conv.Command_UpdateSource{UpdateSource: s}
 	d.send(id.Conversation, d.mergedInto, &conv.Command{Body: update})
+}
+
+// withdrawNeeds takes the deadlines of a source that is being deleted out of its target.
+func (d *draft) withdrawNeeds() {
+	if !d.isMerged() || d.merging.GetAttempt() == 0 {
+		return
+	}
+	s := d.asSource()
+	s.UnansweredSince, s.Unresolved, s.Reply, s.Resolution = 0, false, nil, nil
+	d.updateTarget(s)
 }
 
 // leaveTarget asks a target to forget an attempt, and returns the number of the effect. by is who
@@ -169,26 +181,29 @@ func (d *draft) unmergeVerdict(a *entity.Answered, asked *conv.MergeSource) {
 	noted := &agt.AuditAction{Body: &agt.AuditAction_Unmerged{Unmerged: action}}
 	d.noteAuditAction(idOf(asked.By), id.ID{}, noted)
 	d.actor = d.env.Config.Author(idOf(asked.By))
-	d.resume()
+	d.resume(0)
 }
 
-// releasedByTarget handles a target that has closed without serving this conversation. That news
+// releasedByTarget handles a target that has ended without serving this conversation. That news
 // can overtake the verdict on the merge.
 func (d *draft) releasedByTarget(c *conv.MergeSource) {
 	d.actor = event.System
 	switch {
 	case idOf(d.merging.GetInto()) != d.in.By.ID || d.merging.GetAttempt() != c.Attempt:
 	case d.isMerged():
-		d.resume()
+		d.resume(waitingSince(c))
 	default:
 		d.failMerge()
 	}
 }
 
-// resume undoes the merge. The conversation returns to its last agent, or to its place in the queue.
-func (d *draft) resume() {
-	reopened := &conv.Reopened{Unmerged: true, Resolved: d.merging.GetResolved()}
-	hadBot := d.endedWithBot()
+// resume undoes the merge. The conversation is parked again, or returns to its last agent or to its
+// place in the queue. unansweredSince is not 0 if the target has left the customer without a reply.
+func (d *draft) resume(unansweredSince int64) {
+	reopened := &conv.Reopened{
+		Unmerged: true, Resolved: d.merging.GetResolved(), UnansweredSince: unansweredSince,
+	}
+	hadBot, parked := d.endedWithBot(), d.merging.GetParked()
 	d.emit(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: &conv.Merged{
 		Conversation: d.env.Self.ID.Bytes(), Number: d.number,
 		Into: d.mergedInto.Bytes(), IntoNumber: d.mergedIntoNumber,
@@ -207,16 +222,41 @@ func (d *draft) resume() {
 		grace := &conv.CustomerDisconnected{GraceUntil: d.after(d.env.Config.CustomerGrace())}
 		d.emit(&conv.Event{Body: &conv.Event_CustomerDisconnected{CustomerDisconnected: grace}})
 	}
+	if parked != nil && unansweredSince == 0 && d.mayReturn() {
+		d.park(event.Clone(parked)) // a snooze that is over ends at the next wake-up
+		// As in leaveWith, a public event tells the customer's page that it is in no queue.
+		assigned := &conv.Assigned{Agent: d.lastAgent.Bytes(), How: conv.How_RETURNED}
+		d.emit(&conv.Event{Body: &conv.Event_Assigned{Assigned: assigned}})
+		return
+	}
 	d.seekReturn() // within the limits, because the freed slot may be in use by now
 }
 
+func changesMerge(e *conv.Event) bool {
+	return e.GetMerged() != nil || e.GetUnmerged() != nil || e.GetSourceUpdated() != nil
+}
+
+// followsMerge reports whether the decision is about a merge or its undoing, or about the routing
+// after it. Rules do not write to the customer then, except about the first agent.
+func (d *draft) followsMerge() bool {
+	if d.lastMergeAt == 0 || d.in.Wake || d.sender.IsStaff() || d.byCustomer(d.sender) {
+		return false
+	}
+	return d.hasEmitted(changesMerge) || d.answered && d.lastMergeAt >= d.lastAt
+}
+
 // applyMerge applies the events of merges, on both sides.
-func (c *core) applyMerge(body *conv.Event) {
+func (c *core) applyMerge(body *conv.Event, at int64) {
+	if changesMerge(body) {
+		c.lastMergeAt = at
+	}
 	switch b := body.GetBody().(type) {
 	case *conv.Event_Merging:
 		c.merging = b.Merging
 	case *conv.Event_MergeFailed:
 		c.merging = nil
+	case *conv.Event_Relayed:
+		c.renewWindow(b.Relayed.WroteAt)
 	case *conv.Event_SourceUpdated:
 		c.putSource(b.SourceUpdated)
 	case *conv.Event_Merged:
@@ -228,6 +268,9 @@ func (c *core) applyMerge(body *conv.Event) {
 		c.merging = &conv.Merging{
 			Into: b.Merged.Into, By: c.merging.GetBy(), Attempt: c.merging.GetAttempt(),
 			Resolved: c.status == conv.Status_RESOLVED,
+		}
+		if c.parked() {
+			c.merging.Parked = &conv.StatusSet{Status: c.status, Until: c.snoozedUntil}
 		}
 	case *conv.Event_Unmerged:
 		if b.Unmerged.Source != nil {

@@ -86,15 +86,17 @@ func (d *draft) mergeOf(s *conv.MergeSource) *conv.Merged {
 	}
 }
 
-// wakeFor gets the conversation an agent if the customer of a source waits for an answer.
+// wakeFor gets the conversation an agent if a source has work. A parked one stays so, unless the
+// customer waits for an answer.
 func (d *draft) wakeFor(s *conv.MergeSource) {
+	waits := s.UnansweredSince != 0
 	switch {
-	case s.UnansweredSince == 0 || d.muted:
+	case !isUnfinished(s) || d.muted:
 	case d.withBot(): // a bot cannot read the source
 		d.handOver(conv.Handover_HANDOVER_AGENT, id.ID{})
-	case d.status == conv.Status_RESOLVED || d.parked():
+	case d.status == conv.Status_RESOLVED || d.parked() && waits:
 		d.comeBack(&conv.Reopened{})
-	case d.lost:
+	case d.lost && waits:
 		d.giveUpOwner()
 		d.seekReturn()
 	}
@@ -129,7 +131,7 @@ func (d *draft) updateSource(c *conv.MergeSource) {
 		return
 	}
 	if d.status == conv.Status_CLOSED && !d.isMerged() {
-		if c.UnansweredSince != 0 && d.reason != conv.CloseReason_BANNED {
+		if isUnfinished(c) && d.reason != conv.CloseReason_BANNED {
 			d.releaseSource(known)
 		}
 		return
@@ -137,7 +139,9 @@ func (d *draft) updateSource(c *conv.MergeSource) {
 	d.actor = event.System
 	d.wakeFor(c)
 	taken := d.withOwnValues(c)
+	taken.RelayedSince = known.RelayedSince
 	d.emit(&conv.Event{Body: &conv.Event_SourceUpdated{SourceUpdated: taken}})
+	d.changePriority(d.priorityWithout(known))
 	d.takeOverFrom(taken)
 	if d.isMerged() {
 		d.updateTarget(d.asSource())
@@ -166,11 +170,20 @@ func (d *draft) removeSource(c *conv.MergeSource) error {
 	return nil
 }
 
-// releaseUnanswered undoes the merges whose customer still waits, after this conversation has
-// closed without an agent. Otherwise an e-mail would be lost with the chat that its sender has left.
-func (d *draft) releaseUnanswered(sources []*conv.MergeSource) {
-	for _, s := range sources {
-		if s.UnansweredSince != 0 {
+// waitingSince returns since when the customer of a source waits for a reply of the target, or 0.
+func waitingSince(s *conv.MergeSource) int64 {
+	return earlierTime(s.UnansweredSince, s.RelayedSince)
+}
+
+func isUnanswered(s *conv.MergeSource) bool { return waitingSince(s) != 0 }
+
+func isUnfinished(s *conv.MergeSource) bool { return s.Unresolved || isUnanswered(s) }
+
+// releaseSources undoes merges before this conversation ends without an agent's decision. Otherwise
+// an e-mail would be lost with the chat that its sender has left.
+func (d *draft) releaseSources(hasWork func(*conv.MergeSource) bool) {
+	for _, s := range d.merged {
+		if hasWork(s) {
 			d.releaseSource(s)
 		}
 	}

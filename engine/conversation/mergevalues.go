@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -121,23 +122,57 @@ func (c *core) moveUnanswered(since int64) {
 	}
 }
 
-// settleSources forgets the clocks of sources that a reply or the resolution has stopped.
-func (c *core) settleSources() {
-	resolved := c.status == conv.Status_RESOLVED
+// changeSource replaces a source by a changed copy.
+func (c *core) changeSource(s *conv.MergeSource, change func(*conv.MergeSource)) {
+	changed := event.Clone(s)
+	change(changed)
+	c.merged = slices.Clone(c.merged)
+	c.merged[slices.Index(c.merged, s)] = changed
+}
+
+// settleSources forgets the needs of sources that a reply or the resolution has met.
+func (c *core) settleSources(resolved bool) {
 	answered := c.unansweredSince == 0 || resolved
-	for i, s := range c.merged {
-		stops := answered && s.UnansweredSince != 0 || resolved && s.Resolution != nil
+	for _, s := range c.merged {
+		stops := answered && isUnanswered(s) || resolved && (s.Unresolved || s.Resolution != nil)
 		if !stops {
 			continue
 		}
-		s = event.Clone(s)
-		s.UnansweredSince, s.OwnUnansweredSince, s.Reply = 0, 0, nil
-		if resolved {
-			s.Resolution = nil
-		}
-		c.merged = slices.Clone(c.merged)
-		c.merged[i] = s
+		c.changeSource(s, func(s *conv.MergeSource) {
+			s.UnansweredSince, s.OwnUnansweredSince, s.RelayedSince, s.Reply = 0, 0, 0, nil
+			if resolved {
+				s.Unresolved, s.Resolution = false, nil
+			}
+		})
 	}
+}
+
+// missedElsewhere reports whether a deadline has passed while the other conversation of a merge had
+// it. A breach is recorded only once, by that one.
+func (d *draft) missedElsewhere(c Clock) bool {
+	for _, s := range d.merged {
+		inherited := s.Reply
+		if c.Target == conv.Target_RESOLUTION {
+			inherited = s.Resolution
+		}
+		if inherited.GetDue() == c.Due && c.Due <= s.At {
+			return true
+		}
+	}
+	return d.hasEmitted(func(e *conv.Event) bool { return e.GetReopened().GetUnmerged() })
+}
+
+// losesSource reports whether this decision can take an inherited deadline away.
+func (d *draft) losesSource() bool {
+	return d.hasEmitted(func(e *conv.Event) bool {
+		return e.GetUnmerged().GetSource() != nil || e.GetSourceUpdated() != nil
+	})
+}
+
+func (d *draft) hasEmitted(match func(*conv.Event) bool) bool {
+	return slices.ContainsFunc(d.out.Events, func(e entity.New) bool {
+		return match(e.Body.(*conv.Event))
+	})
 }
 
 // running returns the clock as a message, or nil if it is not due at any time.

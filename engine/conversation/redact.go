@@ -58,8 +58,12 @@ func (d *draft) redactMessage(r *conv.Redaction) error {
 		return entity.ErrClusterVersion
 	case r.Message.GetSeq() == 0 || r.Message.Seq > d.seq:
 		return entity.Invalid("seq")
-	case len(r.Ranges) == 0 || len(r.Ranges) > MaxRanges:
+	case len(r.Ranges) == 0 && !r.Whole || len(r.Ranges) > MaxRanges:
 		return entity.Invalid("ranges")
+	}
+	if r.Whole && !slices.Contains(d.deleted, r.Message.Seq) && len(d.deleted) < maxDeleted {
+		deleted := &conv.MessageRef{Seq: r.Message.Seq, At: r.Message.At, By: d.contact.Bytes()}
+		d.emit(&conv.Event{Body: &conv.Event_MessageDeleted{MessageDeleted: deleted}})
 	}
 	d.emit(&conv.Event{Body: &conv.Event_MessageRedacted{MessageRedacted: r}})
 	d.out.Await = d.send(id.Erasure, d.env.Self.ID, &entity.Erase{Only: []uint64{d.seq}, Reason: event.Masked, Passed: d.passed()})
@@ -112,6 +116,8 @@ func Redacted(e *event.Event, r *conv.Redaction) *conv.Event {
 	before, _ := e.Body.(*conv.Event)
 	body, seq := proto.CloneOf(before), r.Message.GetSeq()
 	switch {
+	case e.Seq == seq && body.GetPosted() != nil && r.Whole:
+		entity.Redact(body)
 	case e.Seq == seq && body.GetPosted() != nil:
 		for field, text := range textsOf(body.GetPosted()) {
 			*text = maskRanges(*text, field, r)

@@ -31,8 +31,7 @@ func (c *core) audience() *conv.Audience {
 // shares reports whether the customer of another conversation reads this one in the same way.
 // Merged records do not count, because agents merge them by addresses that anybody can type.
 func (c *core) shares(other *conv.Audience) bool {
-	internal := c.ticket() && c.messages == 0
-	return !internal && proto.Equal(c.audience(), other)
+	return !c.internal() && proto.Equal(c.audience(), other)
 }
 
 // relay sends a message of this conversation's customer to the target.
@@ -42,9 +41,12 @@ func (d *draft) relay(p *conv.Post, key id.ID) error {
 	if err := CheckPost(p); err != nil {
 		return err
 	}
+	from := &conv.MergedFrom{Number: d.number, Path: [][]byte{d.env.Self.ID.Bytes()}}
+	if p.From != nil {
+		from.Contact = d.contact.Bytes()
+	}
 	d.passOn(d.mergedInto, &conv.Relay{
-		Message: p, Key: key.Bytes(), Audience: d.audience(),
-		From: &conv.MergedFrom{Number: d.number, Path: [][]byte{d.env.Self.ID.Bytes()}},
+		Message: p, Key: key.Bytes(), Audience: d.audience(), From: from,
 	})
 	return nil
 }
@@ -123,8 +125,12 @@ func (d *draft) relayVerdict(a *entity.Answered, c *conv.Relay) {
 	if r.UnmarshalVT(a.Reply) != nil {
 		return
 	}
-	if a.Code != "" || len(c.From.Path) > 1 || r.Moved || r.Shared {
-		d.out.Reply = r
+	d.out.Reply = r
+	if a.Code != "" || len(c.From.Path) > 1 {
+		return
+	}
+	d.recordRelayed(c.Message, r)
+	if r.Moved || r.Shared {
 		return
 	}
 	d.out.Reply = &conv.Reply{At: r.At}
@@ -138,8 +144,43 @@ func (d *draft) relayVerdict(a *entity.Answered, c *conv.Relay) {
 	d.answer()
 }
 
-func (c *core) applyRelayed(from *conv.MergedFrom) {
-	for _, other := range id.ListFromBytes(from.Path) {
+// recordRelayed keeps what an undo, an erasure and an export need to know of a relayed message.
+func (d *draft) recordRelayed(p *conv.Post, stored *conv.Reply) {
+	r := &conv.Relayed{At: stored.At}
+	if stored.Seq != 0 && !stored.Moved && !stored.Shared {
+		r.Note = &conv.MessageCopy{Conversation: stored.Conversation, Seq: stored.Seq}
+	}
+	if p.From != nil && !p.BeginsNothing() {
+		r.WroteAt = earlierTime(stored.At, max(p.SentAt, 0))
+	}
+	switch {
+	case d.erasedAt != 0 && r.Note != nil: // the erasure has overtaken the verdict
+		d.send(id.Conversation, idOf(r.Note.Conversation), EraseRelayed(r))
+	case r.Note != nil || r.WroteAt != 0:
+		d.emitAs(&conv.Event{Body: &conv.Event_Relayed{Relayed: r}}, event.System, id.ID{})
+	}
+}
+
+// EraseRelayed returns the command that erases a relayed message where it is stored as a note.
+func EraseRelayed(r *conv.Relayed) *conv.Command {
+	whole := &conv.Redaction{Message: &conv.MessageRef{Seq: r.Note.Seq, At: r.At}, Whole: true}
+	return &conv.Command{Body: &conv.Command_RedactMessage{RedactMessage: whole}}
+}
+
+func (c *core) renewWindow(wroteAt int64) {
+	if c.messaging != nil && wroteAt > c.messaging.CustomerWroteAt {
+		c.messaging = event.Clone(c.messaging)
+		c.messaging.CustomerWroteAt = wroteAt
+	}
+}
+
+// applyRelayed applies the way that a message has taken to this conversation.
+func (c *core) applyRelayed(p *conv.Posted, at int64) {
+	for _, other := range id.ListFromBytes(p.MergedFrom.Path) {
+		s := c.source(other)
+		if s != nil && s.RelayedSince == 0 && p.Awaits {
+			c.changeSource(s, func(s *conv.MergeSource) { s.RelayedSince = at })
+		}
 		if !slices.Contains(c.relayedBy, other) {
 			kept := c.relayedBy[max(0, len(c.relayedBy)+1-maxRelayedBy):]
 			c.relayedBy = append(slices.Clone(kept), other)

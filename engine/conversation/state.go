@@ -111,7 +111,7 @@ func Type() entity.Type {
 			"rating_request": RatingRequestSince,
 
 			"merging": MergeSince, "merge_failed": MergeSince, "source_updated": MergeSince,
-			"merged": MergeSince, "unmerged": MergeSince,
+			"merged": MergeSince, "unmerged": MergeSince, "relayed": MergeSince,
 
 			"bot_assigned": 4, "handed_over": 4, "message_redacted": RedactionSince,
 

@@ -182,6 +182,9 @@ func (d *draft) advance(was *conv.Clock, c Clock, fulfilled bool, change *conv.T
 		return nil
 	}
 	now := &conv.Clock{Target: c.Target, Since: c.Since, NearAt: c.Near, Due: c.Due, Result: was.GetResult()}
+	if was != nil && was.Due != c.Due && d.losesSource() { // the result was that of the source
+		now.Result = conv.Result_RUNNING
+	}
 	switch {
 	case c.Due != 0 && c.Due <= d.now():
 		now.Result = conv.Result_MISSED
@@ -189,8 +192,11 @@ func (d *draft) advance(was *conv.Clock, c Clock, fulfilled bool, change *conv.T
 		now.Result = cmp.Or(now.Result, conv.Result_NEAR)
 	}
 	switch {
+	case now.Result < was.GetResult():
 	case now.Result != was.GetResult():
-		change.Results = append(change.Results, now)
+		if now.Result != conv.Result_MISSED || !d.missedElsewhere(c) {
+			change.Results = append(change.Results, now)
+		}
 	case was != nil && was.Target == now.Target && was.NearAt == now.NearAt && was.Due == now.Due:
 		return was
 	}

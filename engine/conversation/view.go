@@ -105,6 +105,8 @@ func PublicStatus(v *conv.View) conv.Status {
 // customer until somebody writes to them in it.
 func Internal(v *conv.View) bool { return v.GetKind() == conv.Kind_KIND_TICKET && v.GetMessages() == 0 }
 
+func (c *core) internal() bool { return c.ticket() && c.messages == 0 }
+
 // Ended reports whether a conversation is resolved or closed.
 func Ended(v *conv.View) bool {
 	return v.GetStatus() == conv.Status_RESOLVED || v.GetStatus() == conv.Status_CLOSED

@@ -14,8 +14,7 @@ const withdrawn = -1
 // The target of a merge takes these over, so they do not count for its source.
 func (x Kind) isOutcome() bool {
 	switch x {
-	case Kind_ENDED, Kind_ABANDONED, Kind_BOT_RESOLVED, Kind_REOPENED,
-		Kind_FIRST_REPLY_TARGET, Kind_NEXT_REPLY_TARGET, Kind_RESOLUTION_TARGET:
+	case Kind_ENDED, Kind_ABANDONED, Kind_BOT_RESOLVED, Kind_REOPENED:
 		return true
 	}
 	return false
@@ -75,8 +74,8 @@ func (l *Ledger) Measurements() (out []*Measurement) {
 	return out
 }
 
-// Outcomes returns what an index has to store again after a merge or its undoing: the ends,
-// reopenings and targets, which are withdrawn while the conversation is merged.
+// Outcomes returns what an index has to store again after a merge or its undoing: the ends and
+// reopenings, which are withdrawn while the conversation is merged.
 func (l *Ledger) Outcomes() (out []*Measurement) {
 	for _, m := range l.measured {
 		switch {

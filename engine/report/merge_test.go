@@ -28,10 +28,10 @@ func TestMergedConversations(t *testing.T) {
 		events events // after it has begun to wait
 		want   string // count/of of the metrics that have a row
 	}{
-		{"while it waits", events{missed, merged()}, "merged 1/0"},
+		{"while it waits", events{missed, merged()}, "merged 1/0, resolution_target 0/1"},
 		{"after it was abandoned", events{resolved(), merged()}, "merged 1/0, demand 1/0"},
 		{"after it was resolved", events{taken, resolved(), met, merged()},
-			"merged 1/0, demand 1/0, abandoned 0/1, handling 1/0"},
+			"merged 1/0, demand 1/0, abandoned 0/1, handling 1/0, resolution_target 1/1"},
 		{"undone while it waits", events{merged(), undone, queued(sales), taken, resolved(), met},
 			"demand 1/0, abandoned 0/1, handling 1/0, reopened 0/1, resolution_target 1/1"},
 		{"undone after a breach", events{taken, missed, merged(), undone, taken, resolved()},

@@ -131,8 +131,7 @@ func (t *tracked) refresh(x *Index) {
 	for n, queues := range t.wait.counted {
 		t.entry.counted[n] = x.ids.numbers(queues)
 	}
-	if t.entry.merged { // an undo brings these back, as in the reports
-		t.entry.missed = false
+	if t.entry.merged { // an undo brings it back, as in the reports
 		t.entry.counted[listing.Figure_ABANDONED-1] = nil
 	}
 	t.text, t.row, t.topic = nil, nil, v.Topic

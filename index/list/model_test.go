@@ -98,22 +98,19 @@ func (m *model) counts(c id.ID, q *listing.Query) bool {
 	return q.Figure == listing.Figure_LATE && wanted() && q.Now != 0 // these waits began at the time 0
 }
 
-// missed reports whether a conversation has recorded a missed target. None counts while it is merged.
+// missed reports whether a conversation has recorded a missed target.
 func (m *model) missed(c id.ID) bool {
-	var missed, merged bool
+	var missed bool
 	for _, raw := range m.log[c] {
 		e, err := event.Decode(raw.Data, func() event.Message { return &conv.Event{} })
 		if err != nil {
 			panic(err)
 		}
 		b := e.Body.(*conv.Event)
-		if b.GetClosed() != nil || b.GetResolved() != nil || b.GetReopened() != nil {
-			merged = b.GetClosed().GetReason() == conv.CloseReason_MERGED
-		}
 		results := b.GetTargetsSet().GetResults()
 		missed = missed || len(results) > 0 && results[0].Result == conv.Result_MISSED
 	}
-	return missed && !merged
+	return missed
 }
 
 // list returns all conversations that a query selects, in order and without a limit.

@@ -38,7 +38,7 @@ var notArchived = map[string]string{
 	"mentions in notes": "Posted.team_members",
 	"offers":            "Event.offered Event.offer_ended Event.seeking Event.seek_ended Event.not_held Event.return_waits Event.owner_lost",
 	"invitations":       "Event.invited Event.invitation_ended Event.joined Event.left",
-	"links":             "Event.linked",
+	"links":             "Event.linked Event.relayed",
 	"targets and other deadlines": `Event.targets_set Event.resolve_scheduled Event.resolve_cancelled Event.unattended Event.silence_timed Event.unread_checked
 		Posted.reply_until Posted.awaits Posted.unread_at Posted.silent_until Event.source_updated`,
 	"last asked for a rating": "State.rating_asked",
