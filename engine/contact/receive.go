@@ -71,7 +71,7 @@ func (s *State) forward(c *ctc.Start, fresh, ended id.ID, env *entity.Env) (out 
 	if last != nil && !bytes.Equal(last.Inbox, c.Inbox) { // it was imported into another inbox than that of the channel
 		last, to = nil, id.ID{}
 	}
-	if last != nil && (!last.Ended || last.Merged) && to != ended {
+	if last.TakesMessages() && to != ended {
 		out.Effects = []entity.Send{toConversation(to, &conv.Command{Body: &conv.Command_Receive{Receive: &conv.Receive{Message: p, Key: c.Key, Inbox: c.Inbox}}})}
 		out.Await = env.NextEffect
 	} else if p.BeginsNothing() {

@@ -34,6 +34,13 @@ func (svc *Service) findQuoted(ctx context.Context, channel *centre.Integration,
 	if v == nil {
 		return refused
 	}
+	chain, refused := svc.MergeChain(ctx, v)
+	if refused != nil {
+		return refused
+	}
+	v = chain[len(chain)-1] // it will store the message
+	open = id.FromBytes(v.Id)
+	target.ID = open
 	events, err := svc.Backend.History(ctx, actors.History{Target: target, Before: v.Seq + 1, Limit: quotedWithin})
 	if err != nil {
 		return service.Fault(err)

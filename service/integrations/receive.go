@@ -190,17 +190,24 @@ func contactsOf(ctx context.Context, e *service.Env, from *conv.ExternalAddress,
 	return records, nil
 }
 
-// admitSender returns the calling customer's open conversation, or zero. Errors: banned, if one of the records is, and those of the backend.
+// admitSender returns the calling customer's open or merged conversation, or zero.
+// Errors: banned, if one of the records is, and those of the backend.
 func admitSender(ctx context.Context, x *service.Exec, records []id.ID) (open id.ID, _ *protocol.Error) {
 	card, err := service.ViewOf[*ctc.View](ctx, x.Backend, x.Caller.Own())
 	if err != nil {
 		return open, err
 	}
-	all := x.Bans()
-	if slices.ContainsFunc(card.GetConversations(), func(l *ctc.Line) bool { return bytes.Equal(l.Conversation, card.Receiving) && !l.Ended }) {
-		open = id.FromBytes(card.Receiving)
-	} else if all, err = x.StoredBans(ctx); err != nil { // a ban closes the open conversation, so only a new one needs this read
-		return open, err
+	all, ended := x.Bans(), true
+	for _, l := range card.GetConversations() {
+		if bytes.Equal(l.Conversation, card.Receiving) && l.TakesMessages() {
+			open, ended = id.FromBytes(card.Receiving), l.Ended
+		}
+	}
+	if ended { // a ban closes the open conversation, so only a new or merged one needs this read
+		all, err = x.StoredBans(ctx)
+		if err != nil {
+			return open, err
+		}
 	}
 	for _, record := range records {
 		if err := x.BannedBy(all, &service.Caller{Role: service.Customer, ID: record}); err != nil {
