@@ -70,6 +70,12 @@ func (r *redaction) maskEvents(parts *conv.Redaction, before uint64) error {
 			if body == nil {
 				continue
 			}
+			r.noteRelay(&e)
+			if parts.Whole && e.Seq == parts.Message.Seq {
+				if err := r.removeFilesOnlyOf(&e); err != nil {
+					return err
+				}
+			}
 			if body.GetOriginalKept() != nil {
 				r.batch.Files = append(r.batch.Files, entityactor.GoneFiles(e.Body)...)
 			}

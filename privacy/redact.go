@@ -16,6 +16,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/asd"
+	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/setaside"
 )
@@ -77,6 +78,9 @@ func (r *redaction) writeTombstones() error {
 		err = errUnanswered
 	}
 	if err == nil {
+		err = r.eraseRelayed()
+	}
+	if err == nil {
 		err = r.updateContacts()
 	}
 	if err == nil {
@@ -128,6 +132,8 @@ type redaction struct {
 	size   int
 	wrote  bool
 	passed map[id.Ref]bool // other entities whose effects may contain the text, and the files of their shards with them
+
+	relayed []*conv.Relayed // messages that are notes in the targets of its merges
 }
 
 // The most that one batch erases, and that is read at once. Tombstones are small.
@@ -190,6 +196,7 @@ func (r *redaction) event(raw journal.Event) error {
 		return err
 	}
 	r.passedBy(e.Cause.Ref)
+	r.noteRelay(&e)
 	if e.IsTombstone() {
 		return nil
 	}

@@ -48,7 +48,7 @@ func (x *Eraser) EraseExpired(ctx context.Context) (erased int, err error) {
 			if err != nil {
 				return erased, err
 			}
-			count, err := x.expire(ctx, p.Rows)
+			count, err := x.expire(ctx, p.Rows, q.EndedBefore)
 			if erased += count; err != nil {
 				return erased, err
 			}
@@ -74,7 +74,9 @@ func (x *Eraser) ledShards() (shards []uint32) {
 const expireWait = time.Minute
 
 // expire erases a page of conversations, and waits for that, so that years of conversations do not fill the outboxes.
-func (x *Eraser) expire(ctx context.Context, rows []*listing.Row) (erased int, err error) {
+func (x *Eraser) expire(
+	ctx context.Context, rows []*listing.Row, endedBefore int64,
+) (erased int, err error) {
 	var begun []id.Ref
 	pacer := x.opts.CPU.NewPacer()
 	for _, row := range rows {
@@ -82,12 +84,16 @@ func (x *Eraser) expire(ctx context.Context, rows []*listing.Row) (erased int, e
 			return len(begun), err
 		}
 		r := id.Ref{Kind: id.Conversation, ID: id.FromBytes(row.View.Id)}
-		switch err := x.node.Do(ctx, r, eraseConversation(conv.EraseWhy_RETENTION)); {
+		err := x.checkTargetEnded(ctx, row.View, endedBefore)
+		if err == nil {
+			err = x.node.Do(ctx, r, eraseConversation(conv.EraseWhy_RETENTION))
+		}
+		switch {
 		case err == nil:
 			begun = append(begun, r)
 		case ctx.Err() != nil:
 			return len(begun), ctx.Err()
-		case !errors.Is(err, entity.ErrForbidden): // otherwise the period was extended meanwhile
+		case !errors.Is(err, entity.ErrForbidden): // otherwise its period is not over
 			x.opts.Logger.Warn("a conversation whose retention period is over is erased later", "conv", r, "err", err)
 		}
 	}

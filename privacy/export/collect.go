@@ -33,6 +33,7 @@ type collector struct {
 	data    *protocol.CustomerData
 	records map[id.ID]bool
 	begun   map[id.ID]bool // conversations that these records began or took over
+	targets []id.ID        // conversations of others that have their messages, because of a merge
 }
 
 // Collect reads the data of a customer. It may block. Errors: those of Backend.View, Backend.History and ExportRequest.MayRead.
@@ -57,6 +58,11 @@ func (x Exporter) Collect(ctx context.Context, r archive.ExportRequest) (*protoc
 	c.data.Customer, c.data.Records = c.data.Records[0], c.data.Records[1:]
 	for conversation := range c.begun {
 		if err := c.addConversation(ctx, conversation); err != nil {
+			return nil, err
+		}
+	}
+	for _, target := range c.targets {
+		if err := c.addRelayed(ctx, target); err != nil {
 			return nil, err
 		}
 	}

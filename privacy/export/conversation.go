@@ -48,6 +48,7 @@ func (c *collector) addConversation(ctx context.Context, begun id.ID) error {
 	}
 	err = backend.EachEventOf(ctx, c.backend, ref, func(e *event.Event) bool {
 		c.addEvent(&out, scope, e)
+		c.noteTarget(e)
 		return true
 	})
 	for i := range out.Messages {
@@ -72,9 +73,9 @@ func (c *collector) addEvent(out *protocol.DataConversation, scope *wire.Scope, 
 	case protocol.MessageBody:
 		// A note of the customer is a message that they have sent to a merged conversation.
 		p := e.Body.(*conv.Event).GetPosted()
-		path := p.MergedFrom.GetPath()
-		own := len(path) > 0 && c.begun[id.FromBytes(path[0])] && !p.People.GetInCopy()
-		if !b.Note || c.Notes || own {
+		own := c.isRelayedFromOwn(p)
+		ofAnother := len(p.MergedFrom.GetPath()) > 0 && !own
+		if !b.Note || c.Notes && !ofAnother || own && !p.People.GetInCopy() {
 			out.Messages = append(out.Messages, c.message(&b, at))
 		}
 	case protocol.PublicRated:

@@ -1,0 +1,120 @@
+package privacy
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"parley/actors"
+	"parley/actors/entityactor"
+	"parley/cluster/journal"
+	"parley/engine/conversation"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+)
+
+// This file follows the merges of conversations, for retention and erasure.
+
+// checkTargetEnded lets the retention period of a merged conversation begin with the end of its
+// chain, which shows its messages until then.
+//
+// Errors: entity.ErrForbidden unless that end is closed and old enough, and those of View.
+func (x *Eraser) checkTargetEnded(ctx context.Context, v *conv.View, before int64) error {
+	seen := map[id.ID]bool{} // merges can be reversed while the chain is read
+	for len(v.MergedInto) > 0 {
+		into := id.FromBytes(v.MergedInto)
+		view, err := x.node.View(ctx, id.Ref{Kind: id.Conversation, ID: into})
+		if err != nil {
+			return ignoreUnknown(err)
+		}
+		v = view.(*conv.View)
+		if seen[into] || v.Status != conv.Status_CLOSED || v.EndedAt >= before {
+			return entity.ErrForbidden
+		}
+		seen[into] = true
+	}
+	return nil
+}
+
+func ignoreUnknown(err error) error {
+	if errors.Is(err, entity.ErrUnknownEntity) {
+		return nil
+	}
+	return err
+}
+
+// noteRelay notes from where a message to a merged conversation has come, or where it has gone.
+func (r *redaction) noteRelay(e *event.Event) {
+	body, _ := e.Body.(*conv.Event)
+	contact := id.FromBytes(body.GetPosted().GetMergedFrom().GetContact())
+	if !contact.IsZero() {
+		r.passedBy(id.Ref{Kind: id.Contact, ID: contact})
+	}
+	if body.GetRelayed().GetNote() != nil {
+		r.relayed = append(r.relayed, body.GetRelayed())
+	}
+}
+
+// eraseRelayed erases the notes that the conversation has left in others, which may belong to
+// another customer by now.
+func (r *redaction) eraseRelayed() error {
+	for _, relayed := range r.relayed {
+		err := ignoreUnknown(r.eraser.eraseNote(r.ctx, relayed))
+		if err != nil {
+			return fmt.Errorf("erase a message in its target: %v", err) // a refusal would end the effect
+		}
+	}
+	return nil
+}
+
+func (x *Eraser) eraseNote(ctx context.Context, relayed *conv.Relayed) error {
+	target := id.Ref{Kind: id.Conversation, ID: id.FromBytes(relayed.Note.Conversation)}
+	view, err := x.node.View(ctx, target)
+	// The erasure of the target may be waiting for this one.
+	if err != nil || view.(*conv.View).ErasedAt != 0 {
+		return err
+	}
+	if err := x.redacted(ctx, target); err != nil {
+		return err
+	}
+	note := actors.History{Target: target, Before: relayed.Note.Seq + 1, Limit: 1}
+	events, err := x.node.History(ctx, note)
+	// After a restore another message may have the seq.
+	if err != nil || len(events) == 0 || events[0].At.UnixMilli() != relayed.At {
+		return err
+	}
+	erase := conversation.EraseRelayed(relayed)
+	if conversation.Redacted(&events[0], erase.GetRedactMessage()) == nil {
+		return nil
+	}
+	return x.eraseAll(ctx, erase, target)
+}
+
+// removeFilesOnlyOf adds the removal of a message's files to the batch, unless another one has them.
+func (r *redaction) removeFilesOnlyOf(message *event.Event) error {
+	files := entityactor.GoneFiles(message.Body)
+	for from := uint64(1); len(files) > 0; from += erasedEvents {
+		events, err := r.stored.Events(from, erasedEvents)
+		if err != nil {
+			return err
+		}
+		if len(events) == 0 {
+			break
+		}
+		for _, raw := range events {
+			other, err := event.Decode(raw.Data, r.stored.Type.Event)
+			if err != nil {
+				return err
+			}
+			used := entityactor.GoneFiles(other.Body)
+			files = slices.DeleteFunc(files, func(f journal.FileMark) bool {
+				return raw.Seq != message.Seq && slices.Contains(used, f)
+			})
+		}
+	}
+	r.batch.Files = append(r.batch.Files, files...)
+	return nil
+}
