@@ -52,7 +52,7 @@ func (r *redaction) maskMessage(seq uint64) error {
 // maskEvents adds the events before a seq to the batch that a redaction changes.
 func (r *redaction) maskEvents(parts *conv.Redaction, before uint64) error {
 	from := parts.GetMessage().GetSeq()
-	if parts.GetMessage().GetWithSubject() {
+	if parts.GetMessage().GetWithSubject() || parts.GetMessage().GetSide() != 0 {
 		from = 1
 	}
 	for ; from < before; from += erasedEvents {

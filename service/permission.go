@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"parley/engine/centre"
+	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/gateway/protocol"
 )
@@ -37,7 +38,7 @@ var (
 	ConversationCreate  = permission(Permission{Name: "conversation.create", Role: Agent, Summary: "Create tickets."})
 	ConversationReply   = permission(Permission{Name: "conversation.reply", Role: Agent, Summary: "Write to customers, and send transcripts."})
 	ConversationNote    = permission(Permission{Name: "conversation.note", Role: Agent, Summary: "Write internal notes."})
-	ConversationForward = permission(Permission{Name: "conversation.forward", Role: Agent, Since: 6, Summary: "Write to third parties in side conversations, and add people in CC or BCC."})
+	ConversationForward = permission(Permission{Name: "conversation.forward", Role: Agent, Since: conversation.SidesSince, Summary: "Write to third parties in side conversations, and add people in CC or BCC."})
 	ConversationLabel   = permission(Permission{Name: "conversation.label", Role: Agent, Summary: "Set the labels, attributes, priority and required skills of conversations. An API key can also submit ratings."})
 	ConversationAssign  = permission(Permission{Name: "conversation.assign", Role: Agent, Summary: "Assign and transfer conversations, and invite agents."})
 	ConversationResolve = permission(Permission{Name: "conversation.resolve", Role: Agent, Summary: "Resolve, reopen, park, mute and merge conversations."})

@@ -102,6 +102,7 @@ func (c *core) applyDeleted(b *conv.MessageRef) {
 	if b.WithSubject {
 		c.subject = ""
 	}
+	c.maskSideSubjects(b)
 	if b.Seq == c.bot.GetSummarySeq() {
 		c.dropSummary()
 	}
@@ -151,5 +152,10 @@ func RefOf(e *event.Event, customer []byte) *conv.MessageRef {
 	if !e.By.IsStaff() && !e.By.IsAutomatic() {
 		by = customer // the contact's effect delivers the first message
 	}
-	return &conv.MessageRef{Seq: e.Seq, Pub: e.Pub, At: e.At.UnixMilli(), By: by}
+	ref := &conv.MessageRef{Seq: e.Seq, Pub: e.Pub, At: e.At.UnixMilli(), By: by}
+	side := m.GetPosted().Side
+	if !side.GetIncoming() {
+		ref.Side = side.GetId()
+	}
+	return ref
 }

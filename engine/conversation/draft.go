@@ -29,6 +29,7 @@ type draft struct {
 	actor   event.Author // of the events; zero = the sender of the input
 
 	finished bool // this decision resolved the conversation
+	wasWoken bool // wokenBy was set before this decision
 
 	sender         event.Author  // of the input; in.By is the rule while one acts
 	starting       *conv.Started // the first event, while rules can still change it
@@ -42,6 +43,7 @@ type draft struct {
 func (s *State) draft(in entity.Input, env *entity.Env) draft {
 	d := draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env, sender: in.By, examinedStatus: cmp.Or(s.status, conv.Status_NEW)}
 	d.examinedAttributes, d.examinedLabels = s.ruleState.GetCustomerAttributes(), s.ruleState.GetCustomerLabels()
+	d.wasWoken = s.wokenBy != conv.WokenBy_WOKEN_BY_UNSET
 	if d.queuedN != 0 && !d.had && !d.ticket() && env.ClusterVersion >= 3 {
 		d.overdue = d.now()-d.rank.GetSinceMs() > env.Config.Queue(d.queue).ServiceLevelThreshold().Milliseconds()
 	}
@@ -184,6 +186,9 @@ func (d *draft) enqueue(w enqueueOptions) {
 	}
 	m := q.MaxWait()
 	if d.ticket() || d.messaging != nil { // the customer would not learn that the wait is over
+		m = 0
+	}
+	if d.wokenBy == conv.WokenBy_WOKEN_BY_SIDE_REPLY { // an agent has to pass the answer on
 		m = 0
 	}
 	if m > 0 && w.outage {

@@ -101,6 +101,7 @@ func (c *core) apply(e *event.Event) {
 		c.applyInvitation(body)
 		c.applyMerge(body, at)
 	}
+	c.applyWaking(body, at)
 	if withBot && !c.withBot() {
 		c.changeBot(func(s *conv.BotState) { s.Until = e.Seq })
 	}
@@ -258,7 +259,7 @@ func (c *core) applyStarted(b *conv.Started, at int64) {
 
 func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	if b.Side != nil {
-		c.applySide(b, e.Seq, at)
+		c.applySide(b, e, at)
 		return
 	}
 	if b.MergedFrom != nil {
@@ -322,7 +323,8 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 // applyIncoming applies a message that an agent has to answer.
 func (c *core) applyIncoming(b *conv.Posted, at int64) {
 	c.staysOpen()
-	c.activity = conv.Activity_ACTIVE
+	c.restartTargets(at)
+	c.activity, c.wokenBy = conv.Activity_ACTIVE, conv.WokenBy_WOKEN_BY_UNSET
 	if c.unansweredSince == 0 && !c.muted {
 		c.unansweredSince, c.replyUntil = at, b.ReplyUntil
 	}

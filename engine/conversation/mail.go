@@ -182,7 +182,7 @@ func (d *draft) mailFailed(c *conv.MailFailed) error {
 	if c.Next > 0 {
 		m.State, m.Why, m.Next = conv.MailState_MAIL_DELAYED, "", c.Next
 	}
-	if c.Side != 0 || c.Seq != 0 {
+	if c.Side != 0 {
 		m.Side, m.Seq = c.Side, c.Seq
 		d.recordSideMail(m)
 		return nil

@@ -95,7 +95,7 @@ func (d *draft) wakeFor(s *conv.MergeSource) {
 	case d.withBot(): // a bot cannot read the source
 		d.handOver(conv.Handover_HANDOVER_AGENT, id.ID{})
 	case d.status == conv.Status_RESOLVED || d.parked() && waits:
-		d.comeBack(&conv.Reopened{})
+		d.comeBack(&conv.Reopened{ForMerge: true})
 	case d.lost && waits:
 		d.giveUpOwner()
 		d.seekReturn()

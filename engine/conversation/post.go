@@ -164,6 +164,8 @@ func ReadsNote(e *event.Event, v *conv.View, reader id.ID, config *centre.Config
 	m, _ := e.Body.(*conv.Event)
 	to := idOf(m.GetPosted().GetTo())
 	switch {
+	case m.GetMail().GetKind() == conv.MailKind_SIDE:
+		return !OnlyInvited(v, config, reader)
 	case !m.GetPosted().GetNote() || to == reader || e.By.IsStaff() && e.By.ID == reader:
 		return true
 	case config.APIKeys[reader].OfBot():

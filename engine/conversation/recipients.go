@@ -64,20 +64,32 @@ func SideRecipients(chosen *conv.MailPeople, thread *conv.SideThread) *conv.Mail
 	}
 }
 
-// replyToAll returns who gets a reply to the e-mail of a third party, its author first. It returns
-// nil if the side conversation keeps its recipients: for the further messages of a long e-mail,
-// which name only their author, and for an author to whom agents cannot write.
-func (d *draft) replyToAll(p *conv.MailPeople) []string {
-	refused := func(address string) bool {
+// isCustomerOf is isCustomerAddress for an answer, which may come from another conversation.
+func (c *core) isCustomerOf(answer *conv.SideReply, address string) bool {
+	return c.isCustomerAddress(address) || slices.Contains(answer.Customer, address)
+}
+
+// thirdParties returns those of the addresses that may get a reply to an answer.
+func (d *draft) thirdParties(answer *conv.SideReply, addresses []string) []string {
+	return slices.DeleteFunc(except(addresses, answer.Customer), func(address string) bool {
 		return spelling.NoReply(address) || d.refuseRecipient(address, d.env.Config) != nil
+	})
+}
+
+// replyToAll returns who gets a reply to the e-mail of a third party, its author first. It returns
+// nil if the side conversation keeps its recipients.
+func (d *draft) replyToAll(c *conv.SideReply) []string {
+	p := c.Message.People
+	if c.Automatic || c.Further || c.Message.Doubt != "" || d.isCustomerOf(c, p.From) {
+		return nil
 	}
-	author := cmp.Or(p.ReplyTo, p.From)
-	if len(p.To)+len(p.Cc) == 0 || d.isCustomerAddress(p.From) || refused(author) {
+	author := d.thirdParties(c, []string{cmp.Or(p.ReplyTo, p.From)})
+	if len(author) == 0 || len(p.To)+len(p.Cc) == 0 {
 		return nil
 	}
 	// The customer's people in copy are left out, because they may pass a reply on to the customer.
-	others := slices.DeleteFunc(except(p.Copies, append([]string{author}, d.copied...)), refused)
-	return append([]string{author}, others[:min(len(others), MaxRecipients-1)]...)
+	others := d.thirdParties(c, except(p.Copies, slices.Concat(author, d.copied, c.Copied)))
+	return append(author, others[:min(len(others), MaxRecipients-1)]...)
 }
 
 // except returns the addresses that are not excluded, each once and in their order.

@@ -75,6 +75,7 @@ func (c *core) applyRedacted(r *conv.Redaction) {
 	if r.Message.GetWithSubject() {
 		c.subject = ""
 	}
+	c.maskSideSubjects(r.Message)
 	if seq == c.bot.GetSummarySeq() {
 		c.changeBot(func(s *conv.BotState) { s.Summary = maskRanges(s.Summary, conv.TextRange_TEXT, r) })
 	}
@@ -137,6 +138,10 @@ func Redacted(e *event.Event, r *conv.Redaction) *conv.Event {
 		body.GetStarted().Subject = ""
 	case r.Message.GetWithSubject() && body.GetKindSet() != nil:
 		body.GetKindSet().Subject = ""
+	}
+	side := body.GetPosted().GetSide()
+	if side != nil && (e.Seq == seq || masksSideSubject(r.Message, side.Id)) {
+		side.Subject = redact.Range(side.Subject, 0, MaxSideSubject)
 	}
 	if proto.Equal(before, body) {
 		return nil

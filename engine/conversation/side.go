@@ -112,19 +112,45 @@ func (d *draft) sideReply(c *conv.SideReply) error {
 		From: p.People.From, FromName: p.People.FromName, ReplyTo: p.People.ReplyTo,
 		To: p.People.To, Cc: p.People.Cc,
 	}
-	if !c.Automatic && p.Doubt == "" {
-		people.Copies = d.replyToAll(p.People)
+	people.Copies = d.replyToAll(c)
+	if people.Copies == nil && side.Origin != nil { // it continues here with its recipients
+		people.Copies = d.thirdParties(c, slices.Concat(c.Thread.GetTo(), c.Thread.GetCc()))
 	}
-	d.emitAs(&conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{
+	answer := &conv.Posted{
 		Text: p.Text, Quoted: p.Quoted, Attachments: p.Attachments, Additions: p.Additions,
 		MailId: p.MailId, Doubt: p.Doubt, Via: channel.Email.Via, Note: true, People: people, Side: side,
-	}}}, event.System, d.in.Key)
-	d.out.Reply = &conv.Reply{Side: side.Id, Seq: d.seq, At: d.now()}
-	if !c.Automatic {
-		d.notifyAgent(d.lastAgent, id.ID{}, ReasonSideReply)
-		d.wakeForSide()
+		Awaits: d.needsReply(c),
 	}
+	if answer.Awaits && d.status == conv.Status_OPEN && d.unansweredSince == 0 {
+		answer.ReplyUntil = d.replyBy(d.queue)
+	}
+	d.emitAs(&conv.Event{Body: &conv.Event_Posted{Posted: answer}}, event.System, d.in.Key)
+	d.out.Reply = &conv.Reply{Side: side.Id, Seq: d.seq, At: d.now()}
+	if c.Automatic {
+		return nil
+	}
+	if !c.Further {
+		asker := cmp.Or(idOf(SideByID(d.sides, side.Id).Author), idOf(c.Thread.GetAuthor()))
+		d.notifyOfSide(asker, ReasonSideReply)
+	}
+	d.wakeForSide()
 	return nil
+}
+
+// needsReply reports whether an answer is from the customer, to whom an agent then owes a reply.
+func (d *draft) needsReply(c *conv.SideReply) bool {
+	if c.Automatic || d.muted || d.withBot() || d.status == conv.Status_CLOSED {
+		return false
+	}
+	return c.Message.Doubt != conv.DoubtForged && d.isCustomerOf(c, c.Message.People.From)
+}
+
+// notifyOfSide tells the agent of the conversation, and the one who has written to the third party.
+func (d *draft) notifyOfSide(asker id.ID, reason string) {
+	d.notifyAgent(d.lastAgent, id.ID{}, reason)
+	if asker != d.lastAgent && !asker.IsZero() && (d.seen(d.env.Config, asker) || d.takesPart(asker)) {
+		d.notifyAgent(asker, id.ID{}, reason)
+	}
 }
 
 // checkSideIntake checks a command of the intake of e-mails.
@@ -149,9 +175,10 @@ func (d *draft) checkSideIntake() error {
 func (d *draft) incomingSide(c *conv.SideReply) (*conv.Side, error) {
 	people := c.Message.People
 	everybody := slices.Concat([]string{people.From}, people.To, people.Cc)
+	isCustomer := func(address string) bool { return d.isCustomerOf(c, address) }
 	side := &conv.Side{
 		Incoming: true, Automatic: c.Automatic,
-		CustomerInCopy: slices.ContainsFunc(everybody, d.isCustomerAddress),
+		CustomerInCopy: slices.ContainsFunc(everybody, isCustomer),
 	}
 	began := idOf(c.Origin.GetConversation())
 	thread := sideFrom(d.sides, c.Origin)
@@ -160,14 +187,15 @@ func (d *draft) incomingSide(c *conv.SideReply) (*conv.Side, error) {
 	}
 	switch {
 	case thread != nil:
-		side.Id, side.Subject = thread.Id, thread.Subject
+		side.Id = thread.Id
 	case began == d.env.Self.ID || began.IsZero():
 		return nil, entity.Invalid("side")
 	case len(d.sides) >= MaxSides:
 		return nil, ErrTooManySides
 	default:
-		side.Id, side.Subject, side.Origin = d.nextSide(), clip(c.Subject, MaxSideSubject), c.Origin
+		side.Id, side.Origin = d.nextSide(), c.Origin
 	}
+	side.Subject = clip(cmp.Or(c.Subject, thread.GetSubject(), c.Thread.GetSubject()), MaxSideSubject)
 	return side, nil
 }
 
@@ -175,33 +203,22 @@ func (d *draft) wakeForSide() {
 	if d.resolveAt != 0 {
 		d.emit(&conv.Event{Body: &conv.Event_ResolveCancelled{ResolveCancelled: &conv.ResolveCancelled{}}})
 	}
-	if d.parked() || d.status == conv.Status_RESOLVED && !d.muted {
+	switch {
+	case d.parked() || d.status == conv.Status_RESOLVED && !d.muted:
 		d.comeBack(&conv.Reopened{SideReply: true})
+	case d.lost:
+		d.giveUpOwner()
+		d.seekReturn()
 	}
-}
-
-// followsSideReply reports whether the decision is about the answer of a third party, or about the
-// routing after it. Rules do not write to the customer then.
-func (d *draft) followsSideReply() bool {
-	if d.in.Wake || d.sender.IsStaff() || d.byCustomer(d.sender) {
-		return false
-	}
-	return slices.ContainsFunc(d.sides, func(t *conv.SideThread) bool {
-		return t.State == conv.SideThread_ANSWERED && t.At >= d.lastAt
-	})
 }
 
 // recordSideMail records what became of an e-mail to a third party. The agent is told of a failure,
 // because the conversation may be on hold for an answer that cannot come.
 func (d *draft) recordSideMail(m *conv.Mail) {
-	m.Kind = conv.MailKind_SIDE
-	for _, t := range d.sides {
-		if t.Id == m.Side || m.Side == 0 && t.Sent == m.Seq {
-			m.Side, m.Seq = t.Id, cmp.Or(m.Seq, t.Sent)
-		}
-	}
+	thread := SideByID(d.sides, m.Side)
+	m.Kind, m.Seq = conv.MailKind_SIDE, cmp.Or(m.Seq, thread.GetSent())
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: m}})
 	if m.State == conv.MailState_MAIL_FAILED && d.deletedAt == 0 {
-		d.notifyAgent(d.lastAgent, id.ID{}, ReasonSideFailed)
+		d.notifyOfSide(idOf(thread.GetAuthor()), ReasonSideFailed)
 	}
 }

@@ -117,7 +117,7 @@ func TestAFailedSideMailTellsTheAgentAndIsNotTheCustomers(t *testing.T) {
 	k := askedCarrier(t)
 	mail := k.last[0].Body.(*conv.Mail)
 	late := delayed(k.now.Add(time.Hour).UnixMilli())
-	late.GetMailFailed().Seq = mail.Seq
+	late.GetMailFailed().Side, late.GetMailFailed().Seq = mail.Side, mail.Seq
 	k.do(event.System, late)
 	k.do(event.System, sideBounce)
 	k.expect(t, []string{"Mail"}, []string{"agent.Mention"})

@@ -4,8 +4,11 @@ import (
 	"bytes"
 	"slices"
 
+	"parley/engine/centre"
 	"parley/engine/event"
+	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/engine/redact"
 )
 
 // SideByID returns a side conversation, or nil.
@@ -46,30 +49,55 @@ func (c *core) editSide(t *conv.SideThread) *conv.SideThread {
 	return c.sides[i]
 }
 
-// applySide applies a message of a side conversation. It changes no clock and no list.
-func (c *core) applySide(p *conv.Posted, seq uint64, at int64) {
+// applySide applies a message of a side conversation. Only the customer's starts a clock.
+func (c *core) applySide(p *conv.Posted, e *event.Event, at int64) {
 	t := SideByID(c.sides, p.Side.Id)
 	if t == nil {
 		t = &conv.SideThread{Id: p.Side.Id, Subject: p.Side.Subject, Origin: p.Side.Origin, At: at}
 		c.sides = append(slices.Clip(c.sides), t)
 	}
-	if p.Side.Automatic {
-		return
-	}
 	t = c.editSide(t)
-	t.At = at
 	if !p.Side.Incoming {
-		t.State, t.Sent, t.Subject = conv.SideThread_WAITING, seq, p.Side.Subject
-		t.To, t.Cc = p.People.GetTo(), p.People.GetCc()
+		t.State, t.Sent, t.Subject = conv.SideThread_WAITING, e.Seq, p.Side.Subject
+		t.To, t.Cc, t.Author, t.At = p.People.GetTo(), p.People.GetCc(), e.By.ID.Bytes(), at
 		return
-	}
-	if !c.isCustomerAddress(p.People.GetFrom()) {
-		t.State = conv.SideThread_ANSWERED
 	}
 	all := p.People.GetCopies()
 	if len(all) > 0 {
 		t.To, t.Cc = all[:1:1], all[1:]
 	}
+	if p.Side.Automatic {
+		return
+	}
+	t.At = at
+	switch {
+	case p.Awaits:
+		c.applyIncoming(p, at)
+	case c.isCustomerAddress(p.People.GetFrom()), p.Doubt == conv.DoubtForged:
+	case p.Doubt == "" || t.State != conv.SideThread_FAILED:
+		t.State = conv.SideThread_ANSWERED
+	}
+}
+
+// masksSideSubject reports whether the subject of a side conversation goes with a message that is
+// masked or deleted. It may be a copy of the ticket's subject, which may repeat the first message.
+func masksSideSubject(m *conv.MessageRef, side uint32) bool {
+	const firstMessage = 2
+	return m.GetSide() == side || m.GetWithSubject() && m.Seq == firstMessage
+}
+
+// maskSideSubjects masks rather than removes them, because the next e-mail needs a subject.
+func (c *core) maskSideSubjects(m *conv.MessageRef) {
+	for _, t := range c.sides {
+		if masksSideSubject(m, t.Id) {
+			c.editSide(t).Subject = redact.Range(t.Subject, 0, MaxSideSubject)
+		}
+	}
+}
+
+// HidesSides reports whether an agent who reads a conversation must not get its side conversations.
+func HidesSides(v *conv.View, config *centre.Config, agent id.ID) bool {
+	return len(v.Sides) > 0 && OnlyInvited(v, config, agent)
 }
 
 // applySideMail marks a side conversation whose last e-mail has failed, unless it has an answer.

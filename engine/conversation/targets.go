@@ -33,7 +33,7 @@ type Clock struct {
 // an agent has a live conversation, and that for the first reply not before the assignment (T20). No clock runs while a bot has it, and all begin at
 // the handover (T6).
 func Clocks(v *conv.View, c *centre.Config, zone func(string) *time.Location) (reply, resolution Clock) {
-	if Ended(v) || v.Status == conv.Status_BOT {
+	if Ended(v) || v.Status == conv.Status_BOT || v.ReopenedForSide {
 		return reply, resolution
 	}
 	q, policy := c.Queue(idOf(v.Queue)), c.ActiveRules().Rule(idOf(v.Targets.GetPolicy())).Stored()
@@ -115,6 +115,7 @@ func (d *draft) settleTargets() bool {
 		reply, resolution := Clocks(&conv.View{
 			Queue: d.queue[:], Status: d.status, Kind: d.kind, Answered: d.answered, Targets: now, Bot: d.bot, Merged: d.merged,
 			StartedAt: d.startedAt, ReopenedAt: d.reopenedAt, AssignedAt: d.assignedAt, UnansweredSince: d.unansweredSince,
+			ReopenedForSide: d.reopenedForSide,
 		}, d.env.Config, d.env.Location)
 		now.Reply = d.advance(was.GetReply(), reply, d.unansweredSince == 0 && !d.lastByCustomer && !d.lastByBot(), change)
 		now.Resolution = d.advance(was.GetResolution(), resolution, d.ended() && (d.answered || d.assignedAt != 0), change)

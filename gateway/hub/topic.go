@@ -170,6 +170,9 @@ func (t *topic) broadcast(e *event.Event, before *conv.View) {
 			if !conversation.ReadsNote(e, t.mu.view, s.Viewer, s.Config) {
 				encoded = &withoutNote[s.Reader]
 			}
+			if wire.HasOwnChanges(s, before) {
+				encoded = new([]byte)
+			}
 			if *encoded == nil {
 				*encoded = t.encodeForAgents(s, e, before)
 			}
@@ -203,7 +206,7 @@ func (t *topic) encodeForAgents(s *wire.Scope, e *event.Event, before *conv.View
 	if before != nil {
 		d := differs.Get().(*wire.Differ)
 		defer differs.Put(d)
-		v.Set = d.Row(s.Reader, before, t.mu.view, s.Config)
+		v.Set = d.RowFor(s, before)
 	}
 	return t.encode(e, v.AppendJSON)
 }

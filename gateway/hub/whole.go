@@ -3,6 +3,7 @@ package hub
 import (
 	"context"
 
+	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/service/backend"
@@ -42,7 +43,11 @@ func (t *topic) sendObject(f *Follow, p positions) {
 }
 
 func (t *topic) row(f *Follow, p positions) protocol.Row {
-	r := wire.RowOf(t.mu.view, t.feed.hub.Backend.Config())
+	config := t.feed.hub.Backend.Config()
+	r := wire.RowOf(t.mu.view, config)
+	if conversation.HidesSides(t.mu.view, config, f.sub.Author().ID) {
+		r.Sides = nil
+	}
 	m := t.mu.marks["customer"].agents
 	r.Delivered, r.Seen = max(p.delivered, m.Delivered), max(p.seen, m.Seen)
 	r.MySeen = max(p.mySeen, t.mu.marks[id.Format(id.Agent, f.sub.Author().ID)].agents.Seen)

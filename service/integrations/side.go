@@ -3,6 +3,7 @@ package integrations
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"parley/engine/conversation"
 	"parley/engine/id"
@@ -17,11 +18,29 @@ const maxSideHops = 100
 
 // SideTarget is where an e-mail of a side conversation is stored.
 type SideTarget struct {
-	View *conv.View
+	View   *conv.View
+	Thread *conv.SideThread // in the conversation that the e-mail names
 
-	origin    *conv.SideOrigin
-	subject   string
-	automatic bool
+	// The caller sets these two for each message.
+	Subject string // if it is not that of the side conversation
+	Further bool   // it is not the first message of its e-mail
+
+	origin           *conv.SideOrigin
+	automatic        bool
+	customer, copied []string // addresses, of all conversations on the way
+}
+
+// IsCustomer reports whether an address is known as the customer's.
+func (t *SideTarget) IsCustomer(address string) bool { return slices.Contains(t.customer, address) }
+
+// addPeople adds the customer and the people in copy of a conversation, which may be nil.
+func (t *SideTarget) addPeople(v *conv.View) {
+	for _, address := range []string{v.GetEmail(), v.GetRecord().GetEmail()} {
+		if address != "" && !t.IsCustomer(address) {
+			t.customer = append(t.customer, address)
+		}
+	}
+	t.copied = append(t.copied, v.GetCopied()...)
 }
 
 // LocateSide returns the conversation that takes an answer to a side conversation. That of a merged
@@ -38,9 +57,15 @@ func (svc *Service) LocateSide(
 		return nil, cmp.Or(err, protocol.NewError(protocol.NotFound))
 	}
 	target := &SideTarget{
-		View: v, subject: thread.Subject, automatic: automatic,
+		View: v, Thread: thread, automatic: automatic,
 		origin: cmp.Or(thread.Origin, &conv.SideOrigin{Conversation: c.Bytes(), Id: side}),
 	}
+	first, err := svc.undeleted(ctx, thread.Origin.GetConversation())
+	if err != nil {
+		return nil, err
+	}
+	target.addPeople(first)
+	target.addPeople(v)
 	for hops := 0; target.View.Status == conv.Status_CLOSED && hops < maxSideHops; hops++ {
 		next, err := svc.sideSuccessor(ctx, target.View)
 		switch {
@@ -48,6 +73,7 @@ func (svc *Service) LocateSide(
 			return nil, err
 		case next != nil:
 			target.View = next
+			target.addPeople(next)
 		case automatic:
 			return target, nil
 		default:
@@ -101,7 +127,10 @@ func (svc *Service) AddSideReply(
 	ctx context.Context, key id.ID, to *SideTarget, p *conv.Post,
 ) *protocol.Error {
 	ref := id.Ref{Kind: id.Conversation, ID: id.FromBytes(to.View.Id)}
-	reply := &conv.SideReply{Origin: to.origin, Subject: to.subject, Message: p, Automatic: to.automatic}
+	reply := &conv.SideReply{
+		Origin: to.origin, Thread: to.Thread, Customer: to.customer, Copied: to.copied,
+		Subject: to.Subject, Message: p, Automatic: to.automatic, Further: to.Further,
+	}
 	_, err := svc.AskAsSystem(ctx, ref, key, &conv.Command{Body: &conv.Command_SideReply{SideReply: reply}})
 	return err
 }

@@ -326,7 +326,7 @@ func (r *archiveReader) posted(e *protocol.ArchivedEvent) *conv.Posted {
 	if channel.Of(e.Via).Via != e.Via {
 		r.fail("via", e.Via)
 	}
-	if e.Doubt != "" && e.Doubt != conv.DoubtForged && e.Doubt != "other_sender" {
+	if e.Doubt != "" && e.Doubt != conv.DoubtForged && e.Doubt != conv.DoubtOtherSender {
 		r.fail("doubt", e.Doubt)
 	}
 	p.Failed = e.Failed && r.supports("the marks of failed replies")

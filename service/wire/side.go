@@ -5,6 +5,8 @@ import (
 	"strconv"
 
 	"parley/engine/conversation"
+	"parley/engine/event"
+	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
@@ -39,6 +41,32 @@ func side(s *conv.Side) *protocol.Side {
 // hideSides removes side conversations from a row for a reader who may not get notes.
 func hideSides(r *protocol.Row) {
 	r.Sides, r.InboxMail, r.ForwardDomains = nil, false, nil
+}
+
+// HasOwnChanges reports whether the viewer gets other changes of the row than all other agents.
+func HasOwnChanges(s *Scope, before *conv.View) bool {
+	return conversation.HidesSides(before, s.Config, s.Viewer) ||
+		conversation.HidesSides(s.View, s.Config, s.Viewer)
+}
+
+// RowFor is Row for the viewer of a scope, who gets side conversations by accepting an invitation.
+func (d *Differ) RowFor(s *Scope, before *conv.View) protocol.Changes[protocol.Row] {
+	after := s.View
+	hidden := conversation.HidesSides(after, s.Config, s.Viewer)
+	if conversation.HidesSides(before, s.Config, s.Viewer) {
+		over := conversation.Invited(after, s.Viewer) == nil && id.FromBytes(after.LastAgent) != s.Viewer
+		before, hidden = withoutSides(before), hidden || over
+	}
+	if hidden {
+		after = withoutSides(after)
+	}
+	return d.Row(s.Reader, before, after, s.Config)
+}
+
+func withoutSides(v *conv.View) *conv.View {
+	v = event.Clone(v)
+	v.Sides = nil
+	return v
 }
 
 // ForBot returns the body of a public event without what it says about third parties, because a bot

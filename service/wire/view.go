@@ -27,6 +27,9 @@ func Row(v *conv.View, c *centre.Config, self id.ID, toSeq func(pub uint64) uint
 	if c.APIKeys[self].OfBot() {
 		hideSides(&r)
 	}
+	if conversation.HidesSides(v, c, self) {
+		r.Sides = nil
+	}
 	of := v.Marks.GetOf()
 	if m := of[CustomerMark]; m != nil {
 		r.Delivered, r.Seen = translateMark(m, toSeq)

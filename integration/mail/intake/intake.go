@@ -216,7 +216,7 @@ func (t *taken) deliver(ctx context.Context) (string, error) {
 		return "", err
 	}
 	if t.doubt == "" && answered != nil && !t.joins(answered, closed) {
-		t.doubt = "other_sender"
+		t.doubt = conv.DoubtOtherSender
 	}
 	var refusal *protocol.Error
 	t.sender, refusal = t.Service.Sender(ctx, envelope)
@@ -443,7 +443,7 @@ func (t *taken) say(ctx context.Context, to, customer id.ID, p *conv.Post, files
 	if p.Note { // whoever has uploaded a file can read it
 		uploader = event.System
 	}
-	return t.sayWith(ctx, to, uploader, p, files, n, func(key, to id.ID, p *conv.Post) (id.ID, *protocol.Error) {
+	return t.postParts(ctx, to, uploader, p, files, n, func(key, to id.ID, p *conv.Post) (id.ID, *protocol.Error) {
 		return t.sender.Send(ctx, key, to, customer, p)
 	})
 }
@@ -451,8 +451,8 @@ func (t *taken) say(ctx context.Context, to, customer id.ID, p *conv.Post, files
 // sendFunc adds one message to a conversation, and returns the conversation that has it.
 type sendFunc func(key, to id.ID, p *conv.Post) (id.ID, *protocol.Error)
 
-// sayWith is say for any author.
-func (t *taken) sayWith(
+// postParts is say for any author.
+func (t *taken) postParts(
 	ctx context.Context, to id.ID, uploader event.Author, p *conv.Post, files []receive.File, n int, send sendFunc,
 ) error {
 	var missing, rest []string

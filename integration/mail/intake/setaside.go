@@ -99,7 +99,8 @@ func (t *taken) entry(ctx context.Context, why *aside) (*asd.Mail, error) {
 	if v := t.about; v != nil && v.ErasedAt == 0 {
 		e.Conversation, e.Queue = v.Id, v.Queue
 		returned := why.reason == asd.Reason_BOUNCE || why.reason == asd.Reason_COMPLAINT || why.reason == asd.Reason_LOOP
-		if v.Email == e.Address || returned && t.side == nil {
+		// A returned e-mail may name any recipient, and the customer's export must show no hidden one.
+		if v.Email == e.Address || returned && t.side == nil && len(v.BlindCopied) == 0 {
 			e.Contacts = append(e.Contacts, v.Contact)
 		}
 	}

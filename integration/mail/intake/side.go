@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"parley/engine/event"
 	"parley/engine/id"
@@ -65,6 +66,9 @@ func (t *taken) ignorePastedToken(ctx context.Context) error {
 // referencedSide returns the side conversation of v that has received an e-mail to which this
 // one refers, or nil. v may be nil.
 func (t *taken) referencedSide(ctx context.Context, v *conv.View) (found *text.SideRef, _ error) {
+	if len(t.mail.References) == 0 {
+		return nil, nil
+	}
 	err := t.eachSideMessage(ctx, v, func(p *conv.Posted) {
 		if slices.Contains(t.mail.References, p.MailId) {
 			found = &text.SideRef{Conv: id.FromBytes(v.Id), Side: p.Side.Id}
@@ -138,16 +142,27 @@ func (t *taken) sideReply(ctx context.Context, origin *conv.View) error {
 	if refusal != nil {
 		return failure(refusal)
 	}
-	p, files := t.sidePost()
-	t.addSidePeople(p, origin, asked)
-	err = t.sayWith(ctx, id.FromBytes(target.View.Id), event.System, p, files, 0, t.sendToSide(ctx, target))
+	p, files := t.sideAnswer()
+	t.addSidePeople(p, target, asked)
+	target.Subject = t.ownSubject(target.Thread)
+	err = t.postParts(ctx, id.FromBytes(target.View.Id), event.System, p, files, 0, t.sendToSide(ctx, target))
 	if err != nil {
 		return err
 	}
 	return t.keepOriginal(ctx)
 }
 
-func (t *taken) sidePost() (*conv.Post, []receive.File) {
+// ownSubject returns the subject of a new e-mail to a saved reply address, which may be about
+// another case. It is empty for a reply.
+func (t *taken) ownSubject(thread *conv.SideThread) string {
+	m := t.mail
+	if len(m.References) > 0 || t.sideInBody || strings.Contains(m.Subject, thread.Subject) {
+		return ""
+	}
+	return m.Subject
+}
+
+func (t *taken) sideAnswer() (*conv.Post, []receive.File) {
 	p, files := t.post()
 	if spelling.Blank(p.Text) && len(files) == 0 {
 		p.Text = t.subjectAsText()
@@ -157,7 +172,8 @@ func (t *taken) sidePost() (*conv.Post, []receive.File) {
 
 func (t *taken) sendToSide(ctx context.Context, target *integrations.SideTarget) sendFunc {
 	return func(key, to id.ID, p *conv.Post) (id.ID, *protocol.Error) {
-		if p.People == nil { // a further message of the same e-mail
+		target.Further = p.People == nil
+		if target.Further {
 			p.People = &conv.MailPeople{From: t.from.Address, FromName: t.from.Name}
 		}
 		p.Doubt = t.doubt
@@ -195,7 +211,7 @@ func (t *taken) repeatedInSide(ctx context.Context) (bool, error) {
 			t.joined = at
 			return true, nil
 		}
-		whole, err := t.hasAllParts(ctx, at)
+		whole, err := t.replayParts(ctx, at)
 		if err != nil {
 			return false, err
 		}
@@ -208,9 +224,9 @@ func (t *taken) repeatedInSide(ctx context.Context) (bool, error) {
 	return false, nil
 }
 
-// hasAllParts reports whether earlier attempts have added all messages that the e-mail becomes.
-// Their number depends on which files are refused, so it takes the e-mail without sending.
-func (t *taken) hasAllParts(ctx context.Context, c id.ID) (bool, error) {
+// replayParts stores the files again without posting, and reports whether earlier attempts have
+// added all messages that the e-mail becomes. Their number depends on which files are refused.
+func (t *taken) replayParts(ctx context.Context, c id.ID) (bool, error) {
 	if len(t.posted[c]) == 0 {
 		return false, nil
 	}
@@ -219,7 +235,7 @@ func (t *taken) hasAllParts(ctx context.Context, c id.ID) (bool, error) {
 		whole = false
 		return to, nil
 	}
-	p, files := t.sidePost()
-	err := t.sayWith(ctx, c, event.System, p, files, 0, missing)
+	p, files := t.sideAnswer()
+	err := t.postParts(ctx, c, event.System, p, files, 0, missing)
 	return whole, err
 }

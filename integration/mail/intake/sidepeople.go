@@ -8,6 +8,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/spelling"
 	"parley/integration/mail/receive"
+	"parley/service/integrations"
 )
 
 // sideParties are the addresses that have taken part in a side conversation.
@@ -59,16 +60,18 @@ func (t *taken) sideAuthor() (from receive.Address, direct bool) {
 
 // addSidePeople adds to an answer who has sent it to whom. Anybody who has the token can answer,
 // but an answer with a doubt does not change who gets the next e-mail.
-func (t *taken) addSidePeople(p *conv.Post, v *conv.View, asked sideParties) {
+func (t *taken) addSidePeople(p *conv.Post, target *integrations.SideTarget, asked sideParties) {
 	m, from := t.mail, t.from.Address
 	p.People = &conv.MailPeople{From: from, FromName: t.from.Name, To: normal(m.Addressees), Cc: normal(m.Cc)}
 	replyTo := normal([]receive.Address{m.ReplyTo})
 	if len(replyTo) > 0 && replyTo[0] != from {
 		p.People.ReplyTo = replyTo[0]
 	}
-	if t.doubt == "" && from != v.Email && !asked.include(from) {
-		t.doubt = "other_sender"
+	if t.doubt == "" && !target.IsCustomer(from) && !asked.include(from) {
+		t.doubt = conv.DoubtOtherSender
 	}
-	p.People.Copies = t.others(p.People) // the conversation removes the customer's addresses
+	// Anybody else in copy may be the customer, at an address that only the third party knows.
+	unasked := func(address string) bool { return !asked.include(address) }
+	p.People.Copies = slices.DeleteFunc(t.others(p.People), unasked)
 	t.hideTokens(p.People)
 }

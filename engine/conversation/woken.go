@@ -1,0 +1,50 @@
+package conversation
+
+import (
+	"slices"
+
+	"parley/engine/entity"
+	"parley/engine/msg/conv"
+)
+
+// The answer of a third party, a merge and its undoing can send a conversation through routing
+// again. The customer has not asked for that, and must not notice it.
+
+// applyWaking keeps why the conversation was woken. The rest of the event is already applied.
+func (c *core) applyWaking(body *conv.Event, at int64) {
+	reopened, side := body.GetReopened(), body.GetPosted().GetSide()
+	switch {
+	case c.ended():
+		c.wokenBy, c.reopenedForSide = conv.WokenBy_WOKEN_BY_UNSET, false
+	case c.parked(), body.GetAssigned() != nil:
+		c.wokenBy = conv.WokenBy_WOKEN_BY_UNSET
+	case reopened.GetSideReply(), c.lost && side.GetIncoming() && !side.Automatic:
+		c.wokenBy = conv.WokenBy_WOKEN_BY_SIDE_REPLY
+		if reopened.GetResolved() {
+			c.reopenedForSide = c.unansweredSince != at // otherwise the customer wrote the answer
+		}
+	case reopened.GetForMerge(), reopened.GetUnmerged():
+		c.wokenBy = conv.WokenBy_WOKEN_BY_MERGE
+	case body.GetMerged() != nil:
+		c.restartTargets(at)
+	}
+}
+
+// restartTargets starts the clocks of a resolved conversation that only a third party had reopened.
+func (c *core) restartTargets(at int64) {
+	if c.reopenedForSide {
+		c.reopenedForSide, c.reopenedAt = false, at
+	}
+}
+
+// isInternalChange reports whether the decision is about a side conversation or a merge, or about
+// the routing after one, up to and including the assignment.
+func (d *draft) isInternalChange() bool {
+	if d.wokenBy != conv.WokenBy_WOKEN_BY_UNSET || d.wasWoken && d.status == conv.Status_OPEN {
+		return true
+	}
+	return slices.ContainsFunc(d.out.Events, func(e entity.New) bool {
+		body := e.Body.(*conv.Event)
+		return body.GetPosted().GetSide() != nil || body.GetMerged() != nil || body.GetUnmerged() != nil
+	})
+}
