@@ -401,7 +401,8 @@ export const words = {
     'inbox.forward_domains.doc':
       'Limita las conversaciones paralelas, Cc y Cco a estos dominios y subdominios, como carrier.example.',
     'inbox.forward_recipients_per_hour': 'Destinatarios externos por agente',
-    'inbox.forward_recipients_per_hour.hint': 'Cuenta los destinatarios de conversaciones paralelas y de copias añadidas.',
+    'inbox.forward_recipients_per_hour.hint':
+      'Cuenta los destinatarios de conversaciones paralelas y de copias añadidas.',
     'inbox.forward_recipients_per_hour.doc':
       'Cuenta, por servidor, los destinatarios de conversaciones paralelas y los añadidos en copia.',
     'inbox.mail_page': 'Enlace al chat en los correos',

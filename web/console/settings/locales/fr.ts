@@ -412,7 +412,8 @@ export const words = {
     'inbox.forward_domains.doc':
       'Limite les conversations annexes, Cc et Cci à ces domaines et sous-domaines, comme carrier.example.',
     'inbox.forward_recipients_per_hour': 'Destinataires tiers par conseiller',
-    'inbox.forward_recipients_per_hour.hint': 'Compte les destinataires des conversations annexes et des copies ajoutées.',
+    'inbox.forward_recipients_per_hour.hint':
+      'Compte les destinataires des conversations annexes et des copies ajoutées.',
     'inbox.forward_recipients_per_hour.doc':
       'Compte, par serveur, les destinataires des conversations annexes et ceux ajoutés en copie.',
     'inbox.mail_page': 'Lien du chat dans les e-mails',

@@ -391,7 +391,8 @@ export const words = {
     'inbox.forward_domains.doc': 'Ogranicza rozmowy poboczne, DW i UDW do tych domen i subdomen, np. carrier.example.',
     'inbox.forward_recipients_per_hour': 'Odbiorcy zewnętrzni na konsultanta',
     'inbox.forward_recipients_per_hour.hint': 'Liczy odbiorców rozmów pobocznych i dodanych kopii.',
-    'inbox.forward_recipients_per_hour.doc': 'Liczy na każdym serwerze odbiorców rozmów pobocznych i osoby dodane w DW lub UDW.',
+    'inbox.forward_recipients_per_hour.doc':
+      'Liczy na każdym serwerze odbiorców rozmów pobocznych i osoby dodane w DW lub UDW.',
     'inbox.mail_page': 'Link do czatu w e-mailach',
     'inbox.mail_page.doc': 'Adres, do którego prowadzą e-maile, aby klienci mogli tam kontynuować rozmowę.',
     'agent.name': 'Imię i nazwisko',
