@@ -637,6 +637,7 @@ export const words = {
   statusNotSet: 'لم تتغير الحالة',
   parked: 'مؤجلة جانبًا',
   youSetStatus: 'عيّنت الحالة إلى {status}.',
+  statusWasSet: 'عُيّنت الحالة إلى {status}.',
   nameSetStatus: 'عيّن {name} الحالة إلى {status}.',
   cmdMerge: 'دمج المحادثات…',
   statusMerged: 'مدمجة',

@@ -645,6 +645,7 @@ export const words = {
   statusNotSet: 'Status nicht geändert',
   parked: 'Geparkt',
   youSetStatus: 'Sie haben den Status auf {status} gesetzt.',
+  statusWasSet: 'Status auf {status} gesetzt.',
   nameSetStatus: '{name} hat den Status auf {status} gesetzt.',
   cmdMerge: 'Gespräche zusammenführen…',
   statusMerged: 'Zusammengeführt',

@@ -510,6 +510,7 @@ export const words = {
   statusNotSet: 'Status not changed',
   parked: 'Parked',
   youSetStatus: 'You set the status to {status}.',
+  statusWasSet: 'Status set to {status}.',
   nameSetStatus: '{name} set the status to {status}.',
   cmdMerge: 'Merge conversations…',
   statusMerged: 'Merged',

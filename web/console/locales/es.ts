@@ -634,6 +634,7 @@ export const words = {
   statusNotSet: 'Estado sin cambios',
   parked: 'Aparcadas',
   youSetStatus: 'Ha puesto el estado en {status}.',
+  statusWasSet: 'Estado cambiado a {status}.',
   nameSetStatus: '{name} ha puesto el estado en {status}.',
   cmdMerge: 'Combinar conversaciones…',
   statusMerged: 'Combinada',

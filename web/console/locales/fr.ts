@@ -640,6 +640,7 @@ export const words = {
   statusNotSet: 'Statut inchangé',
   parked: 'De côté',
   youSetStatus: 'Vous avez choisi le statut {status}.',
+  statusWasSet: 'Statut passé à {status}.',
   nameSetStatus: '{name} a choisi le statut {status}.',
   cmdMerge: 'Fusionner des conversations…',
   statusMerged: 'Fusionnée',

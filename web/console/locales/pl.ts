@@ -637,6 +637,7 @@ export const words = {
   statusNotSet: 'Status bez zmian',
   parked: 'Odłożone na bok',
   youSetStatus: 'Status ustawiony przez Ciebie: {status}.',
+  statusWasSet: 'Nowy status: {status}.',
   nameSetStatus: '{name} – nowy status: {status}.',
   cmdMerge: 'Scal rozmowy…',
   statusMerged: 'Scalona',

@@ -21,9 +21,11 @@ function replyDestination({ target, address }: Props): ReactNode {
 }
 
 function warnings({ source, target, severalRecords }: Props): Key[] {
-  const anonymousChat = target.kind !== 'ticket' && !target.messaging && !target.verified;
+  const intoChat = target.kind !== 'ticket' && !target.messaging;
+  const anonymousChat = intoChat && !target.verified;
   const keys: Key[] = [];
   if (inChat(source)) keys.push('mergeEndsChat');
+  if (intoChat && source.kind === 'ticket' && source.mail) keys.push('mergeIntoChat');
   if (severalRecords && anonymousChat) keys.push('mergeUnverified');
   if (source.copies?.some((address) => !target.copies?.includes(address))) keys.push('mergeDropsCopies');
   return keys;

@@ -2,6 +2,7 @@ import type { Row } from '@parley/client';
 import { useState } from 'react';
 import { useLive } from '../session/context';
 import { allowsCommand } from '../session/role';
+import { restoreFocus } from '../ui/focus';
 import { undoMerge } from './actions';
 import { mergeable } from './direction';
 import { t } from './locales';
@@ -13,7 +14,10 @@ export function UndoButton({ source, target }: { source: Row; target: Row }) {
   if (!allowsCommand('merge') || !mergeable(target) || source.deleted_at) return null;
   const undo = () => {
     setBusy(true);
-    void undoMerge(live, source).finally(() => setBusy(false));
+    void undoMerge(live, source).finally(() => {
+      setBusy(false);
+      restoreFocus(); // the button disappears with the merge
+    });
   };
   return (
     <button type="button" className="btn sm" disabled={busy} onClick={undo}>

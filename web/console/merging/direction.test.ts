@@ -10,6 +10,7 @@ test.each([
   ['that of a colleague', { ...ticket, owner: { id: 'jonas' } }, { customer_online: true }],
   ['a chat whose customer is there', { customer_online: true }, { ...ticket, owner }],
   ['a ticket, if the customer has left the chat', ticket, { owner }],
+  ['a ticket, even if the chat has an address', ticket, { owner, mail: true }],
   ['a ticket, if the chat is resolved', ticket, { customer_online: true, status: 'resolved' }],
   ['a ticket, if the reply window has closed', ticket, { messaging: { window_until: NOW - 1 } }],
   ['the newer of two open chats', { customer_online: true }, { customer_online: true, owner }],

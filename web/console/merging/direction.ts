@@ -45,6 +45,8 @@ export function defaultDirection(a: Row, b: Row, agent: Agent, now: number): Dir
     // Of two open chats, the customer is more likely to look at the newer one.
     (row) => inChat(row) && !ended(row) && row.started_at === Math.max(a.started_at, b.started_at),
     (row) => reachesCustomer(row, now),
+    // Unlike a chat that the customer has left, these keep their thread.
+    (row) => row.kind === 'ticket' || (row.messaging !== undefined && reachesCustomer(row, now)),
     (row) => !ended(row),
     (row) => row.owner !== undefined,
   ];

@@ -91,6 +91,7 @@ function Editor({ row, request, close }: Props) {
         <fieldset disabled={busy}>
           <Fields row={row} request={request} forward={forward} />
           <Included forward={forward} open={!request.side} />
+          {!!row.merged?.length && <p className="meta">{t('sideMergedHint')}</p>}
           {tray.entries.length > 0 && <Tray tray={tray} />}
           <Problem text={errors.files} />
           {forward.canHold && (

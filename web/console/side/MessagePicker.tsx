@@ -3,7 +3,7 @@ import { FileName } from '../ui/FileName';
 import { Icon } from '../ui/Icon';
 import { Excerpt } from './Excerpt';
 import { Problem } from './Field';
-import { type Selection, withMessages } from './forwardForm';
+import { filesOf, type Selection, withMessages } from './forwardForm';
 import { t } from './locales';
 import type { Message, useMessages } from './useMessages';
 
@@ -38,15 +38,19 @@ export function MessagePicker({ history, selection, change }: Choice & { history
 
 function Entry({ message, selection: { messages, files }, change }: Choice & { message: Message }) {
   const { seq, body } = message;
-  const setText = (on: boolean) =>
-    change({ messages: on ? [...messages, seq] : messages.filter((one) => one !== seq) });
+  const otherFiles = files.filter((file) => file.seq !== seq);
+  const select = (on: boolean) =>
+    change({
+      messages: on ? [...messages, seq] : messages.filter((one) => one !== seq),
+      files: on ? [...otherFiles, ...filesOf(message)] : otherFiles,
+    });
   return (
     <li>
       {body.text === '' ? (
         <Excerpt message={message} />
       ) : (
         <label>
-          <input type="checkbox" checked={messages.includes(seq)} onChange={(e) => setText(e.target.checked)} />
+          <input type="checkbox" checked={messages.includes(seq)} onChange={(e) => select(e.target.checked)} />
           <Excerpt message={message} />
         </label>
       )}

@@ -33,7 +33,7 @@ const MAX_SUBJECT = 200;
 const MAX_MESSAGES = 100;
 const MAX_FILE_BYTES = 10 << 20;
 
-const filesOf = ({ seq, body }: Message) => (body.files ?? []).map(({ hash }) => ({ seq, hash }));
+export const filesOf = ({ seq, body }: Message) => (body.files ?? []).map(({ hash }) => ({ seq, hash }));
 
 /** Adds messages and their files to a selection. Notes and side messages can only be ticked one by one. */
 export function withMessages({ messages, files }: Selection, more: readonly Message[]): Selection {

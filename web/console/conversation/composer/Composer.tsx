@@ -22,7 +22,7 @@ import { length } from '../../format/text';
 import { number, t } from '../../i18n';
 import { CommandKeys, perform, useCommand, usePrefs, useTip } from '../../keyboard/KeyListener';
 import { useFilter } from '../../lists/FilterButton';
-import { heldByOther, asked, owns, resolved, takes } from '../../lists/groups';
+import { heldByOther, asked, owns, parked, resolved, takes } from '../../lists/groups';
 import { useLive, useLiveState, useNow } from '../../session/context';
 import { allows, allowsCommand, masksContacts } from '../../session/role';
 import { useCopies } from '../../side/useCopies';
@@ -115,6 +115,10 @@ export function Composer({ row, own, ref }: Props) {
   // sent.
   const [owned, setOwned] = useState(own);
   const [finishes, setFinishes] = useState(false);
+  // A parked conversation that wakes has no agent for a moment, so even an empty field keeps the focus.
+  const [wasParked, setWasParked] = useState(parked(row));
+  if (wasParked !== parked(row)) setWasParked(parked(row));
+  const wakes = wasParked && row.status === 'new';
   if (owned !== own) {
     setOwned(own);
     setFinishes(
@@ -122,7 +126,7 @@ export function Composer({ row, own, ref }: Props) {
         wanted === 'reply' &&
         box.current !== null &&
         box.current === document.activeElement &&
-        box.current.value !== '',
+        (box.current.value !== '' || wakes),
     );
   }
   const mode: Mode = !allows('conversation.note') ? 'reply' : own || finishes ? wanted : 'note';

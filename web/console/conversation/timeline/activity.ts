@@ -152,7 +152,8 @@ export class Routing {
   }
 
   #gave(giver: Named | undefined, agent: Named): Part[] {
-    if (agent.id === this.#self) return said('nameAssignedYou', { name: giver?.name ?? t('somebody') });
+    if (!giver) return did(agent, this.#self, 'autoAcceptedYou', 'autoAcceptedName');
+    if (agent.id === this.#self) return said('nameAssignedYou', { name: giver.name ?? t('somebody') });
     return did(giver, this.#self, 'youAssigned', 'nameAssigned', { agent: agent.name });
   }
 
@@ -274,7 +275,8 @@ export function activity(
       if (body.inactive) return act('clock', undefined, said('customerSilent'));
       if (event.imported && !by)
         return act('clock', undefined, said('importedWithStatus', { status: t(STATUS[body.status]) }));
-      const set = did(by, self, 'youSetStatus', 'nameSetStatus', { status: t(STATUS[body.status]) });
+      const names = { status: t(STATUS[body.status]) };
+      const set = by ? did(by, self, 'youSetStatus', 'nameSetStatus', names) : said('statusWasSet', names);
       return act('clock', by, body.until ? together([set, said('comesBack', { time: moment(body.until) })]) : set);
     }
     case 'deleted':

@@ -22,6 +22,7 @@ export const words = {
   mergeExplained: 'يرى فريقك رسائل #{number} في #{into}. يمكنك التراجع حتى إغلاق #{into}.',
   mergeEndsChat: 'دردشة #{number} مفتوحة لدى العميل ولن يرى ردودك فيها.',
   mergeUnverified: 'لم يتم التحقق من الزائر في #{into}. تأكد من هويته قبل مشاركة تفاصيل من #{number}.',
+  mergeIntoChat: 'لا تدعم الدردشة إرسال نسخ ولا ترسل بريد التقييم. للاحتفاظ بسلسلة البريد، اختر «تبديل».',
   mergeDropsCopies: 'لن يُضاف مستلمو النسخ في #{number} إلى #{into}.',
   mergeSamePerson: 'هذا هو الشخص نفسه. ادمج سجلي العميل أيضًا.',
   mergeRecordsForbidden: 'يجب دمج سجلي العميل أولًا، ودورك لا يسمح بذلك.',

@@ -24,6 +24,8 @@ export const words = {
   mergeEndsChat: 'Der Kunde hat den Chat von #{number} geöffnet und sieht Ihre Antworten dort nicht.',
   mergeUnverified:
     'Die Person in #{into} ist nicht verifiziert. Prüfen Sie, wer es ist, bevor Sie Details aus #{number} nennen.',
+  mergeIntoChat:
+    'Ein Chat hat kein Cc und sendet keine Bewertungs-E-Mail. Mit „Tauschen“ bleibt der E-Mail-Verlauf erhalten.',
   mergeDropsCopies: 'Die Personen in Kopie von #{number} werden nicht in #{into} übernommen.',
   mergeSamePerson: 'Das ist dieselbe Person. Auch die beiden Kundeneinträge zusammenführen.',
   mergeRecordsForbidden:

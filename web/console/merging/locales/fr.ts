@@ -24,6 +24,8 @@ export const words = {
   mergeEndsChat: 'Le client a le chat de #{number} ouvert et n’y verra pas vos réponses.',
   mergeUnverified:
     'Le visiteur de #{into} n’est pas vérifié. Confirmez son identité avant de donner des détails de #{number}.',
+  mergeIntoChat:
+    'Un chat n’a pas de Cc et n’envoie pas d’e-mail d’évaluation. Pour garder le fil d’e-mails, choisissez Inverser.',
   mergeDropsCopies: 'Les personnes en copie de #{number} ne sont pas ajoutées à #{into}.',
   mergeSamePerson: 'C’est la même personne. Fusionner aussi les deux fiches client.',
   mergeRecordsForbidden: 'Il faut d’abord fusionner les deux fiches client, ce que votre rôle ne permet pas.',

@@ -22,6 +22,8 @@ export const words = {
   mergeExplained: 'Zespół zobaczy wiadomości z #{number} w #{into}. Możesz to cofnąć do zamknięcia #{into}.',
   mergeEndsChat: 'Klient ma otwarty czat #{number} i nie zobaczy tam Twoich odpowiedzi.',
   mergeUnverified: 'Osoba w #{into} nie jest zweryfikowana. Sprawdź, kim jest, zanim podasz szczegóły z #{number}.',
+  mergeIntoChat:
+    'Czat nie ma pola DW i nie wysyła e-maila z prośbą o ocenę. Aby zachować wątek e-mail, wybierz „Zamień”.',
   mergeDropsCopies: 'Osoby w kopii #{number} nie zostaną dodane do #{into}.',
   mergeSamePerson: 'To ta sama osoba. Scal także obie karty klienta.',
   mergeRecordsForbidden: 'Najpierw trzeba scalić obie karty klienta, na co Twoja rola nie pozwala.',

@@ -12,6 +12,7 @@ export const words = {
   sideSelected: 'الرسائل: {messages}، الملفات: {files}',
   sideSelectAll: 'تحديد المعروض عدا الداخلي',
   sideSelectNone: 'مسح التحديد',
+  sideMergedHint: 'لا تظهر هنا رسائل المحادثة المدمجة وملفاتها. افتحها لإعادة توجيهها.',
   sideEarlier: 'عرض الرسائل السابقة',
   sideNoteChosen: 'حددت محتوى داخليًا. سيراه المستلمون.',
   sideHold: 'إيقاف المحادثة حتى وصول رد',

@@ -12,6 +12,8 @@ export const words = {
   sideSelected: 'Nachrichten: {messages}, Dateien: {files}',
   sideSelectAll: 'Alle angezeigten außer internen auswählen',
   sideSelectNone: 'Auswahl aufheben',
+  sideMergedHint:
+    'Nachrichten und Dateien eines zusammengeführten Gesprächs fehlen hier. Öffnen Sie es, um sie weiterzuleiten.',
   sideEarlier: 'Frühere Nachrichten anzeigen',
   sideNoteChosen: 'Sie haben Internes ausgewählt. Die Empfänger werden es sehen.',
   sideHold: 'Gespräch bis zur Antwort zurückstellen',

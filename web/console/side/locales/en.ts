@@ -13,6 +13,7 @@ export const words = {
   sideSelected: 'Messages: {messages}, files: {files}',
   sideSelectAll: 'Select all shown, except internal ones',
   sideSelectNone: 'Clear selection',
+  sideMergedHint: 'Messages and files of a merged conversation are not listed. Open it to forward them.',
   sideEarlier: 'Show earlier messages',
   sideNoteChosen: 'You have selected something internal. The recipients will see it.',
   sideHold: 'Put the conversation on hold until an answer comes',

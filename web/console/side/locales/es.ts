@@ -12,6 +12,7 @@ export const words = {
   sideSelected: 'Mensajes: {messages}, archivos: {files}',
   sideSelectAll: 'Seleccionar los mostrados, salvo los internos',
   sideSelectNone: 'Borrar la selección',
+  sideMergedHint: 'Los mensajes y archivos de una conversación combinada no aparecen aquí. Ábrela para reenviarlos.',
   sideEarlier: 'Mostrar mensajes anteriores',
   sideNoteChosen: 'Has seleccionado contenido interno. Los destinatarios lo verán.',
   sideHold: 'Poner la conversación en espera hasta la respuesta',

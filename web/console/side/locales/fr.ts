@@ -12,6 +12,8 @@ export const words = {
   sideSelected: 'Messages : {messages}, fichiers : {files}',
   sideSelectAll: 'Sélectionner ceux affichés, sauf les internes',
   sideSelectNone: 'Effacer la sélection',
+  sideMergedHint:
+    'Les messages et fichiers d’une conversation fusionnée ne figurent pas ici. Ouvrez-la pour les transférer.',
   sideEarlier: 'Afficher les messages précédents',
   sideNoteChosen: 'Vous avez sélectionné un contenu interne. Les destinataires le verront.',
   sideHold: 'Suspendre la conversation jusqu’à la réponse',

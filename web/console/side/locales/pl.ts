@@ -12,6 +12,7 @@ export const words = {
   sideSelected: 'Wiadomości: {messages}, pliki: {files}',
   sideSelectAll: 'Zaznacz widoczne oprócz wewnętrznych',
   sideSelectNone: 'Wyczyść zaznaczenie',
+  sideMergedHint: 'Lista nie zawiera wiadomości ani plików scalonej rozmowy. Otwórz ją, aby je przekazać.',
   sideEarlier: 'Pokaż wcześniejsze wiadomości',
   sideNoteChosen: 'Zaznaczono treść wewnętrzną. Odbiorcy ją zobaczą.',
   sideHold: 'Wstrzymaj rozmowę do czasu odpowiedzi',
