@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 
+	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/integration/mail/receive"
 	"parley/service"
@@ -11,8 +12,7 @@ import (
 
 // keepOriginal stores the e-mail with the conversation that has its messages. It is the last step, because a ticket has no id before it begins.
 func (t *taken) keepOriginal(ctx context.Context) error {
-	wanted := t.Service.Backend.Config().Inbox(t.inbox).KeepsOriginal(t.masked) || t.mail.Text == unreadable // nothing else has its content
-	if !t.keeps || !wanted {
+	if !t.keeps || !t.allowsOriginal(t.inbox) {
 		return nil
 	}
 	v, err := t.view(ctx, t.joined)
@@ -23,7 +23,27 @@ func (t *taken) keepOriginal(ctx context.Context) error {
 	if err != nil || found.complete || len(found.messages) == 0 {
 		return err
 	}
+	if in != t.joined { // the target of a merge may be in a stricter inbox
+		target, err := t.view(ctx, in)
+		if target == nil || !t.allowsOriginal(id.FromBytes(target.Inbox)) {
+			return err
+		}
+	}
 	return failure(t.Service.KeepOriginal(ctx, t.originalKey(), in, found.messages, bytes.NewReader(t.raw)))
+}
+
+// allowsOriginal reports whether an inbox keeps the original of this e-mail.
+func (t *taken) allowsOriginal(inbox id.ID) bool {
+	if t.mail.Text == unreadable { // nothing else has its content
+		return true
+	}
+	config, masked := t.Service.Backend.Config(), t.masked
+	if inbox != t.inbox {
+		there := &taken{Intake: t.Intake, inbox: inbox}
+		there.maskMail(t.mail)
+		masked = masked || there.masked
+	}
+	return config.Inbox(inbox).KeepsOriginal(masked)
 }
 
 // Display implements integrations.Intake.

@@ -8,7 +8,10 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"parley/engine/event"
+	"parley/engine/id"
 	"parley/engine/msg/cfg"
+	"parley/engine/msg/conv"
 	"parley/gateway/gatewaytest"
 )
 
@@ -56,4 +59,29 @@ func TestKeysDoNotDependOnCardNumbers(t *testing.T) {
 		}
 		t.Run(name, func(t *testing.T) { in(t, check) })
 	}
+}
+
+func TestTheTargetOfAMergeKeepsNoOriginalThatItMasks(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		strict := proto.CloneOf(r.node.Config().Inbox(lamps))
+		strict.Redact, strict.MailOriginals = []string{"card"}, "unless_masked"
+		put := &cfg.Command_PutInbox{PutInbox: strict}
+		r.configure(&cfg.Command{Body: put, Given: []string{"redact", "mail_originals"}})
+		source, address := r.begin()
+		time.Sleep(time.Second)
+		r.takeIn(r.mail(ann, "help@lamps.example", "And my lamp?"), lamps)
+		target := r.count(ann, 2)[1]
+		merge := &conv.Command{Body: &conv.Command_Merge{Merge: &conv.Merge{Into: target.Id}}}
+		r.node.Converse(event.Agent(gatewaytest.Sofia), id.FromBytes(source.Id), merge)
+
+		r.take(r.mail(ann, address, "It is 4000 0566 5566 5556"), "")
+		r.take(r.mail(ann, address, "Size 42"), "")
+		var kept []bool
+		for _, seq := range r.seqs(target) {
+			kept = append(kept, r.original(convID(target), seq) != nil)
+		}
+		if !slices.Equal(kept, []bool{true, false, true}) {
+			t.Errorf("originals %v", kept)
+		}
+	})
 }
