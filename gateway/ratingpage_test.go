@@ -27,7 +27,9 @@ type rater struct {
 }
 
 func newRater(t *testing.T, language string) *rater {
-	r := &rater{rig: newRig(t), contact: id.ID{7, 9}}
+	n := gatewaytest.Start(t, gatewaytest.Options{Handlers: gatewaytest.DiscardMail()})
+	r := &rater{rig: newRigOn(t, n), contact: id.ID{7, 9}}
+	r.backend = n
 	server := &centre.MailServer{Host: "mail.example", Security: centre.MailTLS}
 	r.configure(&cfg.Command{Body: &cfg.Command_PutMailbox{PutMailbox: &centre.Mailbox{
 		Id: gatewaytest.Inbox.Bytes(), Smtp: &centre.Smtp{Server: server, From: "help@shop.example"},

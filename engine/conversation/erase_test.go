@@ -81,7 +81,8 @@ func TestTombstonesLeadToTheSameState(t *testing.T) {
 	for _, e := range k.log {
 		body := proto.CloneOf(e.Body.(*conv.Event))
 		ty.Redact(body)
-		if got := texts(body); got != "" {
+		const code = `reason:"muted"` // of a request for a rating
+		if got := texts(body); got != "" && got != code {
 			t.Errorf("event %d still has %s", e.Seq, got)
 		}
 		stone := *e

@@ -99,7 +99,7 @@ func (c *core) apply(e *event.Event) {
 		c.applyStatus(body, e.By.ID, at)
 		c.applySession(body)
 		c.applyInvitation(body)
-		c.applyMerge(body, at)
+		c.applyMerge(body)
 	}
 	c.applyWaking(body, at)
 	if withBot && !c.withBot() {

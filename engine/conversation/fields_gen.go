@@ -29,7 +29,6 @@ type fields struct {
 	merged           []*conv.MergeSource
 	merging          *conv.Merging
 	relayedBy        []id.ID
-	lastMergeAt      int64
 	imported         *conv.ImportState
 	n                uint64
 	queuedN          uint64
@@ -131,7 +130,6 @@ func (f *fields) toState() *conv.State {
 		Merged:           f.merged,
 		Merging:          f.merging,
 		RelayedBy:        id.ListBytes(f.relayedBy),
-		LastMergeAt:      f.lastMergeAt,
 		Imported:         f.imported,
 		Status:           f.status,
 		Route:            f.route,
@@ -231,7 +229,6 @@ func (f *fields) fromState(m *conv.State) {
 	f.merged = m.Merged
 	f.merging = m.Merging
 	f.relayedBy = id.ListFromBytes(m.RelayedBy)
-	f.lastMergeAt = m.LastMergeAt
 	f.imported = m.Imported
 	f.status = m.Status
 	f.route = m.Route

@@ -236,20 +236,8 @@ func changesMerge(e *conv.Event) bool {
 	return e.GetMerged() != nil || e.GetUnmerged() != nil || e.GetSourceUpdated() != nil
 }
 
-// followsMerge reports whether the decision is about a merge or its undoing, or about the routing
-// after it. Rules do not write to the customer then, except about the first agent.
-func (d *draft) followsMerge() bool {
-	if d.lastMergeAt == 0 || d.in.Wake || d.sender.IsStaff() || d.byCustomer(d.sender) {
-		return false
-	}
-	return d.hasEmitted(changesMerge) || d.answered && d.lastMergeAt >= d.lastAt
-}
-
 // applyMerge applies the events of merges, on both sides.
-func (c *core) applyMerge(body *conv.Event, at int64) {
-	if changesMerge(body) {
-		c.lastMergeAt = at
-	}
+func (c *core) applyMerge(body *conv.Event) {
 	switch b := body.GetBody().(type) {
 	case *conv.Event_Merging:
 		c.merging = b.Merging

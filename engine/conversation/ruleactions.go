@@ -73,7 +73,7 @@ func (d *draft) replyByRule(text string) error {
 	switch replies := d.ruleState.GetReplies(); {
 	case d.status == conv.Status_CLOSED:
 		return ErrEnded
-	case d.internal(), d.isInternalChange(), d.followsMerge():
+	case d.internal(), d.isInternalChange():
 		return entity.ErrForbidden
 	case d.ticket() && spelling.NoReply(d.email): // its answer may begin another ticket, in which the count begins again
 		return ErrNoReplyAddress

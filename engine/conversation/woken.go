@@ -1,11 +1,6 @@
 package conversation
 
-import (
-	"slices"
-
-	"parley/engine/entity"
-	"parley/engine/msg/conv"
-)
+import "parley/engine/msg/conv"
 
 // The answer of a third party, a merge and its undoing can send a conversation through routing
 // again. The customer has not asked for that, and must not notice it.
@@ -43,8 +38,7 @@ func (d *draft) isInternalChange() bool {
 	if d.wokenBy != conv.WokenBy_WOKEN_BY_UNSET || d.wasWoken && d.status == conv.Status_OPEN {
 		return true
 	}
-	return slices.ContainsFunc(d.out.Events, func(e entity.New) bool {
-		body := e.Body.(*conv.Event)
-		return body.GetPosted().GetSide() != nil || body.GetMerged() != nil || body.GetUnmerged() != nil
+	return d.hasEmitted(func(e *conv.Event) bool {
+		return e.GetPosted().GetSide() != nil || changesMerge(e)
 	})
 }

@@ -102,6 +102,7 @@ var samples = map[string][]string{
 	"permissions": {"conversation.reply", "conversation.note"}, "base": {"agent", "supervisor"},
 	"login": {"new", "new.name"}, "email": {"new@example.org"}, "form_senders": {"form@forms.example", "shop@platform.example"}, "brand": {"#0a66C2", "#000000"}, "origins": {"https://shop.example", "http://localhost:8080"},
 	"logo": {"data:image/png;base64,iVBORw0KGgo="}, "links": {"Returns https://shop.example/returns", "Size chart http://localhost/sizes"},
+	"forward_domains":     {"carrier.example", "post.example"},
 	"redact":              {"card", "iban"},
 	"language":            {"de", "zh-Hant"},
 	"required_attributes": {"order", "plan"}, "form": {"name", "order", "plan"}, "form_required": {"email", "order"}, "ticket_form": {"email", "subject", "order"}, "ticket_required": {"subject"}, "consent_link": {"https://shop.example/privacy", "http://localhost/p?q=1"}, "mail_text": {"{messages}", "Hello, {messages}"}, "mail_page": {"https://shop.example/help"}, "zone": {"Europe/Berlin", "America/Sao_Paulo"}, "key": {"new"}, "type": {"text"}, "subject": {"conversation"},

@@ -34,6 +34,7 @@ conv.Assigned.agent conv.Joined.agent conv.Left.agent
 conv.Attachment.hash conv.Attachment.height conv.Attachment.name conv.Attachment.size conv.Attachment.type conv.Attachment.width
 conv.Choice.label conv.Choice.value conv.Posted.value
 conv.ArticleCard.id conv.ArticleCard.title conv.ArticleCard.url
+conv.Closed.continues_in
 conv.KindSet.subject conv.Mail.why conv.MessageRef.pub conv.Posted.text conv.Rated.comment conv.Resolved.close_at
 conv.Started.greeting conv.Started.name conv.Started.number conv.Started.previous conv.Started.proactive conv.Started.proactive_agent conv.Started.queue
 conv.View.agent conv.View.ended_at conv.View.id conv.View.last_at conv.View.number conv.View.pub conv.View.started_at conv.View.subject

@@ -13721,11 +13721,10 @@ type State struct {
 	Previous         []byte                 `protobuf:"bytes,12,opt,name=previous,proto3" json:"previous,omitempty"`
 	MergedInto       []byte                 `protobuf:"bytes,2500,opt,name=merged_into,json=mergedInto,proto3" json:"merged_into,omitempty"` // the target of its merge
 	MergedIntoNumber uint64                 `protobuf:"varint,2501,opt,name=merged_into_number,json=mergedIntoNumber,proto3" json:"merged_into_number,omitempty"`
-	Merged           []*MergeSource         `protobuf:"bytes,2502,rep,name=merged,proto3" json:"merged,omitempty"`                                 // the conversations that are merged directly into this one, oldest first
-	Merging          *Merging               `protobuf:"bytes,2503,opt,name=merging,proto3" json:"merging,omitempty"`                               // its own merge, from the request until it fails or is undone
-	RelayedBy        [][]byte               `protobuf:"bytes,2504,rep,name=relayed_by,json=relayedBy,proto3" json:"relayed_by,omitempty"`          // conversations whose effects have contained its messages
-	LastMergeAt      int64                  `protobuf:"varint,2505,opt,name=last_merge_at,json=lastMergeAt,proto3" json:"last_merge_at,omitempty"` // when a merge or its undoing has last changed it
-	Imported         *ImportState           `protobuf:"bytes,1550,opt,name=imported,proto3" json:"imported,omitempty"`                             // none = it began in this centre
+	Merged           []*MergeSource         `protobuf:"bytes,2502,rep,name=merged,proto3" json:"merged,omitempty"`                        // the conversations that are merged directly into this one, oldest first
+	Merging          *Merging               `protobuf:"bytes,2503,opt,name=merging,proto3" json:"merging,omitempty"`                      // its own merge, from the request until it fails or is undone
+	RelayedBy        [][]byte               `protobuf:"bytes,2504,rep,name=relayed_by,json=relayedBy,proto3" json:"relayed_by,omitempty"` // conversations whose effects have contained its messages
+	Imported         *ImportState           `protobuf:"bytes,1550,opt,name=imported,proto3" json:"imported,omitempty"`                    // none = it began in this centre
 	Status           Status                 `protobuf:"varint,13,opt,name=status,proto3,enum=parley.conv.Status" json:"status,omitempty"`
 	Route            Route                  `protobuf:"varint,14,opt,name=route,proto3,enum=parley.conv.Route" json:"route,omitempty"`
 	Activity         Activity               `protobuf:"varint,15,opt,name=activity,proto3,enum=parley.conv.Activity" json:"activity,omitempty"`
@@ -13978,13 +13977,6 @@ func (x *State) GetRelayedBy() [][]byte {
 		return x.RelayedBy
 	}
 	return nil
-}
-
-func (x *State) GetLastMergeAt() int64 {
-	if x != nil {
-		return x.LastMergeAt
-	}
-	return 0
 }
 
 func (x *State) GetImported() *ImportState {
@@ -15792,7 +15784,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xfe\x19\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xd9\x19\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -15817,8 +15809,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06merged\x18\xc6\x13 \x03(\v2\x18.parley.conv.MergeSourceR\x06merged\x12/\n" +
 	"\amerging\x18\xc7\x13 \x01(\v2\x14.parley.conv.MergingR\amerging\x12\x1e\n" +
 	"\n" +
-	"relayed_by\x18\xc8\x13 \x03(\fR\trelayedBy\x12#\n" +
-	"\rlast_merge_at\x18\xc9\x13 \x01(\x03R\vlastMergeAt\x125\n" +
+	"relayed_by\x18\xc8\x13 \x03(\fR\trelayedBy\x125\n" +
 	"\bimported\x18\x8e\f \x01(\v2\x18.parley.conv.ImportStateR\bimported\x12+\n" +
 	"\x06status\x18\r \x01(\x0e2\x13.parley.conv.StatusR\x06status\x12(\n" +
 	"\x05route\x18\x0e \x01(\x0e2\x12.parley.conv.RouteR\x05route\x121\n" +

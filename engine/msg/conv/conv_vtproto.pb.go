@@ -13690,15 +13690,6 @@ func (m *State) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
-	if m.LastMergeAt != 0 {
-		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.LastMergeAt))
-		i--
-		dAtA[i] = 0x1
-		i--
-		dAtA[i] = 0x9c
-		i--
-		dAtA[i] = 0xc8
-	}
 	if len(m.RelayedBy) > 0 {
 		for iNdEx := len(m.RelayedBy) - 1; iNdEx >= 0; iNdEx-- {
 			i -= len(m.RelayedBy[iNdEx])
@@ -20929,9 +20920,6 @@ func (m *State) SizeVT() (n int) {
 			l = len(b)
 			n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
-	}
-	if m.LastMergeAt != 0 {
-		n += 3 + protohelpers.SizeOfVarint(uint64(m.LastMergeAt))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -54547,25 +54535,6 @@ func (m *State) UnmarshalVT(dAtA []byte) error {
 			m.RelayedBy = append(m.RelayedBy, make([]byte, postIndex-iNdEx))
 			copy(m.RelayedBy[len(m.RelayedBy)-1], dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
-		case 2505:
-			if wireType != 0 {
-				return fmt.Errorf("proto: wrong wireType = %d for field LastMergeAt", wireType)
-			}
-			m.LastMergeAt = 0
-			for shift := uint(0); ; shift += 7 {
-				if shift >= 64 {
-					return protohelpers.ErrIntOverflow
-				}
-				if iNdEx >= l {
-					return io.ErrUnexpectedEOF
-				}
-				b := dAtA[iNdEx]
-				iNdEx++
-				m.LastMergeAt |= int64(b&0x7F) << shift
-				if b < 0x80 {
-					break
-				}
-			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
