@@ -69,9 +69,9 @@ async function serverKeys(root) {
   const names = Object.fromEntries([...go.matchAll(/^\t(\w+)\s+= "(\w+)"$/gm)].map((m) => [m[1], m[2]]));
   const codes = [...go.matchAll(/^\t\{(?:(\w+)|"(\w+)"), http\.\w+, \w+,/gm)].map((m) => m[2] ?? names[m[1]]);
   const table = readFileSync(join(root, '../service/permission.go'), 'utf8');
-  const permissionSummaries = [...table.matchAll(/Name: "([\w.]+)", Role: \w+, (?:\w+: \w+, ){0,2}Summary/g)].map(
-    (m) => m[1],
-  );
+  const permissionSummaries = [
+    ...table.matchAll(/Name: "([\w.]+)", Role: \w+, (?:(?:AllQueues|Since): [\w.]+, )*Summary/g),
+  ].map((m) => m[1]);
   const [fields, phrases] = [[], []];
   const [, settings] = await read(join(root, 'console/settings/gen/settings.ts'));
   for (const [kind, list] of Object.entries(settings)) {
