@@ -1,1 +1,0 @@
-import{f as e,h as t,vi as n,yi as r}from"./first-CskL0zxT.js";import{n as i}from"./locales-VY9d4WLW.js";function a(){let a=n();t();let o=r(t=>t.queues!==null&&t.queues.length<e(t).length),s=a.session.customRole?.scope;return s===`own`?i(`youSeeOwn`):s===`team`?i(`youSeeTeam`):o?i(`whichYouSee`):null}export{a as t};

@@ -1,1 +1,0 @@
-import{yi as e}from"./first-CskL0zxT.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
