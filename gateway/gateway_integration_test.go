@@ -73,7 +73,7 @@ func inCentreWith(t *testing.T, lists bool, f func(h *testCentre)) {
 
 func (h *testCentre) start() {
 	h.t.Helper()
-	h.node = gatewaytest.Start(h.t, gatewaytest.Options{Watch: h.watch, Lists: h.lists,
+	h.node = gatewaytest.Start(h.t, gatewaytest.Options{Watch: h.watch, Lists: h.lists, Handlers: gatewaytest.DiscardMail(),
 		Seed: func(ctx context.Context, n *actornode.Node) error { return demo.Seed(ctx, n) },
 		Journal: func(o *journal.Options) {
 			o.ReserveBytes = 1 << 20

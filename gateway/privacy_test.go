@@ -28,6 +28,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
 )
@@ -50,6 +51,8 @@ var unmarked = []string{"Started.greeting", "Started.proactive", "Started.langua
 	"Posted.via", "Posted.doubt", "Mail.why", "ActionRefused.code", "Action.status", "Action.priority", "Value.label", "Overflow.when",
 	"ExternalAddress.id", "ExternalAddress.alias", "Delivery.code", "Delivery.detail", "Posted.template", "Addition.excerpt", // no session of a customer reads a messaging channel
 	"ArticleCard.title", "ArticleCard.url", // of a published article
+	"RatingRequest.via", "RatingRequest.reason", "RatingState.excluded", "RatingState.language",
+	"Posted.detected_language",
 }
 
 // Customers and agents act at random, and every text that they write has a marker. Customers never receive a private one, nor one of
@@ -175,6 +178,9 @@ func newWalk(h *testCentre, seed uint64) *walk {
 	admin.ask("put_rule", protocol.Rule{Name: private + "refused", On: "rated", Actions: []protocol.Action{{Do: "set_status", Value: "closed"}}})
 	admin.ask("put_rule", protocol.Rule{Name: private + "late", On: "rated", Actions: []protocol.Action{{Do: "reply", Value: private + "after the end"}}})
 	admin.ask("put_policy", protocol.Policy{Name: private + "policy", FirstReplyMS: 10_000})
+	account := gatewaytest.SendingAccount()
+	account.Inbox = id.Format(id.Inbox, demo.ShopInbox)
+	admin.ask("put_mail", account)
 	for range 30 {
 		w.customers = append(w.customers, w.newCustomer())
 	}
@@ -484,6 +490,20 @@ var walkSteps = map[string]func(w *walk, c, a *walker){
 		if up := r.upload(a.authorization, c.conv, private+"file.txt", []byte("marker")); up.status == http.StatusOK {
 			a.ask("note", protocol.Send{Conv: c.conv, Files: []protocol.File{must[protocol.FileOK](w.t, up).File}})
 		}
+	},
+	"side conversation": func(w *walk, c, _ *walker) {
+		carrier, blind := private+"to@carrier.example", []string{private + "bcc@carrier.example"}
+		w.boss().ask("forward", protocol.Forward{
+			Conv: c.conv, To: protocol.Addresses{carrier}, Bcc: blind,
+			Subject: private + "subject", Text: private + "question",
+		})
+		asked, err := id.Parse(id.Conversation, c.conv)
+		w.ok(err)
+		reply := &conv.Command_SideReply{SideReply: &conv.SideReply{
+			Origin:  &conv.SideOrigin{Conversation: asked.Bytes(), Id: 1},
+			Message: &conv.Post{Text: private + "answer", People: &conv.MailPeople{From: carrier}},
+		}}
+		w.tellConversation(c, event.System, &conv.Command{Body: reply})
 	},
 	"transfer": func(w *walk, c, a *walker) {
 		b := protocol.Transfer{Conv: c.conv, Note: private + "transfer", Anyway: w.IntN(2) == 0}
