@@ -49,6 +49,18 @@ func noteFields(v reflect.Value, set map[string]bool) {
 	}
 }
 
+func supplierAnswer(at int64) protocol.ArchivedEvent {
+	const carrier = "desk@carrier.example"
+	return protocol.ArchivedEvent{
+		Type: "note", At: at, By: "system", Text: "Found it.", Via: "email",
+		Side: &protocol.Side{ID: 1, Subject: "Parcel", Incoming: true, Automatic: true, CustomerInCopy: true},
+		People: &protocol.MailPeople{
+			From: carrier, FromName: "Desk", ReplyTo: "depot@carrier.example",
+			To: []string{"help@shop.example"}, Cc: []string{"mia@example.org"}, Bcc: []string{"legal@shop.example"},
+		},
+	}
+}
+
 // A new field of a conversation or a customer fails this test until it is in the example, and an import keeps it.
 func TestAnImportKeepsEveryFieldOfAnExport(t *testing.T) {
 	bubble(t, func(t *testing.T) {
@@ -69,6 +81,9 @@ attributes: [{key: plan, name: Plan, type: text, subject: contact}, {key: order,
 		c.Events[0].Files, c.Events[0].Quoted, c.Events[0].Via, c.Events[0].Doubt = nil, "Your order", "email", "forged"
 		c.Events[3].OriginalText, c.Events[3].Failed = "Unterwegs.", true
 		c.Events = append(c.Events, protocol.ArchivedEvent{Type: "bot_assigned", At: at, By: "system", Bot: "Robin", Value: "returned"})
+		c.Events = append(c.Events, supplierAnswer(at),
+			protocol.ArchivedEvent{Type: "resolved", At: at, By: "system", Value: "agent", Survey: true},
+			protocol.ArchivedEvent{Type: "reopened", At: at, By: "system"})
 		muted.ID, muted.Customer, muted.Muted, muted.Style, muted.Agent = id.Format(id.Conversation, id.ID{2}), c.Customer, true, "live", "ana"
 		muted.Events[0].Files = nil
 		muted.Kind, muted.Origin = "ticket", "entered"
@@ -79,6 +94,7 @@ attributes: [{key: plan, name: Plan, type: text, subject: contact}, {key: order,
 			ArchivedEvent.Files ArchivedEvent.Additions ArchivedCustomer.Entered`) { // the centre gives the number, the import sets the next three, and the others have tests of their own
 			set[other] = true
 		}
+		set["Side.Messages"], set["MailPeople.InCopy"] = true, true // an export never has these
 		noteFields(reflect.ValueOf(history{c, muted}), set)
 		for field, isSet := range set {
 			if !isSet {
