@@ -7,7 +7,6 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
-	"parley/engine/locale"
 	"parley/engine/msg/conv"
 )
 
@@ -16,17 +15,6 @@ import (
 // ratingValuePrefix begins the value of a button, which continues with the conversation and the
 // score. The value fits into the 64 bytes that Telegram allows.
 const ratingValuePrefix = "parley:rate:"
-
-// ratingTexts has the question, and then the labels by score, in the languages of the widget.
-// WhatsApp allows 20 characters on a button.
-var ratingTexts = map[string][4]string{
-	"en": {"How was this conversation?", "🙁 Bad", "😐 Fine", "🙂 Good"},
-	"de": {"Wie war dieses Gespräch?", "🙁 Schlecht", "😐 In Ordnung", "🙂 Gut"},
-	"es": {"¿Qué le ha parecido esta conversación?", "🙁 Mal", "😐 Regular", "🙂 Bien"},
-	"fr": {"Comment s’est passée cette conversation ?", "🙁 Mal", "😐 Correctement", "🙂 Bien"},
-	"pl": {"Jak oceniasz tę rozmowę?", "🙁 Źle", "😐 W porządku", "🙂 Dobrze"},
-	"ar": {"كيف كانت هذه المحادثة؟", "🙁 سيئة", "😐 مقبولة", "🙂 جيدة"},
-}
 
 // ParseRatingValue reads the value of a rating's button. The score is 0 for any other value.
 func ParseRatingValue(value string) (conversation id.ID, score int32) {
@@ -46,12 +34,13 @@ func ParseRatingValue(value string) (conversation id.ID, score int32) {
 func (d *draft) ratingQuestion() *conv.Posted {
 	inbox := d.env.Config.Inbox(d.inbox)
 	language := cmp.Or(d.language, d.ratingState.GetLanguage(), inbox.GetLanguage())
-	texts := cmp.Or(ratingTexts[locale.Base(language)], ratingTexts[locale.Base(inbox.GetLanguage())], ratingTexts["en"])
+	words := RatingWordsIn(language, inbox.GetLanguage())
 	own := d.renderIn(language, centre.CustomerReader, inbox.GetRatingText())
-	p := &conv.Posted{Text: cmp.Or(strings.TrimSpace(own), texts[0]), AsksRating: true}
+	p := &conv.Posted{Text: cmp.Or(strings.TrimSpace(own), words.Question), AsksRating: true}
 	prefix := ratingValuePrefix + id.Format(id.Conversation, d.env.Self.ID) + ":"
-	for score := 1; score < len(scoreWords); score++ {
-		p.Choices = append(p.Choices, &conv.Choice{Label: texts[score], Value: prefix + scoreWords[score]})
+	for _, f := range words.Faces() {
+		choice := &conv.Choice{Label: f.Emoji + " " + f.Label, Value: prefix + f.Score}
+		p.Choices = append(p.Choices, choice)
 	}
 	return p
 }

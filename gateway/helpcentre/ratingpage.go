@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"parley/engine/centre"
+	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
@@ -59,7 +60,7 @@ func (p *ratingPage) setConversation(config *centre.Config, v *conv.View) {
 func (p *ratingPage) explain(err *protocol.Error) int {
 	w := ratingCatalogues[p.Language]
 	p.Words = w
-	p.Title = w.Question
+	p.Title = conversation.RatingWordsIn(p.Language).Question
 	if err == nil {
 		if p.sent && p.Rated {
 			p.Title, p.Text = w.Thanks, w.Saved
@@ -85,17 +86,15 @@ func (p *ratingPage) explain(err *protocol.Error) int {
 	return row.Status
 }
 
-// face is one of the choices. Mouth is a path of SVG.
-type face struct{ Score, Label, Mouth string }
-
-// Faces returns the choices in the order that the e-mail has.
-func (p *ratingPage) Faces() []face {
-	return []face{
-		{"bad", p.Words.Bad, "M8 16.5q4-4 8 0"},
-		{"fine", p.Words.Fine, "M8 15h8"},
-		{"good", p.Words.Good, "M8 14.5q4 4 8 0"},
-	}
+// Faces returns the choices.
+func (p *ratingPage) Faces() []conversation.Face {
+	return conversation.RatingWordsIn(p.Language).Faces()
 }
+
+// Mouth returns the mouth of a face as a path of SVG.
+func (*ratingPage) Mouth(score string) string { return mouths[score] }
+
+var mouths = map[string]string{"bad": "M8 16.5q4-4 8 0", "fine": "M8 15h8", "good": "M8 14.5q4 4 8 0"}
 
 // writeRating sends the page. failed may be nil.
 func (s *server) writeRating(w http.ResponseWriter, p *ratingPage, failed *protocol.Error) {

@@ -2,9 +2,9 @@ package helpcentre
 
 // ratingWords are the texts of the rating page in one language.
 type ratingWords struct {
-	Question, NotYet, Replaces     string
-	Bad, Fine, Good, Comment, Send string
-	Incomplete, TryAgain           string
+	NotYet, Replaces     string
+	Comment, Send        string
+	Incomplete, TryAgain string
 
 	// The titles and texts of the pages without a form.
 	Thanks, Saved       string
@@ -16,12 +16,8 @@ type ratingWords struct {
 // ratingCatalogues has an entry for each language of catalogues.
 var ratingCatalogues = map[string]ratingWords{
 	"en": {
-		Question:     "How was our support?",
 		NotYet:       "Your rating counts once you send it.",
 		Replaces:     "You have already sent a rating. A new one replaces it and its comment.",
-		Bad:          "Bad",
-		Fine:         "Fine",
-		Good:         "Good",
 		Comment:      "Comment (optional)",
 		Send:         "Send rating",
 		Thanks:       "Thank you",
@@ -36,12 +32,8 @@ var ratingCatalogues = map[string]ratingWords{
 		CheckLink:    "It is incomplete, or the conversation can no longer be rated.",
 	},
 	"de": {
-		Question:     "Wie war unser Service?",
 		NotYet:       "Ihre Bewertung zählt, sobald Sie sie senden.",
 		Replaces:     "Sie haben schon bewertet. Eine neue Bewertung ersetzt die alte samt Kommentar.",
-		Bad:          "Schlecht",
-		Fine:         "In Ordnung",
-		Good:         "Gut",
 		Comment:      "Kommentar (freiwillig)",
 		Send:         "Bewertung senden",
 		Thanks:       "Vielen Dank",
@@ -56,12 +48,8 @@ var ratingCatalogues = map[string]ratingWords{
 		CheckLink:    "Er ist unvollständig, oder das Gespräch kann nicht mehr bewertet werden.",
 	},
 	"pl": {
-		Question:     "Jak oceniasz naszą obsługę?",
 		NotYet:       "Ocena liczy się dopiero po wysłaniu.",
 		Replaces:     "Ocena została już wysłana. Nowa zastąpi ją wraz z komentarzem.",
-		Bad:          "Źle",
-		Fine:         "W porządku",
-		Good:         "Dobrze",
 		Comment:      "Komentarz (opcjonalnie)",
 		Send:         "Wyślij ocenę",
 		Thanks:       "Dziękujemy",
@@ -76,12 +64,8 @@ var ratingCatalogues = map[string]ratingWords{
 		CheckLink:    "Jest niepełny albo tej rozmowy nie można już ocenić.",
 	},
 	"fr": {
-		Question:     "Comment était notre service\u00a0?",
 		NotYet:       "Votre avis compte une fois envoyé.",
 		Replaces:     "Vous avez déjà donné un avis. Le nouveau le remplace, commentaire compris.",
-		Bad:          "Mauvais",
-		Fine:         "Correct",
-		Good:         "Bon",
 		Comment:      "Commentaire (facultatif)",
 		Send:         "Envoyer l’avis",
 		Thanks:       "Merci",
@@ -96,12 +80,8 @@ var ratingCatalogues = map[string]ratingWords{
 		CheckLink:    "Il est incomplet, ou la conversation ne peut plus être évaluée.",
 	},
 	"es": {
-		Question:     "¿Qué tal fue nuestra atención?",
 		NotYet:       "Tu valoración cuenta cuando la envías.",
 		Replaces:     "Ya has enviado una valoración. La nueva la sustituye, junto con su comentario.",
-		Bad:          "Mal",
-		Fine:         "Regular",
-		Good:         "Bien",
 		Comment:      "Comentario (opcional)",
 		Send:         "Enviar la valoración",
 		Thanks:       "Gracias",
@@ -116,12 +96,8 @@ var ratingCatalogues = map[string]ratingWords{
 		CheckLink:    "Está incompleto, o la conversación ya no se puede valorar.",
 	},
 	"ar": {
-		Question:     "كيف كان دعمنا؟",
 		NotYet:       "يُحتسب تقييمك بعد إرساله.",
 		Replaces:     "سبق أن أرسلت تقييمًا. يحل التقييم الجديد محله ومحل تعليقه.",
-		Bad:          "سيئ",
-		Fine:         "مقبول",
-		Good:         "جيد",
 		Comment:      "تعليق (اختياري)",
 		Send:         "إرسال التقييم",
 		Thanks:       "شكرًا لك",

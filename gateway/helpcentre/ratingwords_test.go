@@ -4,7 +4,7 @@ import "testing"
 
 func TestRatingPageHasEveryLanguage(t *testing.T) {
 	for _, w := range catalogues {
-		if ratingCatalogues[w.Tag].Question == "" {
+		if ratingCatalogues[w.Tag].Send == "" {
 			t.Errorf("no texts in %s", w.Tag)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"parley/gateway/protocol"
 )
 
-const question = "How was this conversation?"
+const question = "How was our support?"
 
 // askForRatings turns the buttons on, and lets conversations close after a minute.
 func (r *rig) askForRatings(more map[string]any) {

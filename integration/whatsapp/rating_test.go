@@ -26,7 +26,7 @@ func TestButtonsAskForARatingInTheCustomersLanguage(t *testing.T) {
 		r.post(http.StatusOK, mia.Text("wamid.2", "Wo ist mein Paket? Es ist noch nicht da."))
 		r.reply(protocol.Send{Conv: conv, Text: "Unterwegs"})
 		done[any](r, "resolve", protocol.OfConv{Conv: conv})
-		sent := r.expectSent("Unterwegs", "Wie war dieses Gespräch?")
+		sent := r.expectSent("Unterwegs", "Wie war unser Service?")
 		buttons := regexp.MustCompile(`"reply":(\{.*?\})`).FindAllStringSubmatch(sent[1].Content, -1)
 		if len(buttons) != 3 {
 			t.Fatalf("the question is %s", sent[1].Content)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"parley/engine/conversation"
 	"parley/engine/markup"
 )
 
@@ -27,7 +28,12 @@ func (d Derive) IsRatingID(messageID string) bool {
 func (m *Mail) ratingParagraphs(o markup.Renderer) []string {
 	language, w := wordsOf(m.Language)
 	r := ratingLanguages[language]
-	all := []string{m.paragraph(o, w, "{hello}"), m.paragraph(o, w, r.question), m.faces(o, r)}
+	rating := conversation.RatingWordsIn(language)
+	all := []string{
+		m.paragraph(o, w, "{hello}"),
+		m.paragraph(o, w, r.resolved+" "+rating.Question),
+		m.faces(o, rating),
+	}
 	if m.Answers {
 		all = append(all, m.paragraph(o, w, r.unsolved))
 	}
@@ -45,17 +51,15 @@ const (
 )
 
 // faces returns the three links, in the order that the chat has.
-func (m *Mail) faces(o markup.Renderer, r ratingWords) string {
+func (m *Mail) faces(o markup.Renderer, words conversation.RatingWords) string {
 	var all []string
-	for _, f := range []struct{ score, face, label string }{
-		{"bad", "🙁", r.bad}, {"fine", "😐", r.fine}, {"good", "🙂", r.good},
-	} {
-		link := m.Link + "?score=" + f.score
+	for _, f := range words.Faces() {
+		link := m.Link + "?score=" + f.Score
 		if o.HTML {
 			colour := cmp.Or(m.Colour, "#888888")
-			all = append(all, fmt.Sprintf(faceCell, colour, html.EscapeString(link), f.face, f.label))
+			all = append(all, fmt.Sprintf(faceCell, colour, html.EscapeString(link), f.Emoji, f.Label))
 		} else {
-			all = append(all, f.face+" "+f.label+"\n"+link)
+			all = append(all, f.Emoji+" "+f.Label+"\n"+link)
 		}
 	}
 	if o.HTML {
@@ -65,40 +69,31 @@ func (m *Mail) faces(o markup.Renderer, r ratingWords) string {
 }
 
 // ratingWords are the texts of that e-mail in one language.
-type ratingWords struct {
-	question, unsolved string
-	bad, fine, good    string
-}
+type ratingWords struct{ resolved, unsolved string }
 
 var ratingLanguages = map[string]ratingWords{
 	"en": {
-		"We have marked your request {number} as resolved. How was our support?",
+		"We have marked your request {number} as resolved.",
 		"If you still need help, answer this e-mail.",
-		"Bad", "Fine", "Good",
 	},
 	"de": {
-		"Wir haben Ihre Anfrage {number} als gelöst markiert. Wie war unser Service?",
+		"Wir haben Ihre Anfrage {number} als gelöst markiert.",
 		"Wenn Sie noch Hilfe brauchen, antworten Sie auf diese E-Mail.",
-		"Schlecht", "In Ordnung", "Gut",
 	},
 	"pl": {
-		"Oznaczyliśmy Twoje zgłoszenie {number} jako rozwiązane. Jak oceniasz naszą obsługę?",
+		"Oznaczyliśmy Twoje zgłoszenie {number} jako rozwiązane.",
 		"Jeśli nadal potrzebujesz pomocy, odpowiedz na ten e-mail.",
-		"Źle", "W porządku", "Dobrze",
 	},
 	"fr": {
-		"Nous avons marqué votre demande {number} comme résolue. Comment était notre service\u00a0?",
+		"Nous avons marqué votre demande {number} comme résolue.",
 		"Si vous avez encore besoin d’aide, répondez à cet e-mail.",
-		"Mauvais", "Correct", "Bon",
 	},
 	"es": {
-		"Hemos marcado tu solicitud {number} como resuelta. ¿Qué tal fue nuestra atención?",
+		"Hemos marcado tu solicitud {number} como resuelta.",
 		"Si todavía necesitas ayuda, responde a este correo.",
-		"Mal", "Regular", "Bien",
 	},
 	"ar": {
-		"سجّلنا طلبك {number} على أنه محلول. كيف كان دعمنا؟",
+		"سجّلنا طلبك {number} على أنه محلول.",
 		"إذا كنت لا تزال بحاجة إلى المساعدة، فأجب على هذه الرسالة.",
-		"سيئ", "مقبول", "جيد",
 	},
 }
