@@ -70,13 +70,14 @@ func shareRating(out *entity.Outcome, asked *ctc.RatingAsked, to id.ID, env *ent
 	})
 }
 
-// cancelRatings keeps the closed conversations of a banned customer from asking for a rating.
+// cancelRatings ends the requests for a rating in the closed conversations of a banned customer.
 func (s *State) cancelRatings(out *entity.Outcome, env *entity.Env) {
 	cancel := &conv.Command{Body: &conv.Command_CancelRating{
 		CancelRating: &conv.RatingRequest{Reason: conversation.RatingBanned},
 	}}
 	for _, l := range s.newest() {
-		if l.Ended && env.Config.Inbox(id.FromBytes(l.Inbox)).GetRatingByEmail() {
+		mayBePlanned := env.Config.Inbox(id.FromBytes(l.Inbox)).GetRatingByEmail()
+		if l.Ended && (mayBePlanned || s.ratingAsked != nil) {
 			out.Effects = append(out.Effects, toConversation(id.FromBytes(l.Conversation), cancel))
 		}
 	}

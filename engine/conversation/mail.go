@@ -191,8 +191,8 @@ func (d *draft) mailFailed(c *conv.MailFailed) error {
 		m.Detail = "" // the timeline shows the first delay, and the attempts that an agent has asked for
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: m}})
-	if m.Why == MailReturned {
-		d.ratingMailReturned(m.To)
+	if c.Rating {
+		d.ratingFailed()
 	}
 	return nil
 }

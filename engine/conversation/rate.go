@@ -66,19 +66,30 @@ func (d *draft) rateOnRequest(c *conv.Rate) error {
 	if c.ByLink && c.Comment == "" { // the page does not show an earlier comment
 		c = &conv.Rate{Score: c.Score, Comment: d.comment}
 	}
-	askedAt := d.ratingState.GetAskedAt()
-	switch {
-	case askedAt == 0 || d.reason == conv.CloseReason_BANNED:
-		return ErrNotAsked
-	case d.now() > askedAt+RatingValidFor.Milliseconds():
-		return ErrRatingOver
-	case d.hasRating(c), slices.Contains(id.ListFromBytes(d.ratingState.Presses), d.in.Key):
+	if err := d.checkRatingRequest(); err != nil {
+		return err
+	}
+	if d.hasRating(c) || slices.Contains(id.ListFromBytes(d.ratingState.Presses), d.in.Key) {
 		return nil
 	}
 	if err := d.checkRating(c); err != nil {
 		return err
 	}
 	d.recordRating(c, event.Customer(d.contact))
+	return nil
+}
+
+// checkRatingRequest checks that the links and buttons of a request work.
+//
+// Errors: ErrNotAsked, ErrRatingOver.
+func (d *draft) checkRatingRequest() error {
+	askedAt := d.ratingState.GetAskedAt()
+	switch {
+	case askedAt == 0:
+		return ErrNotAsked
+	case d.now() > askedAt+RatingValidFor.Milliseconds():
+		return ErrRatingOver
+	}
 	return nil
 }
 

@@ -114,6 +114,23 @@ func TestF39ATicketIsRatedByLinkFor14Days(t *testing.T) {
 	k.rateByLink(1, entity.ErrUnknownEntity)
 }
 
+func TestF39ABanEndsTheLink(t *testing.T) {
+	for _, closeAfter := range []int64{centre.Immediately, (48 * time.Hour).Milliseconds()} {
+		k := answeredTicket(t, nil)
+		k.cfg.Inboxes[inbox].CloseMessagingMs = closeAfter
+		k.do(event.Agent(ana), resolve)
+		k.advance(time.Hour)
+		k.grant(k.claim())
+		k.do(ratedContact, banned(ana, false))
+		k.do(ratedContact, banned(ana, true))
+		k.expectRequests("planned", "checking", "asked", "cancelled banned")
+		k.rateByLink(1, conversation.ErrNotAsked)
+		if conversation.TakesRatingLink(k.s.View()) {
+			t.Error("the page still shows the form")
+		}
+	}
+}
+
 func TestF39TheRequestFollowsTheLastReply(t *testing.T) {
 	k := ticketWithUnsentReply(t, nil)
 	k.cfg.Inboxes[inbox].RatingDelayMs = centre.Immediately

@@ -10,7 +10,7 @@ import (
 
 // TakesRatingLink reports whether the link of a rating e-mail still leads to a conversation.
 func TakesRatingLink(v *conv.View) bool {
-	return v.CloseReason != conv.CloseReason_BANNED && v.DeletedAt == 0 && v.ErasedAt == 0
+	return v.RatingState.GetAskedAt() != 0 && v.DeletedAt == 0 && v.ErasedAt == 0
 }
 
 // RatingFinal reports whether a conversation has a rating that can no longer be changed.

@@ -124,9 +124,11 @@ func (d *draft) noteRatingAsked() {
 	d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_NoteRating{NoteRating: asked}})
 }
 
-// cancelRating cancels a request that has not been made yet, unless the reason is empty.
+// cancelRating cancels a request that has not been made yet, unless the reason is empty. A ban
+// also ends the links and buttons of one that has been made.
 func (d *draft) cancelRating(reason string) {
-	if reason != "" && d.ratingState.GetPending() != nil {
+	withdrawn := reason == RatingBanned && d.checkRatingRequest() == nil
+	if withdrawn || reason != "" && d.ratingState.GetPending() != nil {
 		d.emitRatingRequest(conv.RatingRequest_CANCELLED, reason, 0)
 	}
 }
@@ -135,14 +137,6 @@ func (d *draft) cancelRating(reason string) {
 func (d *draft) ratingFailed() {
 	if d.ratingState.GetAskedAt() != 0 && !d.ratingState.Failed && d.score == 0 {
 		d.emitRatingRequest(conv.RatingRequest_FAILED, cmp.Or(d.ratingCancelReason(), ratingUndelivered), 0)
-	}
-}
-
-// ratingMailReturned handles an e-mail that came back. It is taken for the request if that was the
-// last e-mail to the customer.
-func (d *draft) ratingMailReturned(to string) {
-	if to == d.email && d.messaging == nil && d.ratingState.GetAskedAt() >= d.lastAt {
-		d.ratingFailed()
 	}
 }
 
@@ -166,6 +160,9 @@ func (c *core) applyRatingRequest(b *conv.RatingRequest, at int64) {
 		s.Failed = true
 	default:
 		s.Pending = nil
+	}
+	if b.State == conv.RatingRequest_CANCELLED && b.Reason == RatingBanned {
+		s.AskedAt = 0
 	}
 }
 

@@ -82,7 +82,8 @@ func TestAPressRatesAndIsNoMessage(t *testing.T) {
 		})
 		stranger := press("0", buttons[0])
 		stranger.From.ID = "43"
-		r.refused(r.call(r.channel.Token, "receive", stranger), protocol.Invalid)
+		r.receive(stranger)
+		r.expectRating(conv, "resolved", "")
 
 		r.receive(press("1", buttons[0]))
 		r.expectRating(conv, "resolved", "bad")
@@ -98,6 +99,34 @@ func TestAPressRatesAndIsNoMessage(t *testing.T) {
 		r.expectRating(conv, "closed", "good")
 		r.expectMessages(conv, "Hello", "Done", question)
 		r.expectRequests(conv, "asked")
+	})
+}
+
+func TestAPressAfterADeletionIsIgnored(t *testing.T) {
+	inRig(t, unlimited, func(r *rig) {
+		r.askForRatings(nil)
+		conv := r.resolve(r.answered(message("Hello")))
+		buttons := r.expect(time.Second, question)[0].Data.Choices
+		done[any](r, "delete", protocol.OfConv{Conv: conv})
+		if got := r.receive(press("1", buttons[0])); got != conv {
+			t.Errorf("the press went to %s", got)
+		}
+	})
+}
+
+func TestABanEndsTheButtonsOfAClosedConversation(t *testing.T) {
+	inRig(t, unlimited, func(r *rig) {
+		r.askForRatings(nil)
+		older := r.resolve(r.answered(message("Hello")))
+		buttons := r.expect(time.Second, question)[0].Data.Choices
+		r.expect(time.Hour)
+		contact := r.row(r.receive(message("Buy now"))).Contact
+		done[any](r, "ban", protocol.PutBan{Contact: contact, Reason: "spam"})
+		r.expectRequests(older, "asked", "cancelled banned")
+		done[any](r, "unban", protocol.Unban{Contact: contact})
+		synctest.Wait()
+		r.receive(press("1", buttons[0]))
+		r.expectRating(older, "closed", "")
 	})
 }
 

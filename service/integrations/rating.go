@@ -13,9 +13,10 @@ import (
 )
 
 // pressRating gives the press of a rating's button to the conversation that has asked. records are
-// the contacts of the sender. A press that comes too late has no effect, and is no error.
+// the contacts of the sender. A press that no conversation takes has no effect, and is no error:
+// the buttons stay in the customer's app after a ban, a deletion or an erasure.
 //
-// Errors: invalid unless the conversation has asked the sender, and those of the backend.
+// Errors: those of the backend.
 func (svc *Service) pressRating(ctx context.Context, records []id.ID, rated, key id.ID, score int32) *protocol.Error {
 	target := id.Ref{Kind: id.Conversation, ID: rated}
 	rate := &conv.Command{Body: &conv.Command_Rate{Rate: &conv.Rate{Score: score, ByButton: true}}}
@@ -32,8 +33,7 @@ func (svc *Service) pressRating(ctx context.Context, records []id.ID, rated, key
 			return err
 		}
 	}
-	return protocol.NewError(protocol.Invalid).With("field", "value").
-		Say("The value belongs to a conversation that this customer cannot rate.")
+	return nil
 }
 
 // detectLanguage guesses the language of a message if a request for a rating will need it.

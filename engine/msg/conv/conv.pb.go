@@ -7553,10 +7553,11 @@ func (x *Announce) GetAttempt() []byte {
 type MailFailed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	To            string                 `protobuf:"bytes,1,opt,name=to,proto3" json:"to,omitempty"`
-	Detail        string                 `protobuf:"bytes,2,opt,name=detail,proto3" json:"detail,omitempty"` // what the server said, one line
-	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`  // the e-mail is not sent yet, and this is the next attempt; 0 = it came back
-	Side          uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"` // the side conversation to which the e-mail belongs; 0 = none
-	Seq           uint64                 `protobuf:"varint,2401,opt,name=seq,proto3" json:"seq,omitempty"`   // with side: of the message; 0 = the last one that was sent in it
+	Detail        string                 `protobuf:"bytes,2,opt,name=detail,proto3" json:"detail,omitempty"`     // what the server said, one line
+	Next          int64                  `protobuf:"varint,200,opt,name=next,proto3" json:"next,omitempty"`      // the e-mail is not sent yet, and this is the next attempt; 0 = it came back
+	Rating        bool                   `protobuf:"varint,2310,opt,name=rating,proto3" json:"rating,omitempty"` // the e-mail has asked for a rating, and has not arrived
+	Side          uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"`     // the side conversation to which the e-mail belongs; 0 = none
+	Seq           uint64                 `protobuf:"varint,2401,opt,name=seq,proto3" json:"seq,omitempty"`       // with side: of the message; 0 = the last one that was sent in it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7610,6 +7611,13 @@ func (x *MailFailed) GetNext() int64 {
 		return x.Next
 	}
 	return 0
+}
+
+func (x *MailFailed) GetRating() bool {
+	if x != nil {
+		return x.Rating
+	}
+	return false
 }
 
 func (x *MailFailed) GetSide() uint32 {
@@ -15212,12 +15220,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bAnnounce\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
-	"\aattempt\x18\x03 \x01(\fR\aattempt\"}\n" +
+	"\aattempt\x18\x03 \x01(\fR\aattempt\"\x96\x01\n" +
 	"\n" +
 	"MailFailed\x12\x14\n" +
 	"\x02to\x18\x01 \x01(\tB\x04\x80\xb5\x18\x03R\x02to\x12\x1c\n" +
 	"\x06detail\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x06detail\x12\x13\n" +
-	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\x12\x13\n" +
+	"\x04next\x18\xc8\x01 \x01(\x03R\x04next\x12\x17\n" +
+	"\x06rating\x18\x86\x12 \x01(\bR\x06rating\x12\x13\n" +
 	"\x04side\x18\xe0\x12 \x01(\rR\x04side\x12\x11\n" +
 	"\x03seq\x18\xe1\x12 \x01(\x04R\x03seq\"\xf6\x02\n" +
 	"\x04Mail\x12)\n" +

@@ -6924,6 +6924,20 @@ func (m *MailFailed) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0x80
 	}
+	if m.Rating {
+		i--
+		if m.Rating {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x90
+		i--
+		dAtA[i] = 0xb0
+	}
 	if m.Next != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Next))
 		i--
@@ -17710,6 +17724,9 @@ func (m *MailFailed) SizeVT() (n int) {
 	}
 	if m.Next != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.Next))
+	}
+	if m.Rating {
+		n += 4
 	}
 	if m.Side != 0 {
 		n += 3 + protohelpers.SizeOfVarint(uint64(m.Side))
@@ -36546,6 +36563,26 @@ func (m *MailFailed) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 2310:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Rating", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Rating = bool(v != 0)
 		case 2400:
 			if wireType != 0 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Side", wireType)

@@ -11,8 +11,10 @@ import (
 func (t *taken) acknowledgesRating() bool {
 	m := t.mail
 	byProgram := m.Kind == receive.Program || m.Kind == receive.Bulk && m.List == ""
-	if !byProgram || len(m.References) == 0 {
-		return false
-	}
-	return text.Derive(t.Service.Backend.Derive).IsRatingID(m.References[0])
+	return byProgram && t.isAboutRating(m)
+}
+
+// isAboutRating reports whether the e-mail that m answers or returns has asked for a rating.
+func (t *taken) isAboutRating(m *receive.Mail) bool {
+	return len(m.References) > 0 && text.Derive(t.Service.Backend.Derive).IsRatingID(m.References[0])
 }

@@ -7,6 +7,7 @@ import (
 
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/gateway/gatewaytest"
 	"parley/integration/mail/text"
 	"parley/service/backend"
 	"parley/service/ratinglink"
@@ -39,6 +40,29 @@ func TestAnswersToARatingMail(t *testing.T) {
 		last := all[len(all)-1]
 		if strings.Count(last.Text+last.Quoted, ratinglink.Prefix+strings.Repeat("x", ratinglink.SignatureLength)) != 2 {
 			t.Errorf("the answer of a person, by a group: %v", last)
+		}
+	})
+}
+
+func TestOnlyItsOwnBounceFailsARatingRequest(t *testing.T) {
+	with(t, gatewaytest.Options{Handlers: gatewaytest.DiscardMail()}, func(t *testing.T, r *rig) {
+		c, address := r.begin()
+		ticket := id.FromBytes(c.Id)
+		r.node.PlanRating(ticket)
+		time.Sleep(2 * time.Hour)
+		failsAfterBounceOf := func(messageID string) bool {
+			body := "--b\n\n550 5.1.1 unknown user\n--b\nContent-Type: text/rfc822-headers\n\n" +
+				"Message-ID: <" + messageID + ">\nReferences: <thread@shop.example>\n\n--b--\n"
+			headers := []string{"Content-Type: multipart/mixed; boundary=b", "X-Failed-Recipients: " + ann}
+			r.take(r.mail("mailer-daemon@example.org", address, body, headers...), "")
+			return r.count(ann, 1)[0].RatingState.GetFailed()
+		}
+		reply := text.Derive(r.node.Derive).MessageID("help@shop.example", ticket, 9)
+		if failsAfterBounceOf(reply) {
+			t.Error("the bounce of a reply counts as that of the request")
+		}
+		if !failsAfterBounceOf(text.RatingID(reply)) {
+			t.Error("the bounce of the request does not count")
 		}
 	})
 }

@@ -29,6 +29,7 @@ func (t *taken) report(ctx context.Context) (err error) {
 		return why
 	}
 	failed := &conv.MailFailed{To: cmp.Or(m.Report.Recipient, t.mainRecipient()), Detail: detail}
+	failed.Rating = m.Kind == receive.Bounce && t.isAboutRating(&m)
 	return t.showFailure(ctx, failed, why)
 }
 
