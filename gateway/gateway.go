@@ -71,6 +71,7 @@ type Options struct {
 	Registerer      prometheus.Registerer // nil: metrics are kept and not published
 	Version         string
 	PublicURL       string                    // as in service.Env
+	NoPublicURL     bool                      // as in service.Env
 	OtherGateways   func() []string           // public URLs of the cluster's other gateways that are running; nil: there are none
 	ClusterGateways func() []string           // public URLs of gateways whose pages are ours, also of those that are gone; nil: OtherGateways
 	Queries         *cpushare.Scheduler       // as in service.Env
@@ -172,8 +173,8 @@ func (g *Gateway) newServices(store *files.Store) *commands.Services {
 	env := &service.Env{
 		Backend: backend.Recording{Backend: o.Backend}, Now: o.Now, TextLimit: o.Limits.Text, PublicURL: o.PublicURL, Queries: o.Queries, Logger: o.Logger,
 		Panics: panicReporter(o.Logger, o.Registerer), Bans: func() *bans.State { return g.hub.Bans() },
-		Admission: o.Admission,
-		Tracer:    tracing.New(tracing.Options{Now: o.Now, Rand: o.Rand, Logger: o.Logger, NodeName: o.NodeName, Exporter: o.Traces}),
+		Admission: o.Admission, NoPublicURL: o.NoPublicURL,
+		Tracer: tracing.New(tracing.Options{Now: o.Now, Rand: o.Rand, Logger: o.Logger, NodeName: o.NodeName, Exporter: o.Traces}),
 	}
 	env.Meaning = meaning.Start(meaning.Options{
 		Backend: o.Backend, Outgoing: o.Outgoing, Now: o.Now, Logger: o.Logger,

@@ -166,7 +166,7 @@ func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *disc
 	n.gateway = gateway.New(changed(gateway.Options{
 		NextChange: n.core.Feed.NextChange, Epoch: n.core.Origin, PublicURL: n.url(), Queries: n.queries, Admission: n.admission,
 		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
-		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(),
+		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), NoPublicURL: n.conf.PublicURL == "",
 		Push:     gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices), Client: webpush.NewClient(o.Network)},
 		WhatsApp: n.whatsapp, Traces: o.Traces, NodeName: n.nodeName, Unsent: n.unsent,
 		Proxies: proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },

@@ -31,6 +31,8 @@ type Env struct {
 	Now       func() time.Time
 	TextLimit int    // code points of a message
 	PublicURL string // under which customers reach the node, for links
+	// NoPublicURL is set if none is configured. PublicURL is then where the node listens.
+	NoPublicURL bool
 	// Queries limits the CPU time of queries; nil: it is not limited.
 	Queries *cpushare.Scheduler
 	// Admission limits new work while the cluster is overloaded; nil: it is not limited.

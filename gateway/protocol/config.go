@@ -311,6 +311,8 @@ type ConfigOK struct {
 
 	Mail map[string]Mail `json:"mail,omitempty" doc:"by inbox with an e-mail account; only administrators are told more than the address"`
 
+	NoPublicURL bool `json:"no_public_url,omitempty" doc:"the node that answers has no public_url, so its e-mails cannot have links"`
+
 	Bots []ConfigBot `json:"bots,omitempty"`
 
 	ProactiveInboxes []string `json:"proactive_inboxes,omitempty" class:"plain" doc:"inboxes in which a rule on visit can show a message"`

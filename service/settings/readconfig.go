@@ -36,6 +36,7 @@ func (svc *Service) config(_ context.Context, x *service.Exec, b *protocol.ReadC
 		}
 	}
 	ok := wire.Config(&narrowed)
+	ok.NoPublicURL = x.NoPublicURL
 	if b.Only != nil {
 		ok.AgentPage, ok.SkillCounts, ok.MemberCounts = page, svc.directories.of(c).skills(), map[string]int{}
 		for q := range c.Queues {

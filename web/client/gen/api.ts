@@ -6464,6 +6464,8 @@ export interface components {
             member_counts?: {
                 [key: string]: number;
             };
+            /** @description the node that answers has no public_url, so its e-mails cannot have links */
+            no_public_url?: boolean;
             /** @description the panels that are shown beside conversations, by name */
             panels?: components["schemas"]["ShownPanel"][];
             pools: components["schemas"]["Pool"][];

@@ -1114,6 +1114,9 @@ export const words = {
   greetingOverruled: 'Ohne Wirkung: Die Warteschlange {queue} hat eine eigene Begrüßung.',
   ticketsNeedMail:
     'Tickets können noch nicht beantwortet werden: {inboxes} hat kein Konto für ausgehende E-Mails. Richten Sie es auf der Seite des Posteingangs unter „E-Mail“ ein.',
+  ratingNeedsMail: 'Diese E-Mails brauchen ein Konto zum Senden. Richten Sie es unter „E-Mail“ ein.',
+  ratingNeedsUrl:
+    'Die Links brauchen die öffentliche Adresse des Servers. Bitten Sie den Betreiber, public_url zu setzen.',
   aboveCentres: 'Ohne Wirkung über {limit}, der Kapazität des Contact Centers.',
   onlyPicked: 'Ohne Wirkung: Diese Warteschlange nutzt manuelle Zuweisung.',
   allOpen: 'Ohne Wirkung: Alle Agenten dürfen alle Gespräche lesen.',

@@ -444,6 +444,8 @@ export const words = {
   greetingOverruled: 'No effect: the queue {queue} has its own greeting.',
   ticketsNeedMail:
     'Tickets cannot be answered yet: {inboxes} has no account for sending e-mail. Set it up on the page of the inbox, under “E-mail”.',
+  ratingNeedsMail: 'These e-mails need an account for sending. Set it up under “E-mail”.',
+  ratingNeedsUrl: 'Rating links need the server’s public address. Ask the operator to set public_url.',
   aboveCentres: 'No effect above {limit}, the centre’s capacity.',
   onlyPicked: 'No effect: this queue uses manual assignment.',
   allOpen: 'No effect: the centre lets all agents read all conversations.',

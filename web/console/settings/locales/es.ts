@@ -1104,6 +1104,8 @@ export const words = {
   greetingOverruled: 'Sin efecto: la cola {queue} tiene su propio saludo.',
   ticketsNeedMail:
     'Todavía no se puede responder a los tickets: {inboxes} no tiene una cuenta para enviar correos. Configúrala en la página de la bandeja de entrada, en «Correo».',
+  ratingNeedsMail: 'Estos correos necesitan una cuenta de envío. Configúrala en «Correo».',
+  ratingNeedsUrl: 'Los enlaces necesitan la dirección pública del servidor. Pide al operador que configure public_url.',
   aboveCentres: 'Sin efecto por encima de {limit}, la capacidad del centro.',
   onlyPicked: 'Sin efecto: esta cola usa asignación manual.',
   allOpen: 'Sin efecto: todos los agentes pueden leer todas las conversaciones.',

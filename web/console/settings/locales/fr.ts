@@ -1123,6 +1123,8 @@ export const words = {
   greetingOverruled: 'Sans effet : la file {queue} a son propre message d’accueil.',
   ticketsNeedMail:
     'On ne peut pas encore répondre aux tickets : {inboxes} n’a pas de compte pour envoyer des e-mails. Configurez-le sur la page de la boîte de réception, sous « E-mail ».',
+  ratingNeedsMail: 'Ces e-mails nécessitent un compte d’envoi. Configurez-le sous « E-mail ».',
+  ratingNeedsUrl: 'Les liens nécessitent l’adresse publique du serveur. Demandez à l’exploitant de définir public_url.',
   aboveCentres: 'Sans effet au-delà de {limit}, la capacité du centre.',
   onlyPicked: 'Sans effet : cette file utilise l’attribution manuelle.',
   allOpen: 'Sans effet : tous les conseillers peuvent lire toutes les conversations.',

@@ -1081,6 +1081,8 @@ export const words = {
   greetingOverruled: 'Bez skutku: kolejka {queue} ma własne powitanie.',
   ticketsNeedMail:
     'Na zgłoszenia nie można jeszcze odpowiadać: {inboxes} nie ma konta do wysyłania e-maili. Ustaw je na stronie skrzynki w części „E-mail”.',
+  ratingNeedsMail: 'Te e-maile wymagają konta do wysyłania. Ustaw je w części „E-mail”.',
+  ratingNeedsUrl: 'Linki wymagają publicznego adresu serwera. Poproś operatora o ustawienie public_url.',
   aboveCentres: 'Bez skutku powyżej {limit}, pojemności centrum.',
   onlyPicked: 'Bez skutku: ta kolejka używa przypisywania ręcznego.',
   allOpen: 'Bez skutku: wszyscy konsultanci mogą czytać wszystkie rozmowy.',

@@ -51,6 +51,17 @@ test('a setting says that another one takes its effect, as soon as the form has 
   expect(said(none.set(config, 'inbox inb_1', 'proactive', 'Hi'), 'inbox inb_1', 'proactive_pages')).toBe('');
 });
 
+test('ratings by e-mail warn of a missing account and public URL, and their switch stays', () => {
+  const on = new Edits().set(config, 'inbox inb_1', 'rating_by_email', true);
+  const said = (more: object, edits = on) => overruled({ ...config, ...more }, edits, 'inbox inb_1', 'rating_by_email');
+  const mail = { inb_1: { smtp: { host: 'mail', from: 'a@b.example' } } };
+  expect(said({ no_public_url: true }, new Edits())).toBe('');
+  expect(said({})).toContain('account');
+  expect(said({ mail, no_public_url: true })).toContain('public_url');
+  expect(said({ mail })).toBe('');
+  expect(isInert(config, on, 'inbox inb_1', 'rating_by_email')).toBe(false);
+});
+
 test('the closing time of the inbox’s own conversation type is hidden unless it is the one that applies', () => {
   const hidden = (edits: Edits) => isInert(config, edits, 'inbox inb_1', 'close_live_ms');
   const own = new Edits().set(config, 'inbox inb_1', 'close_live_ms', 60_000);

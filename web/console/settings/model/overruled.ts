@@ -78,6 +78,7 @@ const WARNED = new Set([
   'queue overflow',
   'queue nobody',
   'inbox greeting',
+  'inbox rating_by_email',
 ]);
 
 /** Reports whether no value of a setting has an effect under the other settings. */
@@ -99,9 +100,18 @@ function mailMissing(config: Config, edits: Edits, queue: Key): string {
     : '';
 }
 
+/** Returns what an inbox lacks to ask for ratings by e-mail; '' if nothing. */
+function ratingMailMissing(config: Config, inbox: Thing): string {
+  const missing: string[] = [];
+  if (!config.mail?.[String(inbox.id)]?.smtp) missing.push(t('ratingNeedsMail'));
+  if (config.no_public_url) missing.push(t('ratingNeedsUrl'));
+  return missing.join(' ');
+}
+
 /** Returns why a setting has no effect, with unsaved changes applied; '' if it has. */
 export function overruled(config: Config, edits: Edits, key: Key, name: string): string {
   const of = edits.of(config, key);
   if (of?.nobody === 'ticket' && kindOf(key) === 'queue' && name === 'nobody') return mailMissing(config, edits, key);
+  if (of?.rating_by_email && name === 'rating_by_email') return ratingMailMissing(config, of);
   return (of && RULINGS[`${kindOf(key)} ${name}`]?.(of, (other) => edits.of(config, other))) ?? '';
 }
