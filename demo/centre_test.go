@@ -35,8 +35,9 @@ func (c *interruptedNode) Ask(a actors.Ask) {
 	c.Node.Ask(a)
 }
 
-// If the demo is killed while it creates its centre, the next start completes it.
-func TestSeedAgainAfterAKill(t *testing.T) {
+// startNode returns a node with an empty centre, and a context that limits the test.
+func startNode(t *testing.T) (context.Context, *actornode.Node) {
+	t.Helper()
 	n, err := actornode.New(actornode.Options{Types: []entity.Type{org.Type(), queue.Type(), agent.Type()}, Now: time.Now, Rand: rand.Reader})
 	if err != nil {
 		t.Fatal(err)
@@ -51,10 +52,16 @@ func TestSeedAgainAfterAKill(t *testing.T) {
 	}
 	t.Cleanup(func() { n.Stop(); h.Close() })
 	ctx, end := context.WithTimeout(t.Context(), 30*time.Second)
-	defer end()
+	t.Cleanup(end)
 	if err := n.Ready(ctx); err != nil {
 		t.Fatal(err)
 	}
+	return ctx, n
+}
+
+// If the demo is killed while it creates its centre, the next start completes it.
+func TestSeedAgainAfterAKill(t *testing.T) {
+	ctx, n := startNode(t)
 	if demo.Seeded(n.Config()) {
 		t.Fatal("an empty centre is not seeded")
 	}

@@ -1,10 +1,13 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"net/url"
 	"path/filepath"
 	"strconv"
@@ -25,6 +28,7 @@ type demoCmd struct {
 	Nodes     int    `default:"1" help:"1, or 3 for a cluster of three processes and a page on which to kill one of them." enum:"1,3"`
 	Customers int    `default:"0" help:"Number of simulated customers who chat repeatedly. It can be changed on the start page."`
 	History   bool   `default:"true" negatable:"" help:"Begin a new centre on one node with two to three weeks of simulated conversations."`
+	Mail      bool   `default:"true" negatable:"" help:"Give the inboxes e-mail accounts on a server inside the demo, whose page shows what they send."`
 	LogLevel  string `default:"warn" enum:"debug,info,warn,error" help:"debug, info, warn or error."`
 	JSON      bool   `name:"json" help:"Print the addresses as one JSON object."`
 }
@@ -56,12 +60,19 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 	if o.Clients, o.Ops, err = listen.Both(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, c.Port == nil, c.OpsPort == nil); err != nil {
 		return err
 	}
+	local := listen.URL(o.Clients.Addr())
+	o.Config.PublicURL = cmp.Or(conf.PublicURL, local) // for the links of e-mails
 	history := c.History && empty
 	if history {
 		if err := server.WriteHistory(ctx, o); err != nil {
 			return errors.Join(err, o.Clients.Close(), o.Ops.Close())
 		}
 	}
+	mail, err := c.startMail(ctx, o.Logger, func() string { return local })
+	if err != nil {
+		return errors.Join(err, o.Clients.Close(), o.Ops.Close())
+	}
+	defer mail.Close()
 	stopTraces := startTraces(&o)
 	defer stopTraces()
 	n, err := node.Start(ctx, o)
@@ -69,7 +80,10 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, n.Stop()) }()
-	at, err := site.Open(ctx, n, server.SiteOptions{Customers: c.Customers, History: history, Temporary: c.Data == "", Elapsed: since(began)})
+	at, err := site.Open(ctx, n, server.SiteOptions{
+		Customers: c.Customers, History: history, Temporary: c.Data == "", Elapsed: since(began),
+		Mail: mail.Account(), MailPage: mail,
+	})
 	if err != nil {
 		return err
 	}
@@ -79,9 +93,23 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 	return site.Run(ctx)
 }
 
+// startMail starts the demo's mail server. It returns nil with --no-mail.
+func (c *demoCmd) startMail(ctx context.Context, log *slog.Logger, nodeURL func() string) (*server.Mail, error) {
+	if !c.Mail {
+		return nil, nil
+	}
+	return server.StartMail(ctx, server.MailOptions{Secret: rand.Text(), NodeURL: nodeURL, Now: wallClock, Logger: log})
+}
+
 // configure returns the default configuration with the demo's flags. remove deletes a temporary folder.
+// Of the environment it takes only the public URL: other variables may belong to a real centre.
 func (c *demoCmd) configure() (conf config.Config, remove func() error, err error) {
-	conf, remove = config.Default(), func() error { return nil }
+	public := map[string]string{"PARLEY_PUBLIC_URL": environ()["PARLEY_PUBLIC_URL"]}
+	loaded, err := config.Load(config.Sources{Environ: public})
+	if err != nil {
+		return conf, nil, err
+	}
+	conf, remove = loaded.Config, func() error { return nil }
 	conf.Log.Level, conf.Data = c.LogLevel, c.Data
 	conf.Outgoing.Allow = loopback
 	if c.Port != nil {
@@ -101,7 +129,7 @@ func (c *demoCmd) configure() (conf config.Config, remove func() error, err erro
 // loopback is what the nodes of a demo may send requests to.
 const loopback = "127.0.0.0/8 ::1"
 
-// printPeople prints the links of the centre's agents.
+// printPeople prints the links for customers and agents.
 func printPeople(w io.Writer, at demoOutput) {
 	fmt.Fprintf(w, "  Shop with the chat    %s\n", at.ShopURL)
 	if at.BotURL != "" {
@@ -112,13 +140,20 @@ func printPeople(w io.Writer, at demoOutput) {
 	}
 	fmt.Fprintf(w, "  %-20s  %s\n", "Supervisor", at.SupervisorURL)
 	fmt.Fprintf(w, "  %-20s  %s\n", "Administrator", at.AdminURL)
+	if at.MailURL != "" {
+		fmt.Fprintf(w, "  Sent e-mails          %s\n", at.MailURL)
+	}
 }
 
 func (c *demoCmd) tell(w io.Writer, at demoOutput, conf config.Config, history bool) error {
 	if c.JSON {
 		return writeJSON(w, at)
 	}
-	fmt.Fprintf(w, "\nA contact centre runs on this computer. Other computers cannot reach it.\n\n")
+	reach := "Other computers cannot reach it."
+	if conf.PublicURL != "" {
+		reach = "Its links use PARLEY_PUBLIC_URL."
+	}
+	fmt.Fprintf(w, "\nA contact centre runs on this computer. %s\n\n", reach)
 	fmt.Fprintf(w, "  Start here            %s\n", at.DemoURL)
 	printPeople(w, at)
 	fmt.Fprintf(w, "  Metrics               %s/metrics\n", at.OpsURL)
@@ -131,7 +166,7 @@ func (c *demoCmd) tell(w io.Writer, at demoOutput, conf config.Config, history b
 		fmt.Fprintf(w, "\nThe centre has over two weeks of simulated conversations. Reports and search have all of them in a few seconds.")
 	}
 	fmt.Fprintf(w, "\nEach sign-in link works once, within 30 minutes. Stop the demo with Ctrl+C.\n")
-	if c.Port == nil && !samePort(at.ShopURL, conf.Port) {
+	if c.Port == nil && !samePort(at.DemoURL, conf.Port) {
 		fmt.Fprintf(w, "Port %d was in use, so the next free one is used.\n", conf.Port)
 	}
 	fmt.Fprintln(w)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"strings"
 
 	"parley/demo/server"
@@ -34,6 +35,11 @@ func (c *demoCmd) runNodes(ctx context.Context, s streams) (err error) {
 	}
 	defer l.Close()
 	cluster := server.NewCluster(conf.Data, c.LogLevel, s.Err)
+	cluster.Mail, err = c.startMail(ctx, slog.New(slog.NewTextHandler(s.Err, nil)), cluster.NodeURL)
+	if err != nil {
+		return err
+	}
+	defer cluster.Mail.Close()
 	defer cluster.Stop()
 	progress := s.Err
 	if c.JSON {
@@ -46,7 +52,11 @@ func (c *demoCmd) runNodes(ctx context.Context, s streams) (err error) {
 	if err := cluster.AwaitReplicas(ctx, progress); err != nil {
 		return err
 	}
-	if err := c.tellNodes(s.Out, nodesOutput{cluster.Links(), listen.URL(l.Addr()) + "/", cluster.Nodes()}); err != nil {
+	at := nodesOutput{cluster.Links(), listen.URL(l.Addr()) + "/", cluster.Nodes()}
+	if c.Mail {
+		at.MailURL = listen.URL(l.Addr()) + server.MailPath
+	}
+	if err := c.tellNodes(s.Out, at); err != nil {
 		return err
 	}
 	return cluster.Serve(ctx, l, c.Customers)

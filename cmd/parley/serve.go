@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"parley/demo"
 	"parley/demo/server"
 	"parley/node"
 	"parley/node/config"
@@ -27,6 +28,9 @@ type serveCmd struct {
 	NewCentre bool    `help:"Create an empty centre although backup.to has backups that were made with the keys of this node. Give it for one start only." env:"PARLEY_NEW_CENTRE"`
 	Demo      bool    `hidden:"" help:"Seed the demo's contact centre, and print sign-in links; for parley demo --nodes."`
 	JSON      bool    `name:"json" help:"Print the addresses as one JSON object."`
+
+	DemoMailPort   int    `hidden:"" help:"With --demo: the port of the demo's mail server."`
+	DemoMailSecret string `hidden:"" help:"With --demo: the secret with which that server delivers e-mails."`
 }
 
 // serveOutput is the output of serve --json when the node serves.
@@ -73,6 +77,9 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if o.Clients, o.Ops, err = listen.Both(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, false, false); err != nil {
 		return err
 	}
+	if c.Demo {
+		o.Config.PublicURL = listen.PublicURL(conf, o.Clients.Addr()) // for the links of e-mails
+	}
 	stopTraces := startTraces(&o)
 	defer stopTraces()
 	n, err := node.Start(ctx, o)
@@ -90,7 +97,8 @@ func (c *serveCmd) serve(ctx context.Context, s streams, n *node.Node, site *ser
 	at := serveOutput{Addresses: n.Addresses(), Paused: n.Paused()}
 	if c.Demo {
 		at.Demo = new(demoOutput)
-		*at.Demo, err = site.Open(ctx, n, server.SiteOptions{Elapsed: since(wallClock())})
+		mail := demo.MailAccount{Port: c.DemoMailPort, Secret: c.DemoMailSecret}
+		*at.Demo, err = site.Open(ctx, n, server.SiteOptions{Mail: mail, Elapsed: since(wallClock())})
 	} else {
 		at.AdminURL, err = n.FirstAdministrator(ctx)
 	}

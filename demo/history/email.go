@@ -35,7 +35,7 @@ func (g *generator) types() []entity.Type {
 	return append(all, entity.Type{Kind: id.Mail, New: func() entity.Machine { return mailServer{} }})
 }
 
-// mailingConversation gives a conversation that began by e-mail the mail account that the demo lacks.
+// mailingConversation gives a conversation that began by e-mail a mail account, which the demo gets only later.
 // Chats get none: their simulated customers have no session, so each reply would be mailed as unread.
 type mailingConversation struct {
 	entity.Machine

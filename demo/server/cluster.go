@@ -13,6 +13,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -37,6 +38,9 @@ type Cluster struct {
 	logLevel string
 	stderr   io.Writer
 	nodes    []*process
+
+	// Mail is the mail server of the nodes, or nil. It is set before Start.
+	Mail *Mail
 }
 
 // NewCluster returns a cluster whose nodes have their data folders in dir, and write their logs to stderr.
@@ -156,6 +160,10 @@ func (c *Cluster) start(ctx context.Context, n *process) error {
 	args := []string{"serve", "--demo", "--json", "--name", n.name, "--data", filepath.Join(c.dir, n.name), "--log-level", c.logLevel,
 		"--link-port", "0"}
 	args = append(args, n.serves().ports()...) // browsers and nodes know its old ports
+	if c.Mail != nil {
+		account := c.Mail.Account()
+		args = append(args, "--demo-mail-port", strconv.Itoa(account.Port), "--demo-mail-secret", account.Secret)
+	}
 	others := c.gossip(n)
 	args = append(args, "--join", strings.Join(others, ","))
 	if len(others) > 0 {
@@ -163,6 +171,7 @@ func (c *Cluster) start(ctx context.Context, n *process) error {
 	}
 	cmd := exec.Command(program, args...)
 	cmd.Env = append(cmd.Environ(), "PARLEY_OPS_TOKEN=") // the token of another cluster would lock the demo out
+	cmd.Env = append(cmd.Env, "PARLEY_PUBLIC_URL=")      // each node has its own address
 	cmd.Stderr = c.stderr
 	out, err := cmd.StdoutPipe()
 	if err != nil {
@@ -213,6 +222,15 @@ func (c *Cluster) alive() *process {
 		}
 	}
 	return nil
+}
+
+// NodeURL returns the address of a running node, or "".
+func (c *Cluster) NodeURL() string {
+	n := c.alive()
+	if n == nil {
+		return ""
+	}
+	return n.serves().URL
 }
 
 // AwaitReplicas waits until every shard has three replicas, and shows the progress on w.

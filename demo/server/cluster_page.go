@@ -66,6 +66,9 @@ func (c *Cluster) pages() http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("/", http.RedirectHandler("/demo/nodes/", http.StatusFound))
 	mux.Handle("/demo/", web.Handler())
+	if c.Mail != nil {
+		mux.Handle(MailPath, c.Mail)
+	}
 	mux.HandleFunc("GET /nodes/state", func(w http.ResponseWriter, r *http.Request) { writeJSON(w, c.state(r.Context())) })
 	order := func(do func(context.Context, *process) error) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {

@@ -5,6 +5,7 @@ package server
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"log/slog"
 	"net"
 	"net/http"
@@ -14,6 +15,7 @@ import (
 	"time"
 
 	"parley/demo"
+	"parley/engine/entity"
 	"parley/node"
 )
 
@@ -33,6 +35,8 @@ type SiteOptions struct {
 	History   bool                 // WriteHistory has just created the centre
 	Temporary bool                 // the data folder is deleted at the end
 	Elapsed   func() time.Duration // since the demo began to start
+	Mail      demo.MailAccount     // zero: the inboxes get no e-mail accounts
+	MailPage  *Mail                // nil if the mail server is in another process, or there is none
 }
 
 // Open seeds the centre, unless that was done before or by another node, and returns the addresses for people.
@@ -48,13 +52,32 @@ func (s *Site) Open(ctx context.Context, n *node.Node, o SiteOptions) (Links, er
 		}
 	}
 	s.connectBot(ctx, n)
+	s.connectMail(ctx, n, o.Mail)
 	crowd, err := crowdOf(o.Customers, s.log)
 	if err != nil {
 		return Links{}, err
 	}
 	tour := demo.NewTour(actors, seeded && !o.History)
-	s.page.Store(&startPage{node: n, temporary: o.Temporary, crowd: crowd, tour: tour, ready: o.Elapsed()})
-	return linksOf(ctx, n)
+	s.page.Store(&startPage{
+		node: n, temporary: o.Temporary, crowd: crowd, tour: tour, mail: o.MailPage, ready: o.Elapsed(),
+	})
+	at, err := linksOf(ctx, n)
+	if o.MailPage != nil {
+		at.MailURL = n.LocalURL() + MailPath
+	}
+	return at, err
+}
+
+// connectMail gives the inboxes their accounts. The folder of an earlier release works without them.
+func (s *Site) connectMail(ctx context.Context, n *node.Node, account demo.MailAccount) {
+	if account.Port == 0 {
+		return
+	}
+	actors := n.Core().Actors
+	err := demo.ConnectMail(ctx, actors, actors.Config(), account)
+	if err != nil && !errors.Is(err, entity.ErrClusterVersion) {
+		s.log.Warn("the demo's mail server is not connected", "err", err)
+	}
 }
 
 // crowdOf returns a crowd that is as busy as so many customers who chat repeatedly.
@@ -88,6 +111,13 @@ func (s *Site) Middleware(gateway http.Handler) http.Handler {
 		writeJSON(w, state)
 	}))
 	mux.HandleFunc("GET /demo/now", s.localOnly(func(w http.ResponseWriter, _ *http.Request, page *startPage) { writeJSON(w, page.now()) }))
+	mux.HandleFunc(MailPath, s.localOnly(func(w http.ResponseWriter, r *http.Request, page *startPage) {
+		if page.mail == nil {
+			http.NotFound(w, r)
+			return
+		}
+		page.mail.ServeHTTP(w, r)
+	}))
 	mux.HandleFunc("POST "+demo.BotPath, s.localOnly(serveBot))
 	mux.HandleFunc("GET "+demo.BotPath, s.localOnly(func(w http.ResponseWriter, r *http.Request, _ *startPage) {
 		http.Redirect(w, r, "/"+botShop, http.StatusFound)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"slices"
+	"strings"
 	"time"
 
 	"parley/demo"
@@ -20,6 +21,7 @@ type Links struct {
 	SupervisorURL string      `json:"supervisor_url"`
 	AdminURL      string      `json:"admin_url"`
 	DemoURL       string      `json:"demo_url"`
+	MailURL       string      `json:"mail_url,omitempty"` // the e-mails that were sent
 	OpsURL        string      `json:"ops_url"`
 	Data          string      `json:"data"`
 }
@@ -31,7 +33,10 @@ type AgentLink struct {
 }
 
 func linksOf(ctx context.Context, n *node.Node) (Links, error) {
-	at := Links{ShopURL: n.Addresses().URL + "/shop/", DemoURL: n.Addresses().URL + "/demo/", OpsURL: n.Addresses().OpsURL, Data: n.Addresses().Data}
+	at := Links{
+		ShopURL: n.Addresses().URL + "/shop/", DemoURL: n.LocalURL() + "/demo/",
+		OpsURL: n.Addresses().OpsURL, Data: n.Addresses().Data,
+	}
 	if n.Core().Actors.Config().Inbox(demo.BotInbox) != nil {
 		at.BotURL = n.Addresses().URL + "/" + botShop
 	}
@@ -67,6 +72,7 @@ type startPage struct {
 	temporary bool
 	crowd     *demo.Crowd
 	tour      *demo.Tour
+	mail      *Mail // may be nil
 	ready     time.Duration
 }
 
@@ -82,6 +88,7 @@ type State struct {
 	ReadyMS   int64        `json:"ready_ms"`
 	History   bool         `json:"history,omitempty"`   // the centre began with simulated conversations
 	Temporary bool         `json:"temporary,omitempty"` // the folder is deleted at the end
+	Mail      bool         `json:"mail,omitempty"`      // this node has the page with the e-mails
 	Progress
 }
 
@@ -106,13 +113,15 @@ func (p *startPage) state(ctx context.Context) (State, error) {
 	s := State{
 		Inbox: id.Format(id.Inbox, demo.ShopInbox), Centre: c.Settings.GetName(), Queues: len(c.Queues), Address: p.node.Addresses().URL,
 		Metrics: p.node.Addresses().OpsURL + "/metrics", Data: p.node.Addresses().Data, Temporary: p.temporary, ReadyMS: p.ready.Milliseconds(), Progress: p.now(),
-		History: demo.HasHistory(c),
+		History: demo.HasHistory(c), Mail: p.mail != nil,
 	}
 	for _, person := range activePeople(p.node) {
 		url, err := p.node.SignInLink(ctx, person.ID)
 		if err != nil {
 			return s, err
 		}
+		// The page frames the console, so both need the same origin.
+		url = p.node.LocalURL() + strings.TrimPrefix(url, p.node.Addresses().URL)
 		s.People = append(s.People, PersonLink{ID: id.Format(id.Agent, person.ID), Name: person.Name, Role: roleNames[person.Role], URL: url})
 	}
 	return s, nil

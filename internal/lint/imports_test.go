@@ -22,12 +22,12 @@ var mayImport = map[string][]string{
 	"client":      {"engine", protocol},
 	"integration": {"engine", "cluster", "actors", "index", "service", "gateway"},
 	"node":        {"engine", "cluster", "index", "actors", "service", "privacy", "gateway", "integration", "web"},
-	"bench":       {"engine", "cluster", "gateway", "client", "node"},                                                  // only bench/runner starts nodes
-	"demo":        {"engine", "cluster", "actors", "service", "gateway", "client", "node", "bench", "web", "examples"}, // a seeded centre and its customers
-	"examples":    {},                                                                                                  // programs as others would write them
-	"docs":        {},                                                                                                  // the pages of /help, embedded
-	"web":         {"docs"},                                                                                            // renders them
-	"tools":       {},                                                                                                  // a module of its own: programs that build a release
+	"bench":       {"engine", "cluster", "gateway", "client", "node"},                                                                 // only bench/runner starts nodes
+	"demo":        {"engine", "cluster", "actors", "service", "gateway", "client", "integration", "node", "bench", "web", "examples"}, // a seeded centre and its customers
+	"examples":    {},                                                                                                                 // programs as others would write them
+	"docs":        {},                                                                                                                 // the pages of /help, embedded
+	"web":         {"docs"},                                                                                                           // renders them
+	"tools":       {},                                                                                                                 // a module of its own: programs that build a release
 	"cmd":         {"engine", "cluster", "actors", "index", "service", "privacy", "gateway", "client", "integration", "node", "bench", "demo", "web"},
 }
 

@@ -10,6 +10,16 @@ export function Facts({ state }: { state: State }) {
         <Fact name="Address" value={state.address} />
         <Fact name="Metrics" value={state.metrics} />
         <Fact name="Data" value={state.data} />
+        {state.mail && (
+          <>
+            <dt>E-mail</dt>
+            <dd>
+              <a href="mail" target="_blank" rel="noopener">
+                Read what was sent, or write as a customer
+              </a>
+            </dd>
+          </>
+        )}
         {state.history && (
           <>
             <dt>History</dt>

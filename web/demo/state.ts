@@ -41,6 +41,8 @@ export interface State extends Now {
   data: string;
   /** The centre began with simulated conversations. */
   history?: boolean;
+  /** This server has the page with the e-mails that were sent. */
+  mail?: boolean;
   /** The folder is deleted at the end. */
   temporary?: boolean;
   /** Time from the start until the server was ready. */

@@ -89,7 +89,7 @@ async function guidePictures(names) {
   }
 }
 
-/** This picture needs a mail server, which the demo does not have. */
+/** This picture needs a mail server with a mailbox, which the demo does not have. */
 async function sidePicture() {
   const [browser, centres] = await Promise.all([launch(), startPagetest()]);
   try {

@@ -5,12 +5,24 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** Starts `parley demo` and resolves with what --json printed, once it serves. */
-export async function startDemo({ data, port = 0, history = false, args = [], env = {} } = {}) {
+export async function startDemo({ data, port = 0, history = false, mail = false, args = [], env = {} } = {}) {
   const own = data === undefined;
   const folder = data ?? mkdtempSync(join(tmpdir(), 'parley-demo-'));
   const child = spawn(
     process.env.PARLEY_BINARY,
-    ['demo', '--json', '--data', folder, '--port', String(port), '--ops-port', '0', `--history=${history}`, ...args],
+    [
+      'demo',
+      '--json',
+      '--data',
+      folder,
+      '--port',
+      String(port),
+      '--ops-port',
+      '0',
+      `--history=${history}`,
+      `--mail=${mail}`,
+      ...args,
+    ],
     { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...env } },
   );
   let log = '';
