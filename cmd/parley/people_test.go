@@ -73,7 +73,7 @@ func setupCast(env *testscript.Env) error {
 	return nil
 }
 
-// cmdDemo is `demo start DIR`, `demo kill`, `demo stop`.
+// cmdDemo is `demo start DIR [FLAG...]`, `demo kill`, `demo stop`.
 func cmdDemo(ts *testscript.TestScript, _ bool, args []string) {
 	c := theCast(ts)
 	switch args[0] {
@@ -83,6 +83,7 @@ func cmdDemo(ts *testscript.TestScript, _ bool, args []string) {
 			port = c.base[strings.LastIndexByte(c.base, ':')+1:] // the address for browsers
 		}
 		p := exec.Command("parley", "demo", "--no-history", "--json", "--data", args[1], "--port", port, "--ops-port", "0")
+		p.Args = append(p.Args, args[2:]...)
 		p.Path = lookPath(ts)
 		p.Env = append(os.Environ(), "PATH="+ts.Getenv("PATH"))
 		p.Stderr = os.Stderr
