@@ -133,7 +133,7 @@ func (d *dialogue) sideHeaders(p *conv.Posted) string {
 	if d.masked {
 		return "\n" + contactmask.Text(p.Side.Subject)
 	}
-	addresses := slices.Concat(p.People.GetTo(), p.People.GetCc())
+	addresses := slices.Concat(p.People.GetTo(), p.People.GetCc(), p.People.GetBcc())
 	if p.Side.Incoming {
 		addresses = []string{p.People.GetFrom()}
 	}
@@ -190,7 +190,7 @@ func (d *dialogue) names() []string {
 
 // details returns the texts beside messages and names by which the conversation is found.
 func (d *dialogue) details() []string {
-	all := append([]string{d.view.Subject, d.view.Comment}, d.view.Copied...)
+	all := slices.Concat([]string{d.view.Subject, d.view.Comment}, d.view.Copied, d.view.BlindCopied)
 	for _, a := range d.view.Attributes {
 		switch v := a.Value.(type) {
 		case *centre.Value_Text:

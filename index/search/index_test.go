@@ -42,9 +42,13 @@ func newLog() *log {
 }
 
 func (l *log) write(c id.ID, body *conv.Event) feed.Change {
+	return l.writeAs(event.Author{Kind: event.Actor_CUSTOMER}, c, body)
+}
+
+func (l *log) writeAs(by event.Author, c id.ID, body *conv.Event) feed.Change {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	e := event.Event{Seq: uint64(len(l.events[c]) + 1), At: time.Now().UTC(), By: event.Author{Kind: event.Actor_CUSTOMER}, Body: body}
+	e := event.Event{Seq: uint64(len(l.events[c]) + 1), At: time.Now().UTC(), By: by, Body: body}
 	data, err := event.Encode(&e)
 	if err != nil {
 		panic(err)

@@ -5,6 +5,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
@@ -64,6 +65,29 @@ func TestAMaskedSearchFindsNoAddressOfASideMessage(t *testing.T) {
 			f, err := x.Search(t.Context(), searchOf(maskedAgent, word))
 			if err != nil || f.Total != want {
 				t.Errorf("%s finds %v, %v", word, f, err)
+			}
+		}
+	})
+}
+
+func TestBlindCopiesAreFoundUnlessTheViewerIsMasked(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := aboutBoots(0)
+		for _, p := range []*conv.Posted{
+			{Text: "Sorry", People: &conv.MailPeople{Bcc: []string{"auditor@example.net"}}},
+			{Text: "Where?", Note: true, Side: &conv.Side{Id: 1}, People: &conv.MailPeople{Bcc: []string{"lawyer@example.net"}}},
+		} {
+			l.writeAs(event.Agent(number('a', 1)), number('c', 1), &conv.Event{Body: &conv.Event_Posted{Posted: p}})
+		}
+		x := open(t, l, "")
+		defer x.Close()
+		time.Sleep(2 * time.Minute)
+		for viewer, want := range map[id.ID]uint64{number('a', 1): 1, maskedAgent: 0} {
+			for _, address := range []string{"auditor@example.net", "lawyer@example.net"} {
+				f, err := x.Search(t.Context(), searchOf(viewer, address))
+				if err != nil || f.Total != want {
+					t.Errorf("%s finds %v, %v, want %d", address, f, err, want)
+				}
 			}
 		}
 	})
