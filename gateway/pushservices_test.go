@@ -41,6 +41,7 @@ type closedBrowser struct {
 
 type pushed struct {
 	Tag, Title, Body, URL, Accept string
+	Reason                        string
 	Lasts                         int64
 	header                        http.Header
 }
