@@ -48,7 +48,7 @@ func (d *draft) copiesOf(p *conv.Post) (*conv.MailPeople, error) {
 	slices.Sort(cc)
 	slices.Sort(bcc)
 	people := &conv.MailPeople{Cc: cc, Bcc: bcc}
-	if len(except(cc, d.copied)) > 0 {
+	if d.env.ClusterVersion >= SidesSince && len(except(cc, d.copies)) > 0 {
 		people.Copies = cc
 	}
 	return people, d.checkAddedCopies(AddedCopies(people, d.copied), p.MayAddCopies)

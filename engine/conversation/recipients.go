@@ -46,7 +46,7 @@ func (d *draft) checkRecipients(addresses []string) error {
 }
 
 func (c *core) isCustomerAddress(address string) bool {
-	return address != "" && (address == c.email || address == c.record.GetEmail())
+	return spelling.SameMailbox(address, c.email) || spelling.SameMailbox(address, c.record.GetEmail())
 }
 
 // SideRecipients returns who gets an e-mail of a side conversation, each in one list only. Without
@@ -66,13 +66,19 @@ func SideRecipients(chosen *conv.MailPeople, thread *conv.SideThread) *conv.Mail
 
 // isCustomerOf is isCustomerAddress for an answer, which may come from another conversation.
 func (c *core) isCustomerOf(answer *conv.SideReply, address string) bool {
-	return c.isCustomerAddress(address) || slices.Contains(answer.Customer, address)
+	return c.isCustomerAddress(address) || HasMailbox(answer.Customer, address)
+}
+
+// HasMailbox reports whether a list has an address, with any tag.
+func HasMailbox(list []string, address string) bool {
+	return slices.ContainsFunc(list, func(a string) bool { return spelling.SameMailbox(a, address) })
 }
 
 // thirdParties returns those of the addresses that may get a reply to an answer.
 func (d *draft) thirdParties(answer *conv.SideReply, addresses []string) []string {
-	return slices.DeleteFunc(except(addresses, answer.Customer), func(address string) bool {
-		return spelling.NoReply(address) || d.refuseRecipient(address, d.env.Config) != nil
+	return slices.DeleteFunc(except(addresses, nil), func(address string) bool {
+		return spelling.NoReply(address) || d.isCustomerOf(answer, address) ||
+			d.refuseRecipient(address, d.env.Config) != nil
 	})
 }
 

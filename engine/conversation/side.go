@@ -22,6 +22,10 @@ import (
 // SidesSince is the cluster version that has side conversations and blind copies.
 const SidesSince = 6
 
+// BlindCopySide stands for the blind copies of replies where a side conversation is named. An answer
+// to one becomes a side conversation if it arrives after the conversation has closed.
+const BlindCopySide = 0
+
 // Limits of side conversations.
 const (
 	MaxSideSubject = 200 // code points
@@ -85,10 +89,13 @@ func (d *draft) outgoingSide(c *conv.SidePost) (*conv.Side, error) {
 	case spelling.Blank(subject), !short(subject, MaxSideSubject),
 		strings.ContainsFunc(subject, unicode.IsControl):
 		return nil, entity.Invalid("subject")
-	case len(c.Messages) > MaxQuoted:
+	case len(c.Messages)+len(c.MergedMessages) > MaxQuoted:
 		return nil, entity.Invalid("messages")
 	}
-	return &conv.Side{Id: cmp.Or(c.Side, d.nextSide()), Subject: subject, Messages: c.Messages}, nil
+	return &conv.Side{
+		Id: cmp.Or(c.Side, d.nextSide()), Subject: subject,
+		Messages: c.Messages, MergedMessages: c.MergedMessages,
+	}, nil
 }
 
 // sideReply adds the e-mail of a third party. Unless a program has written it, it tells the agent
@@ -169,7 +176,7 @@ func (d *draft) checkSideIntake() error {
 }
 
 // incomingSide returns the side conversation of an answer. One that began in another conversation
-// gets an id here with its first message.
+// or with a blind copy gets an id here with its first message.
 //
 // Errors: ErrTooManySides, entity.ErrInvalid.
 func (d *draft) incomingSide(c *conv.SideReply) (*conv.Side, error) {
@@ -181,14 +188,15 @@ func (d *draft) incomingSide(c *conv.SideReply) (*conv.Side, error) {
 		CustomerInCopy: slices.ContainsFunc(everybody, isCustomer),
 	}
 	began := idOf(c.Origin.GetConversation())
+	own := began == d.env.Self.ID && c.Origin.Id != BlindCopySide
 	thread := sideFrom(d.sides, c.Origin)
-	if began == d.env.Self.ID {
+	if own {
 		thread = SideByID(d.sides, c.Origin.GetId())
 	}
 	switch {
 	case thread != nil:
 		side.Id = thread.Id
-	case began == d.env.Self.ID || began.IsZero():
+	case own || began.IsZero():
 		return nil, entity.Invalid("side")
 	case len(d.sides) >= MaxSides:
 		return nil, ErrTooManySides
@@ -196,6 +204,9 @@ func (d *draft) incomingSide(c *conv.SideReply) (*conv.Side, error) {
 		side.Id, side.Origin = d.nextSide(), c.Origin
 	}
 	side.Subject = clip(cmp.Or(c.Subject, thread.GetSubject(), c.Thread.GetSubject()), MaxSideSubject)
+	if idOf(c.AskedIn) != d.env.Self.ID && c.Thread.GetSent() != 0 && !c.Further {
+		side.Question = &conv.MessageCopy{Conversation: c.AskedIn, Seq: c.Thread.Sent}
+	}
 	return side, nil
 }
 

@@ -11,6 +11,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
 	"parley/engine/rules"
 )
 
@@ -101,7 +102,7 @@ func TestAReplyToAllInASideConversationLeavesOutTheCustomer(t *testing.T) {
 	if s := k.s.View().Sides[0]; s.State != conv.SideThread_WAITING || s.To[0] != carrier {
 		t.Errorf("after an e-mail of the customer: %v", s)
 	}
-	k.do(event.System, k.carrierReply(tom, own, "help+x@shop.example", carrier))
+	k.do(event.System, k.carrierReply(tom, "anna+parcel@example.org", "help+x@shop.example", carrier))
 	if !k.shown[0].Body.(*conv.Event).GetPosted().Side.CustomerInCopy {
 		t.Error("the agent is not warned")
 	}
@@ -145,6 +146,44 @@ func TestSideConversationsAreBoundedAndOnlyForStaff(t *testing.T) {
 	} {
 		if _, err := k.try(tt.by, tt.cmd); !errors.Is(err, tt.want) {
 			t.Errorf("%v: %v, want %v", tt.cmd, err, tt.want)
+		}
+	}
+}
+
+func TestATicketForALateAnswerCancelsTheRatingRequest(t *testing.T) {
+	k := answeredTicket(t, nil)
+	k.cfg.Inboxes[inbox].CloseMessagingMs = centre.Immediately
+	k.do(event.Agent(ana), resolve)
+	k.do(event.System, &conv.Command{Body: &conv.Command_SideTicket{SideTicket: &conv.SideTicket{}}})
+	if _, err := k.answered(k.last[0], "", &ctc.Reply{Conversation: name("ticket").Bytes()}); err != nil {
+		t.Fatal(err)
+	}
+	k.advance(2 * time.Hour)
+	k.expectRequests("planned", "cancelled reopened")
+}
+
+func TestAClosedConversationKeepsTheAnswersToABlindCopyTogether(t *testing.T) {
+	k := answeredTicket(t, nil)
+	k.cfg.Inboxes[inbox].CloseMessagingMs = centre.Immediately
+	k.do(event.Agent(ana), resolve)
+	answer := k.carrierReply(carrier)
+	answer.GetSideReply().Origin.Id = conversation.BlindCopySide
+	k.do(event.System, answer)
+	k.do(event.System, answer)
+	if sides := k.s.View().Sides; len(sides) != 1 || sides[0].Id != 1 {
+		t.Error(sides)
+	}
+}
+
+func TestSomebodyWhoIsAddedAgainStaysInCopy(t *testing.T) {
+	k := answeredTicket(t, nil)
+	for _, address := range []string{"ida@example.org", "per@example.org", "ida@example.org"} {
+		reply := say("Hello")
+		reply.GetPost().MayAddCopies = true
+		reply.GetPost().People = &conv.MailPeople{Cc: []string{address}}
+		k.do(event.Agent(ana), reply)
+		if got := k.s.View().Copies; !slices.Equal(got, []string{address}) {
+			t.Errorf("after a copy to %s: %v", address, got)
 		}
 	}
 }

@@ -50,7 +50,8 @@ func (d *draft) requestSideTicket(c *conv.SideTicket) error {
 	return nil
 }
 
-// linkSideTicket records the ticket that requestSideTicket has begun.
+// linkSideTicket records the ticket that requestSideTicket has begun. As after a follow-up, the
+// matter is open again, so the customer is not asked for a rating.
 func (d *draft) linkSideTicket(r *ctc.Reply) {
 	ticket := idOf(r.Conversation)
 	if d.sideTicket == ticket {
@@ -64,4 +65,5 @@ func (d *draft) linkSideTicket(r *ctc.Reply) {
 		link.Status = d.links[i].Status
 	}
 	d.emitAs(&conv.Event{Body: &conv.Event_Linked{Linked: link}}, event.System, id.ID{})
+	d.cancelRating(ratingReopened)
 }

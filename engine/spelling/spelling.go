@@ -64,6 +64,18 @@ func Email(s string) string {
 	return s[:at] + domain
 }
 
+// SameMailbox reports whether two addresses differ at most in a tag, as anna@example.org and
+// anna+shop@example.org do. Both have the form that Email returns. An empty one equals none.
+func SameMailbox(a, b string) bool { return a != "" && withoutTag(a) == withoutTag(b) }
+
+func withoutTag(address string) string {
+	plus, at := strings.IndexByte(address, '+'), strings.LastIndexByte(address, '@')
+	if plus <= 0 || plus > at {
+		return address
+	}
+	return address[:plus] + address[at:]
+}
+
 // IsEmail reports whether an address that Email has returned has the form of one on the Internet. Every address that people enter is judged here.
 func IsEmail(s string) bool {
 	local, domain, ok := strings.Cut(s, "@")

@@ -65,3 +65,20 @@ func TestPlainAddressesStay(t *testing.T) {
 		}
 	}
 }
+
+func TestSameMailbox(t *testing.T) {
+	for _, tt := range []struct {
+		a, b string
+		want bool
+	}{
+		{"anna+x@example.org", "anna@example.org", true},
+		{"anna+x+y@example.org", "anna+shop@example.org", true},
+		{"anna+x@example.org", "anna@example.net", false},
+		{"+4917@sms.example", "+4918@sms.example", false},
+		{"", "", false},
+	} {
+		if spelling.SameMailbox(tt.a, tt.b) != tt.want {
+			t.Errorf("%q and %q: want %v", tt.a, tt.b, tt.want)
+		}
+	}
+}

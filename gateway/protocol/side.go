@@ -13,6 +13,14 @@ type Forward struct {
 	Text     string    `json:"text" required:"false" doc:"1 to 10,000 characters unless there are files"`
 	Messages []uint64  `json:"messages,omitempty" doc:"seqs of at most 100 messages or notes, which are quoted below the text without their files"`
 	Files    []File    `json:"files,omitempty" doc:"uploads, or files of the conversation's messages; at most 10, with 10 MiB together"`
+
+	MergedMessages []MessageLink `json:"merged_messages,omitempty" doc:"as messages, but of conversations that are merged into this one and that the caller may read; at most 100 together with messages"`
+}
+
+// MessageLink names a message of another conversation.
+type MessageLink struct {
+	Conv string `json:"conv" class:"plain"`
+	Seq  uint64 `json:"seq"`
 }
 
 // ForwardOK is the answer to forward.
@@ -41,6 +49,9 @@ type Side struct {
 	Automatic      bool     `json:"automatic,omitempty" doc:"such as an out-of-office reply"`
 	CustomerInCopy bool     `json:"customer_in_copy,omitempty" doc:"its sender has also sent it to the customer, or is the customer"`
 	Messages       []uint64 `json:"messages,omitempty" doc:"seqs of the messages that the e-mail quotes"`
+
+	MergedMessages []MessageLink `json:"merged_messages,omitempty" doc:"the messages of merged conversations that the e-mail quotes"`
+	Question       *MessageLink  `json:"question,omitempty" doc:"the e-mail that it answers, if that was sent from a conversation which is now closed or merged"`
 }
 
 // SideConversation is an e-mail thread with a third party.

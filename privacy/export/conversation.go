@@ -108,8 +108,7 @@ func (c *collector) message(b *protocol.MessageBody, at int64) protocol.DataMess
 		m.Name = b.People.From
 	}
 	if b.Side != nil {
-		m.Side, m.People = b.Side, b.People
-		m.Side.Messages = nil // an export has no seqs
+		m.Side, m.People = wire.SideWithoutSeqs(*b.Side), b.People
 		if b.Side.Incoming && b.People != nil {
 			m.Name = b.People.From
 		}

@@ -9,6 +9,7 @@ import (
 	"parley/actors"
 	"parley/engine/conversation"
 	"parley/engine/event"
+	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
 	"parley/service"
@@ -21,7 +22,7 @@ const maxForwardedBytes = 10 << 20
 // be the caller.
 func needsForForward(_ *service.Caller, body any) *service.Permission {
 	b := body.(*protocol.Forward)
-	if len(b.Messages)+len(b.Files) == 0 {
+	if len(b.Messages)+len(b.MergedMessages)+len(b.Files) == 0 {
 		return nil
 	}
 	return service.ConversationRead
@@ -38,7 +39,7 @@ func (svc *Service) forward(
 	if err != nil {
 		return service.Plan{}, err
 	}
-	if err := checkQuoted(ctx, x, c.Messages); err != nil {
+	if err := checkQuoted(ctx, x, c); err != nil {
 		return service.Plan{}, err
 	}
 	c.Message.Attachments, err = svc.forwardedFiles(ctx, x, b.Files)
@@ -61,8 +62,8 @@ func forwardOK(reply event.Message) any {
 // recipients of a reply, so that a repetition is the same command.
 func readForward(x *service.Exec, b *protocol.Forward) (*conv.SidePost, *protocol.Error) {
 	var r service.Reader
-	if len(b.Messages) > 0 {
-		r.LimitList("messages", len(b.Messages), conversation.MaxQuoted)
+	if n := len(b.Messages) + len(b.MergedMessages); n > 0 {
+		r.LimitList("messages", n, conversation.MaxQuoted)
 	}
 	people := &conv.MailPeople{
 		To:  readAddresses(&r, "to", b.To),
@@ -74,6 +75,12 @@ func readForward(x *service.Exec, b *protocol.Forward) (*conv.SidePost, *protoco
 		Subject:  r.LimitText("subject", strings.TrimSpace(b.Subject), conversation.MaxSideSubject),
 		Message:  &conv.Post{Text: r.Text(b.Text, len(b.Files), x.TextLimit), People: people},
 		Messages: slices.Compact(slices.Sorted(slices.Values(b.Messages))),
+	}
+	for i, m := range b.MergedMessages {
+		if r.Err == nil && !slices.Contains(b.MergedMessages[:i], m) {
+			link := &conv.MessageCopy{Conversation: r.Conv(m.Conv).ID.Bytes(), Seq: m.Seq}
+			c.MergedMessages = append(c.MergedMessages, link)
+		}
 	}
 	return c, r.Err
 }
@@ -93,22 +100,65 @@ func checkSideRecipients(x *service.Exec, c *conv.SidePost) (int, *protocol.Erro
 	)
 }
 
-// checkQuoted refuses a seq unless it is that of a message which the caller may read.
-func checkQuoted(ctx context.Context, x *service.Exec, seqs []uint64) *protocol.Error {
-	for _, seq := range seqs {
-		refusal := service.Invalid("messages").With("seq", seq).
-			Say("There is no message with the seq %d that can be forwarded.", seq)
-		if seq == 0 || seq > x.Conv.Seq || slices.Contains(x.Conv.Deleted, seq) {
-			return refusal
+// checkQuoted refuses an e-mail that quotes anything but messages which the caller may read.
+func checkQuoted(ctx context.Context, x *service.Exec, c *conv.SidePost) *protocol.Error {
+	for _, seq := range c.Messages {
+		if err := checkQuotable(ctx, x, "messages", x.Conv, seq); err != nil {
+			return err
 		}
-		events, err := x.Backend.History(ctx, actors.History{Target: x.Target, After: seq - 1, Limit: 1})
-		if err != nil {
-			return service.Fault(err)
+	}
+	sources := map[id.ID]*conv.View{}
+	for _, m := range c.MergedMessages {
+		source := id.FromBytes(m.Conversation)
+		if sources[source] == nil {
+			v, err := mergedSource(ctx, x, source)
+			if err != nil {
+				return err
+			}
+			sources[source] = v
 		}
-		if len(events) == 0 || conversation.RefOf(&events[0], nil) == nil ||
-			!conversation.ReadsNote(&events[0], x.Conv, x.Caller.ID, x.Backend.Config()) {
-			return refusal
+		if err := checkQuotable(ctx, x, "merged_messages", sources[source], m.Seq); err != nil {
+			return err
 		}
+	}
+	return nil
+}
+
+// mergedSource returns a conversation that the caller may read, and that is merged into that of the
+// command, directly or through others.
+func mergedSource(ctx context.Context, x *service.Exec, c id.ID) (*conv.View, *protocol.Error) {
+	v, err := x.View(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	chain, err := x.MergeChain(ctx, v)
+	if err != nil {
+		return nil, err
+	}
+	isTarget := func(v *conv.View) bool { return id.FromBytes(v.Id) == x.Target.ID }
+	if v.DeletedAt != 0 || !slices.ContainsFunc(chain[1:], isTarget) {
+		return nil, service.Invalid("merged_messages").
+			Say("The conversation #%d is not merged into this one.", v.Number)
+	}
+	return v, nil
+}
+
+func checkQuotable(
+	ctx context.Context, x *service.Exec, field string, v *conv.View, seq uint64,
+) *protocol.Error {
+	refusal := service.Invalid(field).With("seq", seq).
+		Say("There is no message with the seq %d that can be forwarded.", seq)
+	if seq == 0 || seq > v.Seq || slices.Contains(v.Deleted, seq) {
+		return refusal
+	}
+	target := id.Ref{Kind: id.Conversation, ID: id.FromBytes(v.Id)}
+	events, err := x.Backend.History(ctx, actors.History{Target: target, After: seq - 1, Limit: 1})
+	if err != nil {
+		return service.Fault(err)
+	}
+	if len(events) == 0 || conversation.RefOf(&events[0], nil) == nil ||
+		!conversation.ReadsNote(&events[0], v, x.Caller.ID, x.Backend.Config()) {
+		return refusal
 	}
 	return nil
 }

@@ -106,6 +106,7 @@ func TestForwardRefusesInvalidInput(t *testing.T) {
 			{"to", slices.Repeat([]string{carrier}, 21), "invalid"},
 			{"to", "Help+x@Shop.example", "recipient_own"},
 			{"cc", []string{"Cy <CY@example.org>"}, "recipient_customer"},
+			{"to", "Cy+x@example.org", "recipient_customer"},
 			{"bcc", []string{"a@notcarrier.example"}, "recipient_domain"},
 			{"subject", " ", "invalid"},
 			{"subject", "Two\nlines", "invalid"},
@@ -205,7 +206,8 @@ func TestSideAnswersAfterClosingMakeOneTicket(t *testing.T) {
 			Do[any](r.ana, "resolve", protocol.OfConv{Conv: c})
 			r.Pass(2 * time.Second)
 		}
-		Do[any](r.ana, "forward", r.body(nil))
+		asked := Do[protocol.ForwardOK](r.ana, "forward", r.body(nil))
+		question := fmt.Sprintf(`"question":{"conv":%q,"seq":%d}`, r.conv, asked.Seq)
 		closeIt(r.conv)
 		if r.answer("Out of office", true) != r.conv {
 			t.Error("an automatic reply has made a ticket")
@@ -224,7 +226,7 @@ func TestSideAnswersAfterClosingMakeOneTicket(t *testing.T) {
 		}
 		Do[any](r.ana, "forward", protocol.Forward{Conv: ticket.Conv, Side: 1, Text: "Thanks"})
 		history := protocol.History{Conv: ticket.Conv}
-		r.expectText(r.ana.Call("history", history), "Answer 0", "Answer 1", "Answer 2", `"to":["`+carrier)
+		r.expectText(r.ana.Call("history", history), "Answer 0", "Answer 1", "Answer 2", `"to":["`+carrier, question)
 		r.expectCode(r.customer.Call("history", history), "not_found")
 		r.expectText(r.admin.Call("search", map[string]any{"query": "Thanks"}), ticket.Conv)
 
@@ -297,5 +299,51 @@ func TestSideAnswersFollowAMergeUntilItIsUndone(t *testing.T) {
 		if r.answer("Three", false) != r.conv {
 			t.Error("the answer still goes to the target")
 		}
+	})
+}
+
+func TestForwardQuotesMergedConversations(t *testing.T) {
+	withSides(t, func(t *testing.T, r *sideRig) {
+		ticket := func() string {
+			again := protocol.Ticket{Email: "cy@example.org", Subject: "Boots again", Text: "Hello?"}
+			return Do[protocol.StartOK](r.customer, "ticket", again).Conv
+		}
+		quote := func(c string, seq uint64) map[string]any {
+			return r.body(map[string]any{"merged_messages": []protocol.MessageLink{{Conv: c, Seq: seq}}})
+		}
+		first, second := ticket(), ticket()
+		deleted := Do[protocol.SendOK](r.admin, "note", protocol.Send{Conv: first, Text: "Oops"}).Seq
+		Do[any](r.admin, "delete_message", protocol.OfMessage{Conv: first, Seq: deleted})
+		Do[any](r.admin, "merge_conversations", map[string]any{"conv": first, "into": second})
+		r.expectCode(r.ana.Call("forward", quote(first, 2)), "invalid")
+
+		Do[any](r.admin, "merge_conversations", map[string]any{"conv": second, "into": r.conv})
+		r.expectCode(r.ana.Call("forward", quote(first, 2)), "")
+		r.expectText(r.ana.Call("history", protocol.History{Conv: r.conv}), `"merged_messages":[{"conv":"`+first)
+		r.expectCode(r.ana.Call("forward", quote(first, deleted)), "invalid")
+		r.expectCode(r.ana.Call("forward", quote(r.conv, 2)), "invalid")
+		r.expectCode(r.ana.Call("forward", quote("nonsense", 2)), "invalid")
+		_, blind := r.Program(protocol.CreateAPIKey{
+			Name: "Script", Role: "agent", Permissions: []string{"conversation.forward"},
+		})
+		r.expectCode(blind.Call("forward", quote(first, 2)), "forbidden")
+	})
+}
+
+func TestForwardQuotesNoSourceThatTheCallerCannotRead(t *testing.T) {
+	withSides(t, func(t *testing.T, r *sideRig) {
+		other := Do[protocol.VersionOK](r.admin, "put_queue", map[string]any{"name": "Legal"}).ID
+		Do[any](r.admin, "put_member", protocol.PutMember{Queue: other, Agent: id.Format(id.Agent, gatewaytest.Sofia)})
+		form := protocol.Ticket{Email: "cy@example.org", Subject: "Claim", Text: "Confidential"}
+		source := Do[protocol.StartOK](r.customer, "ticket", form).Conv
+		Do[any](r.admin, "transfer", protocol.Transfer{Conv: source, Queue: other, Anyway: true})
+		Do[any](r.admin, "merge_conversations", map[string]any{"conv": source, "into": r.conv})
+		body := r.body(map[string]any{"merged_messages": []protocol.MessageLink{{Conv: source, Seq: 2}}})
+		_, program := r.Program(protocol.CreateAPIKey{
+			Name: "Script", Role: "agent", Queues: []string{id.Format(id.Queue, gatewaytest.Queue)},
+			Permissions: []string{"conversation.forward", "conversation.read"},
+		})
+		r.expectCode(program.Call("forward", body), "not_found")
+		r.expectCode(r.admin.Call("forward", body), "")
 	})
 }

@@ -3,7 +3,6 @@ package integrations
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	"parley/engine/conversation"
 	"parley/engine/id"
@@ -26,12 +25,15 @@ type SideTarget struct {
 	Further bool   // it is not the first message of its e-mail
 
 	origin           *conv.SideOrigin
+	askedIn          id.ID
 	automatic        bool
 	customer, copied []string // addresses, of all conversations on the way
 }
 
 // IsCustomer reports whether an address is known as the customer's.
-func (t *SideTarget) IsCustomer(address string) bool { return slices.Contains(t.customer, address) }
+func (t *SideTarget) IsCustomer(address string) bool {
+	return conversation.HasMailbox(t.customer, address)
+}
 
 // addPeople adds the customer and the people in copy of a conversation, which may be nil.
 func (t *SideTarget) addPeople(v *conv.View) {
@@ -45,7 +47,7 @@ func (t *SideTarget) addPeople(v *conv.View) {
 
 // LocateSide returns the conversation that takes an answer to a side conversation. That of a merged
 // conversation goes to its target, and that of a closed one to its linked ticket. It creates the
-// ticket unless the answer is automatic.
+// ticket unless the answer is automatic. side may be conversation.BlindCopySide.
 //
 // Errors: not_found, also for a deleted conversation, and those of the backend.
 func (svc *Service) LocateSide(
@@ -53,11 +55,14 @@ func (svc *Service) LocateSide(
 ) (*SideTarget, *protocol.Error) {
 	v, err := svc.undeleted(ctx, c.Bytes())
 	thread := conversation.SideByID(v.GetSides(), side)
+	if v != nil && side == conversation.BlindCopySide {
+		thread = &conv.SideThread{Subject: v.Subject}
+	}
 	if thread == nil {
 		return nil, cmp.Or(err, protocol.NewError(protocol.NotFound))
 	}
 	target := &SideTarget{
-		View: v, Thread: thread, automatic: automatic,
+		View: v, Thread: thread, askedIn: c, automatic: automatic,
 		origin: cmp.Or(thread.Origin, &conv.SideOrigin{Conversation: c.Bytes(), Id: side}),
 	}
 	first, err := svc.undeleted(ctx, thread.Origin.GetConversation())
@@ -130,6 +135,7 @@ func (svc *Service) AddSideReply(
 	reply := &conv.SideReply{
 		Origin: to.origin, Thread: to.Thread, Customer: to.customer, Copied: to.copied,
 		Subject: to.Subject, Message: p, Automatic: to.automatic, Further: to.Further,
+		AskedIn: to.askedIn.Bytes(),
 	}
 	_, err := svc.AskAsSystem(ctx, ref, key, &conv.Command{Body: &conv.Command_SideReply{SideReply: reply}})
 	return err

@@ -32,10 +32,27 @@ func side(s *conv.Side) *protocol.Side {
 	if s == nil {
 		return nil
 	}
-	return &protocol.Side{
+	out := &protocol.Side{
 		ID: s.Id, Subject: s.Subject, Incoming: s.Incoming, Automatic: s.Automatic,
 		CustomerInCopy: s.CustomerInCopy, Messages: s.Messages,
 	}
+	for _, m := range s.MergedMessages {
+		out.MergedMessages = append(out.MergedMessages, messageLink(m))
+	}
+	if s.Question != nil {
+		out.Question = new(messageLink(s.Question))
+	}
+	return out
+}
+
+func messageLink(m *conv.MessageCopy) protocol.MessageLink {
+	return protocol.MessageLink{Conv: id.Format(id.Conversation, id.FromBytes(m.Conversation)), Seq: m.Seq}
+}
+
+// SideWithoutSeqs returns a side for exports, in which seqs mean nothing.
+func SideWithoutSeqs(s protocol.Side) *protocol.Side {
+	s.Messages, s.MergedMessages, s.Question = nil, nil, nil
+	return &s
 }
 
 // hideSides removes side conversations from a row for a reader who may not get notes.
@@ -89,8 +106,7 @@ func ForBot(body any) any {
 // archiveSide adds the side conversation of a note to its event in an export.
 func archiveSide(a *protocol.ArchivedEvent, p *conv.Posted) {
 	if p.Side != nil {
-		a.Side, a.People = side(p.Side), mailPeople(p.People)
-		a.Side.Messages = nil // seqs mean nothing in another centre
+		a.Side, a.People = SideWithoutSeqs(*side(p.Side)), mailPeople(p.People)
 	}
 }
 

@@ -5671,6 +5671,8 @@ type Side struct {
 	CustomerInCopy bool                   `protobuf:"varint,5,opt,name=customer_in_copy,json=customerInCopy,proto3" json:"customer_in_copy,omitempty"` // of an incoming one: the customer has got the e-mail too, or has written it
 	Messages       []uint64               `protobuf:"varint,6,rep,packed,name=messages,proto3" json:"messages,omitempty"`                              // of an outgoing one: the seqs of the messages that its e-mail quotes, ascending
 	Origin         *SideOrigin            `protobuf:"bytes,7,opt,name=origin,proto3" json:"origin,omitempty"`
+	MergedMessages []*MessageCopy         `protobuf:"bytes,2410,rep,name=merged_messages,json=mergedMessages,proto3" json:"merged_messages,omitempty"` // of an outgoing one: the quoted messages of merged conversations
+	Question       *MessageCopy           `protobuf:"bytes,2411,opt,name=question,proto3" json:"question,omitempty"`                                   // of an incoming one: the e-mail that it answers, if another conversation has that
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -5754,11 +5756,25 @@ func (x *Side) GetOrigin() *SideOrigin {
 	return nil
 }
 
+func (x *Side) GetMergedMessages() []*MessageCopy {
+	if x != nil {
+		return x.MergedMessages
+	}
+	return nil
+}
+
+func (x *Side) GetQuestion() *MessageCopy {
+	if x != nil {
+		return x.Question
+	}
+	return nil
+}
+
 // SideOrigin is where a side conversation began, if it continues in a ticket or in the target of a merge.
 type SideOrigin struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
-	Id            uint32                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`
+	Id            uint32                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"` // 0 = it began with the answer to a blind copy of a reply
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5918,13 +5934,14 @@ func (x *SideThread) GetAuthor() []byte {
 
 // SidePost sends an e-mail to a third party.
 type SidePost struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Side          uint32                 `protobuf:"varint,1,opt,name=side,proto3" json:"side,omitempty"`                // 0 = it begins a side conversation
-	Subject       string                 `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"`           // empty = that of the side conversation
-	Message       *Post                  `protobuf:"bytes,3,opt,name=message,proto3" json:"message,omitempty"`           // text, attachments, and to, cc and bcc of people
-	Messages      []uint64               `protobuf:"varint,4,rep,packed,name=messages,proto3" json:"messages,omitempty"` // as in Side; the service has checked that the sender may read them
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Side           uint32                 `protobuf:"varint,1,opt,name=side,proto3" json:"side,omitempty"`                                             // 0 = it begins a side conversation
+	Subject        string                 `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"`                                        // empty = that of the side conversation
+	Message        *Post                  `protobuf:"bytes,3,opt,name=message,proto3" json:"message,omitempty"`                                        // text, attachments, and to, cc and bcc of people
+	Messages       []uint64               `protobuf:"varint,4,rep,packed,name=messages,proto3" json:"messages,omitempty"`                              // as in Side; the service has checked that the sender may read them
+	MergedMessages []*MessageCopy         `protobuf:"bytes,2410,rep,name=merged_messages,json=mergedMessages,proto3" json:"merged_messages,omitempty"` // as messages
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *SidePost) Reset() {
@@ -5985,6 +6002,13 @@ func (x *SidePost) GetMessages() []uint64 {
 	return nil
 }
 
+func (x *SidePost) GetMergedMessages() []*MessageCopy {
+	if x != nil {
+		return x.MergedMessages
+	}
+	return nil
+}
+
 // SideReply is an e-mail that answers a side conversation.
 type SideReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -5992,10 +6016,11 @@ type SideReply struct {
 	Subject       string                 `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"` // empty = that of the side conversation
 	Message       *Post                  `protobuf:"bytes,3,opt,name=message,proto3" json:"message,omitempty"`
 	Automatic     bool                   `protobuf:"varint,4,opt,name=automatic,proto3" json:"automatic,omitempty"`
-	Thread        *SideThread            `protobuf:"bytes,5,opt,name=thread,proto3" json:"thread,omitempty"`     // its state in the conversation that the e-mail names
-	Customer      []string               `protobuf:"bytes,6,rep,name=customer,proto3" json:"customer,omitempty"` // the customer's addresses in the conversations that it has passed
-	Copied        []string               `protobuf:"bytes,7,rep,name=copied,proto3" json:"copied,omitempty"`     // the people in copy of those conversations
-	Further       bool                   `protobuf:"varint,8,opt,name=further,proto3" json:"further,omitempty"`  // it is not the first message of its e-mail
+	Thread        *SideThread            `protobuf:"bytes,5,opt,name=thread,proto3" json:"thread,omitempty"`                     // its state in the conversation that the e-mail names
+	Customer      []string               `protobuf:"bytes,6,rep,name=customer,proto3" json:"customer,omitempty"`                 // the customer's addresses in the conversations that it has passed
+	Copied        []string               `protobuf:"bytes,7,rep,name=copied,proto3" json:"copied,omitempty"`                     // the people in copy of those conversations
+	Further       bool                   `protobuf:"varint,8,opt,name=further,proto3" json:"further,omitempty"`                  // it is not the first message of its e-mail
+	AskedIn       []byte                 `protobuf:"bytes,2410,opt,name=asked_in,json=askedIn,proto3" json:"asked_in,omitempty"` // the conversation that the e-mail names
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6084,6 +6109,13 @@ func (x *SideReply) GetFurther() bool {
 		return x.Further
 	}
 	return false
+}
+
+func (x *SideReply) GetAskedIn() []byte {
+	if x != nil {
+		return x.AskedIn
+	}
+	return nil
 }
 
 // SideTicket asks a closed conversation for the ticket in which its side conversations continue. The first request creates it.
@@ -15095,7 +15127,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02cc\x18\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x02cc\x12\x1f\n" +
 	"\breply_to\x18\x06 \x01(\tB\x04\x80\xb5\x18\x03R\areplyTo\x12\x1c\n" +
 	"\x06copies\x18\a \x03(\tB\x04\x80\xb5\x18\x03R\x06copies\x12\x17\n" +
-	"\x03bcc\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\x03bcc\"\xe7\x01\n" +
+	"\x03bcc\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\x03bcc\"\xe2\x02\n" +
 	"\x04Side\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\rR\x02id\x12\x1e\n" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12\x1a\n" +
@@ -15103,7 +15135,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\tautomatic\x18\x04 \x01(\bR\tautomatic\x12(\n" +
 	"\x10customer_in_copy\x18\x05 \x01(\bR\x0ecustomerInCopy\x12\x1a\n" +
 	"\bmessages\x18\x06 \x03(\x04R\bmessages\x12/\n" +
-	"\x06origin\x18\a \x01(\v2\x17.parley.conv.SideOriginR\x06origin\"@\n" +
+	"\x06origin\x18\a \x01(\v2\x17.parley.conv.SideOriginR\x06origin\x12B\n" +
+	"\x0fmerged_messages\x18\xea\x12 \x03(\v2\x18.parley.conv.MessageCopyR\x0emergedMessages\x125\n" +
+	"\bquestion\x18\xeb\x12 \x01(\v2\x18.parley.conv.MessageCopyR\bquestion\"@\n" +
 	"\n" +
 	"SideOrigin\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
@@ -15123,12 +15157,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aWAITING\x10\x00\x12\f\n" +
 	"\bANSWERED\x10\x01\x12\n" +
 	"\n" +
-	"\x06FAILED\x10\x02\"\x87\x01\n" +
+	"\x06FAILED\x10\x02\"\xcb\x01\n" +
 	"\bSidePost\x12\x12\n" +
 	"\x04side\x18\x01 \x01(\rR\x04side\x12\x1e\n" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12+\n" +
 	"\amessage\x18\x03 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x1a\n" +
-	"\bmessages\x18\x04 \x03(\x04R\bmessages\"\xb2\x02\n" +
+	"\bmessages\x18\x04 \x03(\x04R\bmessages\x12B\n" +
+	"\x0fmerged_messages\x18\xea\x12 \x03(\v2\x18.parley.conv.MessageCopyR\x0emergedMessages\"\xce\x02\n" +
 	"\tSideReply\x12/\n" +
 	"\x06origin\x18\x01 \x01(\v2\x17.parley.conv.SideOriginR\x06origin\x12\x1e\n" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12+\n" +
@@ -15137,7 +15172,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06thread\x18\x05 \x01(\v2\x17.parley.conv.SideThreadR\x06thread\x12 \n" +
 	"\bcustomer\x18\x06 \x03(\tB\x04\x80\xb5\x18\x03R\bcustomer\x12\x1c\n" +
 	"\x06copied\x18\a \x03(\tB\x04\x80\xb5\x18\x03R\x06copied\x12\x18\n" +
-	"\afurther\x18\b \x01(\bR\afurther\"&\n" +
+	"\afurther\x18\b \x01(\bR\afurther\x12\x1a\n" +
+	"\basked_in\x18\xea\x12 \x01(\fR\aaskedIn\"&\n" +
 	"\n" +
 	"SideTicket\x12\x18\n" +
 	"\adeleted\x18\x01 \x01(\fR\adeleted\"9\n" +
@@ -16364,182 +16400,185 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	56,  // 112: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
 	58,  // 113: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
 	64,  // 114: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
-	19,  // 115: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
-	64,  // 116: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
-	52,  // 117: parley.conv.SidePost.message:type_name -> parley.conv.Post
-	64,  // 118: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
-	52,  // 119: parley.conv.SideReply.message:type_name -> parley.conv.Post
-	65,  // 120: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
-	52,  // 121: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	169, // 122: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	144, // 123: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 124: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 125: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	163, // 126: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 127: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 128: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	169, // 129: parley.conv.Reply.action:type_name -> parley.act.Action
-	115, // 130: parley.conv.Event.started:type_name -> parley.conv.Started
-	120, // 131: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	121, // 132: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	123, // 133: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	124, // 134: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	125, // 135: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	126, // 136: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	127, // 137: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	128, // 138: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	129, // 139: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	130, // 140: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	131, // 141: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	132, // 142: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	133, // 143: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	134, // 144: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	135, // 145: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	136, // 146: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	138, // 147: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	139, // 148: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	149, // 149: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	140, // 150: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	141, // 151: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	164, // 152: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	165, // 153: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	142, // 154: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	143, // 155: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	144, // 156: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	93,  // 157: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	145, // 158: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	150, // 159: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	151, // 160: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	153, // 161: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	154, // 162: parley.conv.Event.left:type_name -> parley.conv.Left
-	106, // 163: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	107, // 164: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	155, // 165: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	50,  // 166: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	146, // 167: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	147, // 168: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	100, // 169: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	116, // 170: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	152, // 171: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	99,  // 172: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	58,  // 173: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	23,  // 174: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	36,  // 175: parley.conv.Event.linked:type_name -> parley.conv.Link
-	117, // 176: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	119, // 177: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	118, // 178: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	39,  // 179: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	39,  // 180: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	43,  // 181: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	43,  // 182: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	42,  // 183: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	46,  // 184: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	82,  // 185: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	83,  // 186: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	84,  // 187: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	33,  // 188: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	109, // 189: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	110, // 190: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	114, // 191: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 192: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 193: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	109, // 194: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	167, // 195: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	14,  // 196: parley.conv.Clock.target:type_name -> parley.conv.Target
-	15,  // 197: parley.conv.Clock.result:type_name -> parley.conv.Result
-	112, // 198: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	112, // 199: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	113, // 200: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	112, // 201: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	168, // 202: parley.conv.Started.style:type_name -> parley.centre.Style
-	137, // 203: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 204: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	36,  // 205: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 206: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	16,  // 207: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 208: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	168, // 209: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	22,  // 210: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	54,  // 211: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	55,  // 212: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	45,  // 213: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	47,  // 214: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	56,  // 215: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	62,  // 216: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	63,  // 217: parley.conv.Posted.side:type_name -> parley.conv.Side
-	53,  // 218: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	24,  // 219: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	122, // 220: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 221: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 222: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 223: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 224: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 225: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 226: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	20,  // 227: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	136, // 228: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 229: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	169, // 230: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	146, // 231: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	148, // 232: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	21,  // 233: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 234: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 235: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	162, // 236: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	168, // 237: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 238: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 239: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 240: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 241: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	42,  // 242: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	39,  // 243: parley.conv.View.merging:type_name -> parley.conv.Merging
-	30,  // 244: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	120, // 245: parley.conv.View.last:type_name -> parley.conv.Posted
-	137, // 246: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 247: parley.conv.View.kind:type_name -> parley.conv.Kind
-	36,  // 248: parley.conv.View.links:type_name -> parley.conv.Link
-	24,  // 249: parley.conv.View.rank:type_name -> parley.conv.Rank
-	156, // 250: parley.conv.View.marks:type_name -> parley.conv.Marks
-	167, // 251: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 252: parley.conv.View.channel:type_name -> parley.conv.Channel
-	61,  // 253: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	108, // 254: parley.conv.View.bot:type_name -> parley.conv.BotState
-	150, // 255: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	51,  // 256: parley.conv.View.record:type_name -> parley.conv.Record
-	65,  // 257: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	113, // 258: parley.conv.View.targets:type_name -> parley.conv.Targets
-	168, // 259: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 260: parley.conv.State.kind:type_name -> parley.conv.Kind
-	36,  // 261: parley.conv.State.links:type_name -> parley.conv.Link
-	42,  // 262: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	39,  // 263: parley.conv.State.merging:type_name -> parley.conv.Merging
-	30,  // 264: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 265: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 266: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 267: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 268: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	24,  // 269: parley.conv.State.rank:type_name -> parley.conv.Rank
-	126, // 270: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	137, // 271: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	120, // 272: parley.conv.State.last:type_name -> parley.conv.Posted
-	167, // 273: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 274: parley.conv.State.channel:type_name -> parley.conv.Channel
-	61,  // 275: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	108, // 276: parley.conv.State.bot:type_name -> parley.conv.BotState
-	150, // 277: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	51,  // 278: parley.conv.State.record:type_name -> parley.conv.Record
-	160, // 279: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	65,  // 280: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	17,  // 281: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	113, // 282: parley.conv.State.targets:type_name -> parley.conv.Targets
-	111, // 283: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	161, // 284: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	157, // 285: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	286, // [286:286] is the sub-list for method output_type
-	286, // [286:286] is the sub-list for method input_type
-	286, // [286:286] is the sub-list for extension type_name
-	286, // [286:286] is the sub-list for extension extendee
-	0,   // [0:286] is the sub-list for field type_name
+	47,  // 115: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
+	47,  // 116: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
+	19,  // 117: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	64,  // 118: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	52,  // 119: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	47,  // 120: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
+	64,  // 121: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	52,  // 122: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	65,  // 123: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
+	52,  // 124: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	169, // 125: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	144, // 126: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 127: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 128: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	163, // 129: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 130: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 131: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	169, // 132: parley.conv.Reply.action:type_name -> parley.act.Action
+	115, // 133: parley.conv.Event.started:type_name -> parley.conv.Started
+	120, // 134: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	121, // 135: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	123, // 136: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	124, // 137: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	125, // 138: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	126, // 139: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	127, // 140: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	128, // 141: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	129, // 142: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	130, // 143: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	131, // 144: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	132, // 145: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	133, // 146: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	134, // 147: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	135, // 148: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	136, // 149: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	138, // 150: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	139, // 151: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	149, // 152: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	140, // 153: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	141, // 154: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	164, // 155: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	165, // 156: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	142, // 157: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	143, // 158: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	144, // 159: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	93,  // 160: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	145, // 161: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	150, // 162: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	151, // 163: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	153, // 164: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	154, // 165: parley.conv.Event.left:type_name -> parley.conv.Left
+	106, // 166: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	107, // 167: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	155, // 168: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	50,  // 169: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	146, // 170: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	147, // 171: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	100, // 172: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	116, // 173: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	152, // 174: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	99,  // 175: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	58,  // 176: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	23,  // 177: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	36,  // 178: parley.conv.Event.linked:type_name -> parley.conv.Link
+	117, // 179: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	119, // 180: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	118, // 181: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	39,  // 182: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	39,  // 183: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	43,  // 184: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	43,  // 185: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	42,  // 186: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	46,  // 187: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	82,  // 188: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	83,  // 189: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	84,  // 190: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	33,  // 191: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	109, // 192: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	110, // 193: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	114, // 194: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 195: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 196: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	109, // 197: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	167, // 198: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	14,  // 199: parley.conv.Clock.target:type_name -> parley.conv.Target
+	15,  // 200: parley.conv.Clock.result:type_name -> parley.conv.Result
+	112, // 201: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	112, // 202: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	113, // 203: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	112, // 204: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	168, // 205: parley.conv.Started.style:type_name -> parley.centre.Style
+	137, // 206: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 207: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	36,  // 208: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 209: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	16,  // 210: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 211: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	168, // 212: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	22,  // 213: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	54,  // 214: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	55,  // 215: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	45,  // 216: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	47,  // 217: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	56,  // 218: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	62,  // 219: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	63,  // 220: parley.conv.Posted.side:type_name -> parley.conv.Side
+	53,  // 221: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	24,  // 222: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	122, // 223: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 224: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 225: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 226: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 227: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 228: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 229: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	20,  // 230: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	136, // 231: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 232: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	169, // 233: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	146, // 234: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	148, // 235: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	21,  // 236: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 237: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 238: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	162, // 239: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	168, // 240: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 241: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 242: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 243: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 244: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	42,  // 245: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	39,  // 246: parley.conv.View.merging:type_name -> parley.conv.Merging
+	30,  // 247: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	120, // 248: parley.conv.View.last:type_name -> parley.conv.Posted
+	137, // 249: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 250: parley.conv.View.kind:type_name -> parley.conv.Kind
+	36,  // 251: parley.conv.View.links:type_name -> parley.conv.Link
+	24,  // 252: parley.conv.View.rank:type_name -> parley.conv.Rank
+	156, // 253: parley.conv.View.marks:type_name -> parley.conv.Marks
+	167, // 254: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 255: parley.conv.View.channel:type_name -> parley.conv.Channel
+	61,  // 256: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	108, // 257: parley.conv.View.bot:type_name -> parley.conv.BotState
+	150, // 258: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	51,  // 259: parley.conv.View.record:type_name -> parley.conv.Record
+	65,  // 260: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	113, // 261: parley.conv.View.targets:type_name -> parley.conv.Targets
+	168, // 262: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 263: parley.conv.State.kind:type_name -> parley.conv.Kind
+	36,  // 264: parley.conv.State.links:type_name -> parley.conv.Link
+	42,  // 265: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	39,  // 266: parley.conv.State.merging:type_name -> parley.conv.Merging
+	30,  // 267: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 268: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 269: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 270: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 271: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	24,  // 272: parley.conv.State.rank:type_name -> parley.conv.Rank
+	126, // 273: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	137, // 274: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	120, // 275: parley.conv.State.last:type_name -> parley.conv.Posted
+	167, // 276: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 277: parley.conv.State.channel:type_name -> parley.conv.Channel
+	61,  // 278: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	108, // 279: parley.conv.State.bot:type_name -> parley.conv.BotState
+	150, // 280: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	51,  // 281: parley.conv.State.record:type_name -> parley.conv.Record
+	160, // 282: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	65,  // 283: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	17,  // 284: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	113, // 285: parley.conv.State.targets:type_name -> parley.conv.Targets
+	111, // 286: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	161, // 287: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	157, // 288: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	289, // [289:289] is the sub-list for method output_type
+	289, // [289:289] is the sub-list for method input_type
+	289, // [289:289] is the sub-list for extension type_name
+	289, // [289:289] is the sub-list for extension extendee
+	0,   // [0:289] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }

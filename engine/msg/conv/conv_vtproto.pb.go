@@ -5116,6 +5116,36 @@ func (m *Side) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Question != nil {
+		size, err := m.Question.MarshalToSizedBufferVT(dAtA[:i])
+		if err != nil {
+			return 0, err
+		}
+		i -= size
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0xda
+	}
+	if len(m.MergedMessages) > 0 {
+		for iNdEx := len(m.MergedMessages) - 1; iNdEx >= 0; iNdEx-- {
+			size, err := m.MergedMessages[iNdEx].MarshalToSizedBufferVT(dAtA[:i])
+			if err != nil {
+				return 0, err
+			}
+			i -= size
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+			i--
+			dAtA[i] = 0x1
+			i--
+			dAtA[i] = 0x96
+			i--
+			dAtA[i] = 0xd2
+		}
+	}
 	if m.Origin != nil {
 		size, err := m.Origin.MarshalToSizedBufferVT(dAtA[:i])
 		if err != nil {
@@ -5361,6 +5391,22 @@ func (m *SidePost) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.MergedMessages) > 0 {
+		for iNdEx := len(m.MergedMessages) - 1; iNdEx >= 0; iNdEx-- {
+			size, err := m.MergedMessages[iNdEx].MarshalToSizedBufferVT(dAtA[:i])
+			if err != nil {
+				return 0, err
+			}
+			i -= size
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+			i--
+			dAtA[i] = 0x1
+			i--
+			dAtA[i] = 0x96
+			i--
+			dAtA[i] = 0xd2
+		}
+	}
 	if len(m.Messages) > 0 {
 		var pksize2 int
 		for _, num := range m.Messages {
@@ -5435,6 +5481,17 @@ func (m *SideReply) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if len(m.AskedIn) > 0 {
+		i -= len(m.AskedIn)
+		copy(dAtA[i:], m.AskedIn)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.AskedIn)))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0xd2
 	}
 	if m.Further {
 		i--
@@ -17076,6 +17133,16 @@ func (m *Side) SizeVT() (n int) {
 		l = m.Origin.SizeVT()
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	if len(m.MergedMessages) > 0 {
+		for _, e := range m.MergedMessages {
+			l = e.SizeVT()
+			n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
+	if m.Question != nil {
+		l = m.Question.SizeVT()
+		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -17167,6 +17234,12 @@ func (m *SidePost) SizeVT() (n int) {
 		}
 		n += 1 + protohelpers.SizeOfVarint(uint64(l)) + l
 	}
+	if len(m.MergedMessages) > 0 {
+		for _, e := range m.MergedMessages {
+			l = e.SizeVT()
+			n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -17210,6 +17283,10 @@ func (m *SideReply) SizeVT() (n int) {
 	}
 	if m.Further {
 		n += 2
+	}
+	l = len(m.AskedIn)
+	if l > 0 {
+		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -32585,6 +32662,76 @@ func (m *Side) UnmarshalVT(dAtA []byte) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 2410:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field MergedMessages", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.MergedMessages = append(m.MergedMessages, &MessageCopy{})
+			if err := m.MergedMessages[len(m.MergedMessages)-1].UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+				return err
+			}
+			iNdEx = postIndex
+		case 2411:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Question", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			if m.Question == nil {
+				m.Question = &MessageCopy{}
+			}
+			if err := m.Question.UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+				return err
+			}
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -33196,6 +33343,40 @@ func (m *SidePost) UnmarshalVT(dAtA []byte) error {
 			} else {
 				return fmt.Errorf("proto: wrong wireType = %d for field Messages", wireType)
 			}
+		case 2410:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field MergedMessages", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.MergedMessages = append(m.MergedMessages, &MessageCopy{})
+			if err := m.MergedMessages[len(m.MergedMessages)-1].UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+				return err
+			}
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -33491,6 +33672,40 @@ func (m *SideReply) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Further = bool(v != 0)
+		case 2410:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field AskedIn", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.AskedIn = append(m.AskedIn[:0], dAtA[iNdEx:postIndex]...)
+			if m.AskedIn == nil {
+				m.AskedIn = []byte{}
+			}
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

@@ -215,6 +215,10 @@ func (t *taken) deliver(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	if closed && t.inBlindCopy(answered) && t.forward == nil {
+		t.side = &text.SideRef{Conv: id.FromBytes(answered.Id), Side: conversation.BlindCopySide}
+		return t.deliverSide(ctx)
+	}
 	if t.doubt == "" && answered != nil && !t.joins(answered, closed) {
 		t.doubt = conv.DoubtOtherSender
 	}

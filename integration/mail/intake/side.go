@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/asd"
@@ -142,6 +143,13 @@ func (t *taken) sideReply(ctx context.Context, origin *conv.View) error {
 	if refusal != nil {
 		return failure(refusal)
 	}
+	if t.side.Side == conversation.BlindCopySide {
+		asked.open = []string{t.from.Address}
+		target.Thread.Sent, err = t.lastBlindCopy(ctx)
+		if err != nil {
+			return err
+		}
+	}
 	p, files := t.sideAnswer()
 	t.addSidePeople(p, target, asked)
 	target.Subject = t.ownSubject(target.Thread)
@@ -150,6 +158,21 @@ func (t *taken) sideReply(ctx context.Context, origin *conv.View) error {
 		return err
 	}
 	return t.keepOriginal(ctx)
+}
+
+// lastBlindCopy returns the seq of the last reply that the sender has got in BCC.
+func (t *taken) lastBlindCopy(ctx context.Context) (seq uint64, _ error) {
+	err := backend.EachEvent(ctx, t.Service.Backend, t.side.Conv, true, func(e *event.Event) bool {
+		body, _ := e.Body.(*conv.Event)
+		if slices.Contains(body.GetPosted().GetPeople().GetBcc(), t.from.Address) {
+			seq = e.Seq
+		}
+		return true
+	})
+	if err != nil {
+		return 0, failure(service.Fault(err))
+	}
+	return seq, nil
 }
 
 // ownSubject returns the subject of a new e-mail to a saved reply address, which may be about

@@ -74,6 +74,7 @@ func TestAnswersStayInTheSideConversation(t *testing.T) {
 				headers: "References: <{id}>", marks: "copy", next: unchanged},
 			{name: "to the customer's thread without ids", from: carrier, to: "{main}, {customer}",
 				body: "\n\n> [ref:{token}]", marks: "copy", next: unchanged},
+			{name: "to the customer with a tag", from: carrier, to: "{side}, {tagged}", marks: "copy", next: unchanged},
 			{name: "a colleague", from: colleague, to: "{side}", headers: "Cc: boss@carrier.example",
 				next: "[" + colleague + "] [boss@carrier.example]"},
 			{name: "a stranger", from: "eve@evil.example", to: "{side}", marks: "other_sender", next: unchanged},
@@ -93,6 +94,7 @@ func TestAnswersStayInTheSideConversation(t *testing.T) {
 			c := r.count(customer, 1)[0]
 			s := r.askCarrier(c)
 			fill := strings.NewReplacer("{side}", s.address, "{id}", s.messageID, "{token}", s.token,
+				"{tagged}", strings.Replace(customer, "@", "+x@", 1),
 				"{customer}", customer, "{main}", text.Derive(r.node.Derive).ReplyAddress(helpdesk, s.Conv))
 			headers := strings.FieldsFunc(tt.headers, func(r rune) bool { return r == '\n' })
 			raw := []byte(fill.Replace(string(r.mail(tt.from, tt.to, "Lost."+tt.body, headers...))))
@@ -288,6 +290,47 @@ func TestAnAnswerFromBCCIsANote(t *testing.T) {
 		m, after := r.messages(c), r.reread(c)
 		if len(m) != 3 || m[2].People.From != auditor || after.Pub != before.Pub || len(after.Copied) > 0 {
 			t.Errorf("%v in %v", m, after)
+		}
+	})
+}
+
+func TestALateAnswerFromBCCStaysWithTheCustomer(t *testing.T) {
+	with(t, gatewaytest.Options{Lists: true}, func(t *testing.T, r *rig) {
+		r.changeInbox(func(i *centre.Inbox) {
+			i.Style, i.CloseAfterMs = centre.Style_MESSAGING, time.Hour.Milliseconds()
+		})
+		c, address := r.begin()
+		r.node.Connect(gatewaytest.Ana)
+		r.node.Assign(id.FromBytes(c.Id), gatewaytest.Ana)
+		reply := map[string]any{"conv": convID(c), "text": "Sorry.", "bcc": []string{auditor}}
+		sent, err := r.runAs(&service.Caller{Role: service.Agent, ID: gatewaytest.Ana}, "send", reply)
+		if err != nil {
+			t.Fatal(err)
+		}
+		early, late := r.mail(auditor, address, "Noted."), r.mail(auditor, address, "Refund it.")
+		r.take(early, "")
+		must[any](r, "resolve", protocol.OfConv{Conv: convID(c)})
+		time.Sleep(2 * time.Hour)
+		r.take(early, "")
+		r.count(ann, 1)
+
+		r.take(late, "")
+		r.take(late, "")
+		r.take(r.mail(auditor, address, "All of it."), "")
+		r.count(auditor, 0)
+		r.count(ann, 2)
+		ticket := r.node.Conversation(id.FromBytes(r.reread(c).SideTicket))
+		got := r.sideAnswers(ticket)
+		if len(got) != 2 || got[0].Doubt != "" || got[0].Side.Question.GetSeq() != sent.(*protocol.SendOK).Seq {
+			t.Fatalf("the ticket has %v", got)
+		}
+		if ticket.Messages != 0 || len(ticket.Sides) != 1 || !slices.Equal(ticket.Sides[0].To, []string{auditor}) {
+			t.Errorf("%v", ticket)
+		}
+		must[any](r, "erase", protocol.Erase{Contact: id.Format(id.Contact, id.FromBytes(c.Contact))})
+		time.Sleep(time.Minute)
+		if r.node.Keeps(id.Ref{Kind: id.Conversation, ID: id.FromBytes(ticket.Id)}, "Refund it.") {
+			t.Error("the customer's erasure has missed the answer")
 		}
 	})
 }

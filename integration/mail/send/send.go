@@ -252,14 +252,17 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 	if err != nil {
 		return nil, 0, err
 	}
-	if replies { // the greeting stood in the chat
-		events = slices.DeleteFunc(events, func(e event.Event) bool {
+	out := s.base(c, inbox, v)
+	if replies {
+		if out.Answered, err = s.answered(ctx, conversationID, events, m.After); err != nil {
+			return nil, 0, err
+		}
+		events = slices.DeleteFunc(events, func(e event.Event) bool { // the greeting stood in the chat
 			body, _ := e.Body.(*conv.Event)
 			return body.GetStarted() != nil
 		})
 	}
 	messages, upto := text.Messages(events, v, c), m.Upto
-	out := s.base(c, inbox, v)
 	out.Kind, out.To, out.Date = text.Transcript, m.To, time.UnixMilli(m.At).UTC()
 	if replies {
 		messages = slices.DeleteFunc(messages, func(x text.Message) bool { return x.Customer })
@@ -269,9 +272,6 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 		if len(messages) > 0 {
 			out.Cc = copied(c, messages[0].Cc, m.To)
 			out.Bcc = copied(c, messages[0].Bcc, m.To)
-		}
-		if out.Answered, err = s.answered(ctx, conversationID, events, m.After); err != nil {
-			return nil, 0, err
 		}
 		out.Kind = text.Unread
 		if ticket {
@@ -293,12 +293,16 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 }
 
 // answered returns the Message-ID of the customer's last e-mail, below which mail programs show the replies, or "". It looks in events, and
-// then in those up to the public number after.
+// then in those up to the public number after. A ticket for the late answer of a third party continues the thread of its origin.
 func (s *Sender) answered(ctx context.Context, conversationID id.ID, events []event.Event, after uint64) (string, error) {
 	for {
 		for _, e := range slices.Backward(events) {
-			if body, _ := e.Body.(*conv.Event); body.GetPosted().GetMailId() != "" {
+			body, _ := e.Body.(*conv.Event)
+			if body.GetPosted().GetMailId() != "" {
 				return body.GetPosted().MailId, nil
+			}
+			if origin := body.GetStarted().GetOrigin(); origin.GetForSide() {
+				return s.threadOf(ctx, id.FromBytes(origin.Conversation))
 			}
 		}
 		if after == 0 {

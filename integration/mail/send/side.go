@@ -1,6 +1,7 @@
 package send
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/engine/spelling"
 	"parley/integration/mail/text"
 )
 
@@ -26,7 +28,9 @@ type sideMail struct {
 	source  id.Ref
 	view    *conv.View
 	earlier []event.Event // the messages of the conversation before this one
+	merged  []event.Event // the messages of merged conversations that it quotes
 	message *conv.Posted  // nil if it was deleted or erased
+	author  id.ID
 }
 
 // attemptSide is attempt for a message of a side conversation. The inbox has an account.
@@ -82,8 +86,8 @@ func (x *sideMail) read(ctx context.Context) error {
 		for _, e := range events {
 			p := postedIn(&e)
 			if e.Seq == x.request.Seq {
-				x.message = p
-				return nil
+				x.message, x.author = p, e.By.ID
+				return x.readMerged(ctx)
 			}
 			if p != nil {
 				x.earlier = append(x.earlier, e)
@@ -91,6 +95,53 @@ func (x *sideMail) read(ctx context.Context) error {
 			after = e.Seq
 		}
 	}
+}
+
+// readMerged reads the quoted messages of merged conversations that still exist.
+func (x *sideMail) readMerged(ctx context.Context) error {
+	for _, m := range x.message.GetSide().GetMergedMessages() {
+		source := id.Ref{Kind: id.Conversation, ID: id.FromBytes(m.Conversation)}
+		v, err := x.intactView(ctx, source.ID)
+		if err != nil {
+			return err
+		}
+		if v == nil || slices.Contains(v.Deleted, m.Seq) {
+			continue
+		}
+		events, err := x.Backend.History(ctx, actors.History{Target: source, After: m.Seq - 1, Limit: 1})
+		if err != nil {
+			return err
+		}
+		if len(events) > 0 && postedIn(&events[0]) != nil {
+			x.merged = append(x.merged, events[0])
+		}
+	}
+	return nil
+}
+
+// intactView returns a conversation, or nil if it is deleted, erased or unknown.
+func (s *Sender) intactView(ctx context.Context, c id.ID) (*conv.View, error) {
+	found, err := s.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: c})
+	if err != nil && !errors.Is(err, entity.ErrUnknownEntity) {
+		return nil, err
+	}
+	v, _ := found.(*conv.View)
+	if v.GetDeletedAt() != 0 || v.GetErasedAt() != 0 {
+		return nil, nil
+	}
+	return v, nil
+}
+
+// threadOf returns the Message-ID below which an e-mail continues the customer's thread of another
+// conversation, or "".
+func (s *Sender) threadOf(ctx context.Context, c id.ID) (string, error) {
+	v, err := s.intactView(ctx, c)
+	if v == nil {
+		return "", err
+	}
+	answered, err := s.answered(ctx, c, nil, v.Pub)
+	from := s.Backend.Config().Mailboxes[id.FromBytes(v.Inbox)].GetSmtp().GetFrom()
+	return cmp.Or(answered, s.derive().MessageID(from, c, 0)), err
 }
 
 func postedIn(e *event.Event) *conv.Posted {
@@ -107,13 +158,14 @@ func (x *sideMail) write() *text.Mail {
 	out.Language = x.config.Inbox(x.inbox).GetLanguage()
 	out.Date = time.UnixMilli(x.request.At).UTC()
 	out.Side = text.SideContent{
-		To:    copied(x.config, p.People.GetTo(), x.view.Email),
-		Text:  p.Text,
-		Files: p.Attachments,
-		Token: derive.SideToken(thread),
+		To:     x.thirdParties(p.People.GetTo()),
+		Author: centre.CustomerReader.AgentName(x.config.Principal(x.author)),
+		Text:   p.Text,
+		Files:  p.Attachments,
+		Token:  derive.SideToken(thread),
 	}
-	out.Cc = copied(x.config, p.People.GetCc(), x.view.Email)
-	out.Bcc = copied(x.config, p.People.GetBcc(), x.view.Email)
+	out.Cc = x.thirdParties(p.People.GetCc())
+	out.Bcc = x.thirdParties(p.People.GetBcc())
 	out.ID = x.messageID(x.request.Seq)
 	out.Thread = x.messageID(0)
 	out.Answered = x.previous()
@@ -123,12 +175,29 @@ func (x *sideMail) write() *text.Mail {
 	if out.Answers && !x.account().PlainReply {
 		out.ReplyTo = derive.SideAddress(out.From, thread)
 	}
-	for _, e := range x.earlier {
-		if slices.Contains(p.Side.GetMessages(), e.Seq) && !slices.Contains(x.view.Deleted, e.Seq) {
-			out.Messages = append(out.Messages, text.Quote(&e, postedIn(&e), x.config, out.Inbox))
-		}
+	for _, e := range x.quoted() {
+		out.Messages = append(out.Messages, text.Quote(&e, postedIn(&e), x.config, out.Inbox))
 	}
 	return out
+}
+
+// quoted returns the messages that the e-mail quotes, the oldest first.
+func (x *sideMail) quoted() []event.Event {
+	all := slices.Clone(x.merged)
+	for _, e := range x.earlier {
+		if slices.Contains(x.message.Side.GetMessages(), e.Seq) && !slices.Contains(x.view.Deleted, e.Seq) {
+			all = append(all, e)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b event.Event) int { return a.At.Compare(b.At) })
+	return all
+}
+
+// thirdParties leaves out the addresses that the customer or an inbox has got meanwhile.
+func (x *sideMail) thirdParties(addresses []string) []string {
+	return slices.DeleteFunc(slices.Clone(addresses), func(a string) bool {
+		return spelling.SameMailbox(a, x.view.Email) || x.config.OwnsAddress(a)
+	})
 }
 
 func (x *sideMail) account() *centre.Smtp { return x.config.Mailboxes[x.inbox].Smtp }
@@ -146,7 +215,7 @@ func (x *sideMail) previous() string {
 		p := postedIn(&e)
 		switch {
 		case p.Side.GetId() != x.request.Side:
-		case p.MailId != "" && p.Doubt == "" && p.People.GetFrom() != x.view.Email:
+		case p.MailId != "" && p.Doubt == "" && !spelling.SameMailbox(p.People.GetFrom(), x.view.Email):
 			return p.MailId
 		case own == "" && !p.Side.GetIncoming():
 			own = x.messageID(e.Seq)

@@ -1,6 +1,7 @@
 package send
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -96,7 +97,7 @@ func TestASideMailHasOnlyWhatWasChosen(t *testing.T) {
 		return m
 	}
 	m := sent(5)
-	for _, want := range []string{"Where is it?", "It is late.", "Ask @Marta", "Yours, Shop", "ref:s"} {
+	for _, want := range []string{"Where is it?", "It is late.", "Ask @Marta", "Marta\n\nYours, Shop", "ref:s"} {
 		if !strings.Contains(m.Text+m.Quoted, want) {
 			t.Errorf("no %q in %+v", want, m)
 		}
@@ -140,5 +141,98 @@ func TestABlindCopyHasOnlyItsReply(t *testing.T) {
 	r, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, After: 1, Upto: 4})
 	if err != nil || r.Upto != 2 || len(l.accepted) != 2 || strings.Contains(l.server.mails()[0], "secret") {
 		t.Errorf("%v, %v, to %v: %s", r, err, l.accepted, l.server.mails())
+	}
+}
+
+// linkedLogs is the log of a conversation, and that of another one to which it refers.
+type linkedLogs struct {
+	*postedLog
+	other  *conv.View
+	events []*conv.Event // of the other one
+	origin *conv.Link    // not nil: the first event is a start with this origin
+}
+
+var otherConversation = id.ID{7, 7}
+
+func (l *linkedLogs) View(ctx context.Context, of id.Ref) (event.Message, error) {
+	if of.ID == otherConversation {
+		return l.other, nil
+	}
+	return l.postedLog.View(ctx, of)
+}
+
+func (l *linkedLogs) History(ctx context.Context, h actors.History) (all []event.Event, _ error) {
+	if h.Target.ID != otherConversation {
+		all, err := l.postedLog.History(ctx, h)
+		if l.origin != nil && h.After == 0 {
+			all[0].Body = &conv.Event{Body: &conv.Event_Started{Started: &conv.Started{Origin: l.origin}}}
+		}
+		return all, err
+	}
+	for i, body := range l.events {
+		all = append(all, event.Event{Seq: uint64(i + 1), Pub: uint64(i + 1), At: now.Add(-time.Hour), Body: body})
+	}
+	return all[h.After:], nil
+}
+
+func linkTo(s *Sender, l *postedLog, messages ...*conv.Posted) *linkedLogs {
+	linked := &linkedLogs{postedLog: l, other: &conv.View{Inbox: inbox.Bytes(), Pub: uint64(len(messages))}}
+	for _, p := range messages {
+		linked.events = append(linked.events, &conv.Event{Body: &conv.Event_Posted{Posted: p}})
+	}
+	s.Backend = linked
+	return linked
+}
+
+func (l *postedLog) lastMail(t *testing.T) *receive.Mail {
+	t.Helper()
+	all := l.server.mails()
+	m, err := receive.Parse([]byte(all[len(all)-1]))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return m
+}
+
+func TestASideMailQuotesMergedConversations(t *testing.T) {
+	asked := question("a@carrier.example")
+	for _, seq := range []uint64{1, 3} {
+		link := &conv.MessageCopy{Conversation: otherConversation.Bytes(), Seq: seq}
+		asked.Side.MergedMessages = append(asked.Side.MergedMessages, link)
+	}
+	s, l := senderOf(t, &conv.Posted{Text: "It is late."}, asked)
+	source := linkTo(s, l, &conv.Posted{Text: "I have ordered."}, &conv.Posted{Text: "secret"},
+		&conv.Posted{Text: "secret and deleted"}).other
+	source.Deleted = []uint64{3}
+	sent := func() string {
+		if _, err := send(s, sideRequest(2)); err != nil {
+			t.Fatal(err)
+		}
+		m := l.lastMail(t)
+		return m.Text + m.Quoted
+	}
+	got := sent()
+	_, rest, _ := strings.Cut(got, "I have ordered.")
+	if !strings.Contains(rest, "It is late.") || strings.Contains(got, "secret") {
+		t.Error(got)
+	}
+	source.ErasedAt = 1
+	if got := sent(); strings.Contains(got, "ordered") {
+		t.Errorf("after an erasure: %s", got)
+	}
+}
+
+func TestATicketForALateAnswerContinuesTheThread(t *testing.T) {
+	for after, mailID := range []string{"1@example.org", ""} {
+		s, l := senderOf(t, &conv.Posted{}, &conv.Posted{Text: "It is found."})
+		linked := linkTo(s, l, &conv.Posted{Text: "It is late.", MailId: mailID}, &conv.Posted{Text: "Sorry."})
+		linked.origin = &conv.Link{Conversation: otherConversation.Bytes(), ForSide: true}
+		if _, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, After: uint64(after), Upto: 2}); err != nil {
+			t.Fatal(err)
+		}
+		want := cmp.Or(mailID, s.derive().MessageID(l.config.Mailboxes[inbox].Smtp.From, otherConversation, 0))
+		if got := l.lastMail(t).References; got[0] != want {
+			t.Errorf("it refers to %v, want %s", got, want)
+		}
 	}
 }

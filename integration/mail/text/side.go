@@ -15,10 +15,11 @@ import (
 
 // SideContent is what only an e-mail of the kind Side has. Mail.Messages are those that it quotes.
 type SideContent struct {
-	To    []string // the header; Mail.To is only the first recipient that the server is told
-	Text  string
-	Files []*conv.Attachment
-	Token string // ends the body, so that an answer without our headers can be recognised
+	To     []string // the header; Mail.To is only the first recipient that the server is told
+	Text   string
+	Author string // the public name of the agent; may be empty
+	Files  []*conv.Attachment
+	Token  string // ends the body, so that an answer without our headers can be recognised
 }
 
 // Quote returns a message as a third party sees it. The customer has neither name nor address
@@ -60,11 +61,15 @@ func (m *Mail) sideParagraphs(o markup.Renderer, w words) []string {
 	for _, f := range m.Side.Files {
 		body += "\n" + o.Element("div", o.Text("["+line(f.Name)+"]"))
 	}
+	author := o.Text(line(m.Side.Author))
 	reference := "[ref:" + m.Side.Token + "]"
 	if o.HTML {
 		body = `<div dir="` + directionOf(m.Side.Text, "ltr") + `">` + body + "</div>"
 		reference = `<p style="color:#767676;font-size:12px">` + reference + "</p>"
 	}
-	all := []string{body, m.messages(o, w), m.paragraph(o, w, "{signature}"), reference}
+	if o.HTML && author != "" {
+		author = `<p dir="auto">` + author + "</p>"
+	}
+	all := []string{body, author, m.paragraph(o, w, "{signature}"), m.messages(o, w), reference}
 	return slices.DeleteFunc(all, func(p string) bool { return p == "" })
 }

@@ -8715,6 +8715,8 @@ export interface components {
             conv: string;
             /** @description uploads, or files of the conversation's messages; at most 10, with 10 MiB together */
             files?: components["schemas"]["File"][];
+            /** @description as messages, but of conversations that are merged into this one and that the caller may read; at most 100 together with messages */
+            merged_messages?: components["schemas"]["MessageLink"][];
             /** @description seqs of at most 100 messages or notes, which are quoted below the text without their files */
             messages?: number[];
             /**
@@ -11413,6 +11415,11 @@ export interface components {
              * @enum {string}
              */
             via?: "email" | "api" | "whatsapp";
+        };
+        MessageLink: {
+            conv: string;
+            /** Format: int64 */
+            seq: number;
         };
         Messaging: {
             alias?: string;
@@ -14630,8 +14637,12 @@ export interface components {
             id: number;
             /** @description people.from has written it */
             incoming?: boolean;
+            /** @description the messages of merged conversations that the e-mail quotes */
+            merged_messages?: components["schemas"]["MessageLink"][];
             /** @description seqs of the messages that the e-mail quotes */
             messages?: number[];
+            /** @description the e-mail that it answers, if that was sent from a conversation which is now closed or merged */
+            question?: components["schemas"]["MessageLink"];
             subject: string;
         };
         SideConversation: {
