@@ -11,9 +11,8 @@ import { Keys, MAC } from '../ui/Keys';
 import { Sheet, SheetTitle } from '../ui/Sheet';
 import { Excerpt } from './Excerpt';
 import { Field, Problem, useFocusProblem } from './Field';
-import { selected } from './forwardForm';
+import { Included, IncludedSources } from './Included';
 import { t } from './locales';
-import { MessagePicker } from './MessagePicker';
 import type { Forwarding } from './threads';
 import { useForward } from './useForward';
 import './side.css';
@@ -90,8 +89,15 @@ function Editor({ row, request, close }: Props) {
         </p>
         <fieldset disabled={busy}>
           <Fields row={row} request={request} forward={forward} />
-          <Included forward={forward} open={!request.side} />
-          {!!row.merged?.length && <p className="meta">{t('sideMergedHint')}</p>}
+          <Included
+            title={t('sideInclude')}
+            history={forward.history}
+            selection={form}
+            change={forward.change}
+            open={!request.side}
+          />
+          <IncludedSources row={row} selections={form.sources} change={(sources) => forward.change({ sources })} />
+          <Problem text={errors.messages} />
           {tray.entries.length > 0 && <Tray tray={tray} />}
           <Problem text={errors.files} />
           {forward.canHold && (
@@ -168,30 +174,6 @@ function Fields({ row, request: { side, again }, forward }: Omit<Props, 'close'>
         </div>
       )}
       <Field label={t('sideText')} first={addressed} {...field('text')} />
-    </>
-  );
-}
-
-/** The choice of messages and files. Its numbers and its warning stay in sight while it is folded. */
-function Included({ forward: { form, history, errors, change }, open }: { forward: Forward; open: boolean }) {
-  const { messages, files } = selected(form, history.list);
-  const seqs = new Set([...form.messages, ...form.files.map(({ seq }) => seq)]);
-  return (
-    <>
-      <details open={open}>
-        <summary>
-          {t('sideInclude')}{' '}
-          <span className="meta">{t('sideSelected', { messages: messages.length, files: files.length })}</span>
-        </summary>
-        <MessagePicker history={history} selection={form} change={change} />
-      </details>
-      {history.list.some(({ seq, body }) => body.note && seqs.has(seq)) && (
-        <p className="bar warn" role="status">
-          <Icon name="warn" className="sm" />
-          {t('sideNoteChosen')}
-        </p>
-      )}
-      <Problem text={errors.messages} />
     </>
   );
 }

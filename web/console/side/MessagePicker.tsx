@@ -3,7 +3,7 @@ import { FileName } from '../ui/FileName';
 import { Icon } from '../ui/Icon';
 import { Excerpt } from './Excerpt';
 import { Problem } from './Field';
-import { filesOf, type Selection, withMessages } from './forwardForm';
+import { filesOf, NOTHING, type Selection, withMessages } from './forwardForm';
 import { t } from './locales';
 import type { Message, useMessages } from './useMessages';
 
@@ -15,7 +15,7 @@ interface Choice {
 /** Lets the agent choose messages and their files. The newest come first. */
 export function MessagePicker({ history, selection, change }: Choice & { history: ReturnType<typeof useMessages> }) {
   const any = selection.messages.length + selection.files.length > 0;
-  const toggleAll = () => change(any ? { messages: [], files: [] } : withMessages(selection, history.list));
+  const toggleAll = () => change(any ? NOTHING : withMessages(selection, history.list));
   return (
     <>
       <button type="button" className="more" onClick={toggleAll}>

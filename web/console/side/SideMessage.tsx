@@ -7,7 +7,7 @@ import { Icon } from '../ui/Icon';
 import { MAC } from '../ui/Keys';
 import { deliveryOf, type SideDelivery } from './delivery';
 import { t } from './locales';
-import { QuotedMessages } from './QuotedMessages';
+import { Question, QuotedMessages } from './QuotedMessages';
 import { useCanForward } from './useCanForward';
 import './side.css';
 
@@ -52,8 +52,11 @@ export function SideMessage({ line, conv, corner, children, ...handlers }: Props
       {line.people && <MailPeople people={thread.incoming ? line.people : { ...line.people, from: author }} />}
       {thread.customer_in_copy && <Warning text={t('sideCustomerInCopy')} />}
       {line.doubt && <Warning text={t(line.doubt === 'forged' ? 'sideForged' : 'sideStranger')} />}
+      {thread.question && <Question {...thread.question} />}
       {children}
-      {thread.messages && !line.deleted && <QuotedMessages conv={conv} seqs={thread.messages} />}
+      {!line.deleted && (
+        <QuotedMessages conv={conv} seqs={thread.messages ?? []} merged={thread.merged_messages ?? []} />
+      )}
       <div className="side-foot">
         {delivery && <Delivery {...delivery} />}
         {thread.automatic && <span className="chip">{t('automaticReply')}</span>}

@@ -31,10 +31,13 @@ function normalDomain(domain: string): string {
   }
 }
 
+/** Returns an address in lower case and without a tag such as `+shop`. */
+const mailboxOf = (address: string) => address.toLowerCase().replace(/^([^+]+)\+.*@/, '$1@');
+
 type Rules = Pick<Row, 'email' | 'forward_domains'>;
 
 function problemOf(address: string, { email, forward_domains: domains = [] }: Rules): string | undefined {
-  if (address.toLowerCase() === email?.toLowerCase()) return t('sideIsCustomer', { address });
+  if (email && mailboxOf(address) === mailboxOf(email)) return t('sideIsCustomer', { address });
   const domain = `.${normalDomain(address.split('@')[1]!)}`;
   if (domains.length === 0 || domains.some((one) => domain.endsWith(`.${normalDomain(one)}`))) return undefined;
   return t('sideOtherDomain', { address, domains: domains.join(', ') });

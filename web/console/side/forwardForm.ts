@@ -22,6 +22,8 @@ export interface ForwardForm extends Selection {
   subject: string;
   text: string;
   hold: boolean;
+  /** What is selected in merged conversations, by their ids. */
+  sources: Record<string, Selection>;
   /** A command whose answer has not arrived. The same body is sent with the same key, so it makes one e-mail. */
   attempt?: { key: string; body: string };
 }
@@ -32,6 +34,11 @@ export type Errors = Partial<Record<(typeof FIELDS)[number] | 'form', string>>;
 const MAX_SUBJECT = 200;
 const MAX_MESSAGES = 100;
 const MAX_FILE_BYTES = 10 << 20;
+
+export const NOTHING: Selection = { messages: [], files: [] };
+
+/** Returns the seqs of the messages of which something is selected. */
+export const seqsOf = ({ messages, files }: Selection) => [...messages, ...files.map(({ seq }) => seq)];
 
 export const filesOf = ({ seq, body }: Message) => (body.files ?? []).map(({ hash }) => ({ seq, hash }));
 
@@ -52,6 +59,9 @@ export function initialForm(row: Row, { side, again, quote }: Forwarding, events
   const failed = messages.find(({ seq }) => seq === again);
   const people = failed?.body.people ?? { to: thread?.to, cc: thread?.cc, bcc: [] };
   const earlier = { messages: failed?.body.side?.messages ?? [], files: failed ? filesOf(failed) : [] };
+  const sources: ForwardForm['sources'] = {};
+  for (const { conv, seq } of failed?.body.side?.merged_messages ?? [])
+    sources[conv] = { messages: [...(sources[conv]?.messages ?? []), seq], files: [] };
   return {
     to: people.to?.join(', ') ?? '',
     cc: people.cc?.join(', ') ?? '',
@@ -59,6 +69,7 @@ export function initialForm(row: Row, { side, again, quote }: Forwarding, events
     subject: (thread ?? row).subject ?? '',
     text: failed?.body.text ?? '',
     hold: false,
+    sources,
     ...withMessages(
       earlier,
       messages.filter(({ seq }) => seq === quote),
@@ -75,6 +86,9 @@ export function selected(selection: Selection, available: readonly Message[]) {
   return { messages: available.filter(({ seq }) => selection.messages.includes(seq)), files };
 }
 
+/** What is selected in a merged conversation. */
+export type SourceChoice = ReturnType<typeof selected> & { conv: string };
+
 /** Returns the command for a form, and what has to be corrected first. */
 export function readForm(
   form: ForwardForm,
@@ -82,11 +96,14 @@ export function readForm(
   available: readonly Message[],
   uploads: readonly FileRef[],
   limits: Pick<Limits, 'text' | 'files'>,
+  sources: readonly SourceChoice[] = [],
 ): { body: BodyOf<'forward'>; errors: Errors } {
   const { recipients, errors: ofAddresses } = readRecipients(form, row);
   const chosen = selected(form, available);
   const messages = chosen.messages.map(({ seq }) => seq);
-  const files = [...new Map([...chosen.files, ...uploads].map((file) => [file.hash, file])).values()];
+  const merged = sources.flatMap((source) => source.messages.map(({ seq }) => ({ conv: source.conv, seq })));
+  const named = [...chosen.files, ...sources.flatMap((source) => source.files), ...uploads];
+  const files = [...new Map(named.map((file) => [file.hash, file])).values()];
   const subject = form.subject.replace(/\s+/g, ' ').trim();
   const text = blank(form.text) ? '' : trimmed(form.text);
 
@@ -96,10 +113,10 @@ export function readForm(
   if (length(subject) > MAX_SUBJECT) errors.subject = t('sideTooLong', { n: MAX_SUBJECT });
   if (text === '' && files.length === 0) errors.text = t('sideEnterText');
   if (length(text) > limits.text) errors.text = t('sideTooLong', { n: limits.text });
-  if (messages.length > MAX_MESSAGES) errors.messages = t('sideTooManyMessages', { n: MAX_MESSAGES });
+  if (messages.length + merged.length > MAX_MESSAGES) errors.messages = t('sideTooManyMessages', { n: MAX_MESSAGES });
   if (files.length > limits.files || files.reduce((sum, file) => sum + file.size, 0) > MAX_FILE_BYTES)
     errors.files = t('sideTooManyFiles', { n: limits.files, size: size(MAX_FILE_BYTES) });
-  return { body: { conv: row.conv, ...recipients, subject, text, messages, files }, errors };
+  return { body: { conv: row.conv, ...recipients, subject, text, messages, merged_messages: merged, files }, errors };
 }
 
 /** Puts a refusal of the server at the field that it names. */

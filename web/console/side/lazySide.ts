@@ -25,3 +25,8 @@ export const SideNews = lazyComponent(
   () => import('./SideNews'),
   (m) => m.SideNews,
 );
+export const ThirdPartyFiles = lazyComponent(
+  'side',
+  () => import('./ThirdPartyFiles'),
+  (m) => m.ThirdPartyFiles,
+);

@@ -35,7 +35,7 @@ test.each([
 test('recipients are checked against the customer and the allowed domains', () => {
   const rules = { email: 'anna@müller.example', forward_domains: ['Müller.example'] };
   const to = 'a@eu.xn--mller-kva.example';
-  const { errors } = readRecipients({ to, cc: 'a@notmüller.example', bcc: 'Anna@müller.example' }, rules);
+  const { errors } = readRecipients({ to, cc: 'a@notmüller.example', bcc: 'Anna+x@müller.example' }, rules);
   expect(Object.keys(errors)).toEqual(['cc', 'bcc']);
   expect(readRecipients({ cc: 'k@z.example' }, rules, ['k@z.example']).errors).toEqual({});
   expect(readRecipients({ to, cc: to.toUpperCase() }, rules).recipients).toEqual({ to: [to], cc: [], bcc: [] });
@@ -66,6 +66,16 @@ test('notes and side messages are never selected for the agent, and are in no tr
 test('a failed e-mail is offered again as it was', () => {
   const form = initialForm(row, { conv: 'c', side: 1, again: 3 }, events);
   expect(form).toMatchObject({ to: 'a@x.example', text: 'text 3', messages: [1] });
+});
+
+test('what is selected in a merged conversation is sent, and offered again after a failure', () => {
+  const merged = [{ conv: 'source', seq: 1 }];
+  const failed = message(4, { note: true, side: { id: 1, merged_messages: merged } });
+  const form = initialForm(row, { conv: 'c', again: 4 }, [failed]);
+  expect(form.sources).toEqual({ source: { messages: [1], files: [] } });
+  const sources = [{ conv: 'source', messages: [events[0]!], files: [file('label')] }];
+  const { body } = readForm(form, row, [], [], { text: 100, files: 10 }, sources);
+  expect(body).toMatchObject({ messages: [], merged_messages: merged, files: [{ hash: 'label' }] });
 });
 
 test('errors are at their fields', () => {

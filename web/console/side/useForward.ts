@@ -5,8 +5,9 @@ import type { SideSlot } from '../conversation/composer/drafts';
 import { useTray } from '../conversation/composer/useTray';
 import { available } from '../keyboard/KeyListener';
 import { useLive } from '../session/context';
-import { type Errors, errorsOf, type ForwardForm, initialForm, readForm, withMessages } from './forwardForm';
+import { type Errors, errorsOf, type ForwardForm, initialForm, readForm, seqsOf, withMessages } from './forwardForm';
 import { t } from './locales';
+import { copyFiles, readSources } from './sources';
 import type { Forwarding } from './threads';
 import { useMessages } from './useMessages';
 import { useStoredForm } from './useStoredForm';
@@ -20,7 +21,7 @@ export function useForward(row: Row, request: Forwarding, close: () => void) {
   const [initial] = useState(() => initialForm(row, request, live.thread(conv).events));
   const [form, store] = useStoredForm(conv, slot, initial);
   const tray = useTray(conv, slot);
-  const history = useMessages(conv, [...form.messages, ...form.files.map(({ seq }) => seq)]);
+  const history = useMessages(conv, seqsOf(form));
   const [errors, setErrors] = useState<Errors>({});
   const [busy, setBusy] = useState(false);
   const canHold = available('hold');
@@ -39,7 +40,8 @@ export function useForward(row: Row, request: Forwarding, close: () => void) {
 
   function change(part: Partial<ForwardForm>): void {
     store({ ...form, ...part });
-    setErrors(Object.fromEntries(Object.entries(errors).filter(([name]) => !(name in part))));
+    const changed = (name: string) => name in part || ('sources' in part && (name === 'messages' || name === 'files'));
+    setErrors(Object.fromEntries(Object.entries(errors).filter(([name]) => !changed(name))));
   }
 
   function discard(): void {
@@ -51,8 +53,10 @@ export function useForward(row: Row, request: Forwarding, close: () => void) {
   /** Resolves to false if there is an error to show. */
   async function send(): Promise<boolean> {
     if (busy) return true;
-    const { body, errors: found } = readForm(form, row, history.list, tray.files, live.store.state.limits);
-    if (!history.complete) found.messages = t('messagesNotLoaded');
+    const sources = readSources(live, row, form);
+    const { limits } = live.store.state;
+    const { body, errors: found } = readForm(form, row, history.list, tray.files, limits, sources.choices);
+    if (!history.complete || !sources.complete) found.messages = t('messagesNotLoaded');
     if (tray.files.length < tray.entries.length) found.files = t(tray.busy ? 'fileUploading' : 'sideFileFailed');
     setErrors(found);
     if (Object.keys(found).length > 0) return false;
@@ -62,6 +66,7 @@ export function useForward(row: Row, request: Forwarding, close: () => void) {
     store({ ...form, attempt: { key, body: json } });
     setBusy(true);
     try {
+      await copyFiles(live, sources.choices, conv);
       await live.connection.call('forward', { ...body, side }, undefined, key);
     } catch (error) {
       const refusal = error as Refusal;

@@ -1,10 +1,13 @@
-import type { EventOf } from '@parley/client';
+import type { Event, EventOf } from '@parley/client';
 import { useEffect, useMemo, useState } from 'react';
 import { messages } from '../../kit/files';
 import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
 
 export type Message = EventOf<'message'>;
+
+/** Leaves out a note for one agent, which would become readable to the team through the answer that quotes it. */
+export const forwardable = (events: readonly Event[]) => messages(events).filter(({ body }) => !body.to);
 
 /** Returns the loaded messages that can be forwarded, and loads earlier ones until `needed` are among them. */
 export function useMessages(conv: string, needed: readonly number[]) {
@@ -25,7 +28,6 @@ export function useMessages(conv: string, needed: readonly number[]) {
     setProblem('');
     live.older(conv).catch((error: unknown) => setProblem(errorText(error)));
   };
-  // A note for one agent would become readable to the team through the answer that quotes it.
-  const list = useMemo(() => messages(events).filter(({ body }) => !body.to), [events]);
+  const list = useMemo(() => forwardable(events), [events]);
   return { list, complete, problem, loadEarlier: thread.more ? loadEarlier : undefined };
 }

@@ -53,8 +53,8 @@ export async function sideScene(browser, centres) {
       `an e-mail with ${text}`,
     );
 
-  /** Answers an e-mail as the carrier. It is repeated, because a new account skips what came before its first connection. */
-  async function answer(question, text, ...headers) {
+  /** Returns the carrier's answer to an e-mail. */
+  function answerTo(question, body, ...headers) {
     const [, id] = /^Message-Id:\s+(<.+>)/im.exec(question);
     const lines = [
       'From: Per Holm <per@carrier.example>',
@@ -64,13 +64,19 @@ export async function sideScene(browser, centres) {
       `In-Reply-To: ${id}`,
       ...headers,
     ];
+    return [...lines, '', body, ''].join('\r\n');
+  }
+
+  /** Answers an e-mail as the carrier. It is repeated, because a new account skips what came before its first connection. */
+  async function answer(question, text, ...headers) {
+    const raw = answerTo(question, text, ...headers);
     await until(async () => {
-      await centre.deliver([...lines, '', text, ''].join('\r\n'));
+      await centre.deliver(raw);
       return (await Marta.call('history', { conv })).events.some((e) => e.body.text === text);
     }, 'the answer');
   }
 
   const marta = await open('Marta', { viewport: { width: 1280, height: 860 } });
   await marta.presence('Online');
-  return { centre, inbox, conv, anna, marta, open, connectMail, mail, answer };
+  return { centre, inbox, conv, anna, marta, open, connectMail, mail, answer, answerTo };
 }

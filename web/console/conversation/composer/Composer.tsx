@@ -47,6 +47,7 @@ import { ReplyToAll } from './ReplyToAll';
 import { escaped } from './typeAhead';
 import { useDraft } from './useDraft';
 import { useConcurrentReply, useSubmit } from './useSubmit';
+import { useReplyToAll } from './useReplyToAll';
 import { useTray } from './useTray';
 
 const InsertLists = lazyComponent(
@@ -203,9 +204,7 @@ export function Composer({ row, own, ref }: Props) {
   const [heard, setHeard] = useState(0);
   const lists = useRef<Inserts>(null);
   const copies = !masksContacts() && row.kind === 'ticket' && row.mail && row.copies?.length ? row.copies : undefined;
-  // The choice holds for these people only: if an e-mail changes them, the agent has to choose again.
-  const [chosen, setChosen] = useState('');
-  const toAll = chosen === `${row.conv} ${copies}`;
+  const [toAll, setToAll] = useReplyToAll(row.conv, copies);
   const cc = toAll ? copies : undefined;
   usePublishReplyTarget(own && !replyBlocked, { conv: row.conv, cc });
   const added = useCopies(row, !note, cc);
@@ -386,9 +385,7 @@ export function Composer({ row, own, ref }: Props) {
             </span>
           )}
         </div>
-        {copies && !note && (
-          <ReplyToAll copies={copies} on={toAll} set={(on) => setChosen(on ? `${row.conv} ${copies}` : '')} />
-        )}
+        {copies && !note && <ReplyToAll copies={copies} on={toAll} set={setToAll} />}
         {assisted && own && !note && (
           <Suspense>
             <ComposerTools conv={row.conv} draft={draft} box={box} />

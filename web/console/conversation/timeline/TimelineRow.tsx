@@ -23,7 +23,7 @@ import { day, time } from '../../format/clock';
 import { count, t } from '../../i18n';
 import { useLive, useLiveState, useNow } from '../../session/context';
 import { masksContacts } from '../../session/role';
-import { SideMessage } from '../../side/lazySide';
+import { SideMessage, ThirdPartyFiles } from '../../side/lazySide';
 import { Avatar } from '../../ui/Avatar';
 import { Icon, iconOf } from '../../ui/Icon';
 import { lazyComponent } from '../../ui/lazyComponent';
@@ -526,6 +526,7 @@ function Note({ line, conv }: { line: Line; conv: string }) {
   // An e-mail of somebody in copy is a note if it did not go to the customer.
   const inCopy = line.people?.in_copy ? line.people : undefined;
   const sender = inCopy?.from_name || inCopy?.from;
+  const FileList = inCopy || line.thread?.incoming ? ThirdPartyFiles : Files;
   const corner = (
     <>
       <Time at={line.at} />
@@ -544,7 +545,11 @@ function Note({ line, conv }: { line: Line; conv: string }) {
           <Text text={line.text} />
         </div>
       )}
-      {line.files.length > 0 && <Files conv={conv} files={line.files} />}
+      {line.files.length > 0 && (
+        <Suspense>
+          <FileList conv={conv} files={line.files} />
+        </Suspense>
+      )}
       {line.quoted && <Quoted text={line.quoted} />}
       {line.original && !masksContacts() && <ShowOriginal conv={conv} seq={line.seq} />}
       {line.text.includes(BLOCK) && <Masked />}
