@@ -85,10 +85,7 @@ func (d *draft) finish(by conv.CloseReason, who event.Author) {
 		r = id.ID{}
 	}
 	d.endSeek("ended")
-	after := d.closeAfter()
-	if by == conv.CloseReason_BY_BOT {
-		after = max(after, botResolvedFor)
-	}
+	after := d.resolvedFor(by)
 	d.finished = true
 	survey := d.offersSurvey() && !d.surveyTooSoon()
 	resolved := &conv.Resolved{By: by, Survey: survey, R: r.Bytes(), Late: d.overdue}
@@ -133,6 +130,14 @@ func (d *draft) closeWith(closed *conv.Closed) {
 	}
 	d.leaveQueue(queued, left)
 	d.contactEnded()
+}
+
+// resolvedFor returns how long a resolution lasts before the conversation closes.
+func (d *draft) resolvedFor(by conv.CloseReason) time.Duration {
+	if by == conv.CloseReason_BY_BOT {
+		return max(d.closeAfter(), botResolvedFor)
+	}
+	return d.closeAfter()
 }
 
 // closeAfter returns the time from resolved to closed. It follows the conversation's own style, which may differ from the

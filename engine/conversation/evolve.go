@@ -195,7 +195,10 @@ func (c *core) applyStatus(body *conv.Event, by id.ID, at int64) {
 	case *conv.Event_Resolved:
 		c.stop()
 		c.status, c.reason, c.survey = conv.Status_RESOLVED, b.Resolved.By, b.Resolved.Survey
-		c.closeAt, c.endedAt = b.Resolved.CloseAt, at
+		c.closeAt = b.Resolved.CloseAt
+		if !b.Resolved.Unmerged {
+			c.endedAt = at
+		}
 	case *conv.Event_Reopened:
 		c.status, c.route, c.reason = conv.Status_NEW, conv.Route_IDLE, conv.CloseReason_CLOSE_UNSET
 		c.closeAt, c.endedAt, c.survey, c.returnWaited, c.muted, c.transfers = 0, 0, false, false, false, nil

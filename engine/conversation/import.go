@@ -123,7 +123,7 @@ func (d *draft) importEvent(e *conv.PastEvent) {
 	if closed && (p != nil && !p.Note && !by.IsAutomatic() || len(e.Event.GetAssigned().GetR()) > 0) { // it went on in the source after an earlier import
 		d.emitPast(e.At, 0, by, &conv.Event{Body: &conv.Event_Reopened{Reopened: &conv.Reopened{ByCustomer: by.IsCustomer(), Resolved: true}}})
 	}
-	d.emitPast(e.At, e.Position, by, d.withQuotedSeqs(e.Event))
+	d.emitPast(e.At, e.Position, by, d.withUndoneMerge(d.withQuotedSeqs(e.Event)))
 }
 
 // importContact fills in a name or an e-mail address that the customer has given since an earlier import, and reports whether there was one.

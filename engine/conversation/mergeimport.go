@@ -43,3 +43,13 @@ func (d *draft) importMerge(m *conv.Merged) error {
 	d.out.Events[0].Past.Imported.Revision = revision
 	return nil
 }
+
+// withUndoneMerge marks an imported resolution that follows a merge as the undoing of that merge.
+func (d *draft) withUndoneMerge(e *conv.Event) *conv.Event {
+	if e.GetResolved() == nil || d.reason != conv.CloseReason_MERGED {
+		return e
+	}
+	e = event.Clone(e)
+	e.GetResolved().Unmerged = true
+	return e
+}

@@ -6,10 +6,12 @@ import (
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/rules"
+	"parley/engine/webhook"
 )
 
 var (
@@ -153,7 +155,6 @@ func TestABreachCountsOnce(t *testing.T) {
 func TestNoRuleRepliesToAMergeOrItsUndoing(t *testing.T) {
 	k := opened(t, centre.Style_MESSAGING)
 	k.do(event.Agent(ana), say("Done"))
-	k.do(event.Agent(ana), resolve)
 	k.rules(
 		on(rules.Trigger_STATUS, when("status is new"), reply("We have got your request.")),
 		on(rules.Trigger_STATUS, when("status is open"), reply("We are working on it.")))
@@ -171,4 +172,51 @@ func TestNoRuleRepliesToAMergeOrItsUndoing(t *testing.T) {
 	k.do(event.Agent(ana), resolve)
 	k.takesSource(&conv.MergeSource{Unresolved: true})
 	returnsSilently("a merge")
+
+	k.do(event.Agent(ana), resolve)
+	k.rules(on(rules.Trigger_STATUS, when("status is resolved"), reply("Goodbye.")))
+	k.mergesInto(name("target"), "")
+	k.undoesMerge()
+	if v := k.s.View(); v.Messages != before || v.Status != conv.Status_RESOLVED {
+		t.Errorf("after the undo of a resolved source: %v", v)
+	}
+}
+
+func TestAnUndoRestoresAResolution(t *testing.T) {
+	k := answeredTicket(t, nil)
+	k.do(event.Agent(ana), resolve)
+	k.advance(time.Hour)
+	k.grant(k.claim())
+	before, closeAt := k.s.View(), k.s.Wake()
+	k.mergesInto(name("target"), "")
+	k.advance(time.Minute)
+	k.undoesMerge()
+	if wrote := k.wrote(); !slices.Equal(wrote, []string{"Unmerged", "Resolved"}) {
+		t.Errorf("wrote %v", wrote)
+	}
+	if hook := webhook.TypeOf(k.log[len(k.log)-1]); hook != "" {
+		t.Errorf("webhooks get %s", hook)
+	}
+	v := k.s.View()
+	if v.Status != conv.Status_RESOLVED || v.EndedAt != before.EndedAt || v.ReopenedAt != 0 ||
+		v.CloseReason != before.CloseReason || !k.s.Wake().Equal(closeAt) {
+		t.Errorf("got  %v\nwant %v", v, before)
+	}
+	k.advance(closeAt.Sub(k.now))
+	k.expectRequests("planned", "checking", "asked")
+	if v := k.s.View(); v.Status != conv.Status_CLOSED {
+		t.Errorf("it has not closed: %v", v)
+	}
+}
+
+func TestALinkOfARatingOutlivesAMerge(t *testing.T) {
+	k := answeredTicket(t, nil)
+	k.do(event.Agent(ana), resolve)
+	k.advance(time.Hour)
+	k.grant(k.claim())
+	k.mergesInto(name("target"), "")
+	k.rateByLink(3, nil)
+	if v := k.s.View(); v.Score != 3 || !conversation.TakesRatingLink(v) || len(k.last) != 0 {
+		t.Errorf("%v with the effects %v", v, k.last)
+	}
 }

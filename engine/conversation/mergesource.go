@@ -63,7 +63,7 @@ func (d *draft) asSource() *conv.MergeSource {
 	if d.status == conv.Status_RESOLVED {
 		return s
 	}
-	s.UnansweredSince, s.Unresolved = d.unansweredSince, !d.merging.GetResolved()
+	s.UnansweredSince, s.Unresolved = d.unansweredSince, d.merging.GetResolved() == nil
 	if d.withBot() && d.bot.Owes {
 		s.UnansweredSince = d.bot.OwedSince
 	}
@@ -197,13 +197,12 @@ func (d *draft) releasedByTarget(c *conv.MergeSource) {
 	}
 }
 
-// resume undoes the merge. The conversation is parked again, or returns to its last agent or to its
-// place in the queue. unansweredSince is not 0 if the target has left the customer without a reply.
+// resume undoes the merge. The conversation is resolved or parked again, or returns to its last
+// agent or to its place in the queue. unansweredSince is not 0 if the target has left the customer
+// without a reply.
 func (d *draft) resume(unansweredSince int64) {
-	reopened := &conv.Reopened{
-		Unmerged: true, Resolved: d.merging.GetResolved(), UnansweredSince: unansweredSince,
-	}
-	hadBot, parked := d.endedWithBot(), d.merging.GetParked()
+	resolved, parked := d.merging.GetResolved(), d.merging.GetParked()
+	hadBot := d.endedWithBot()
 	d.emit(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: &conv.Merged{
 		Conversation: d.env.Self.ID.Bytes(), Number: d.number,
 		Into: d.mergedInto.Bytes(), IntoNumber: d.mergedIntoNumber,
@@ -211,17 +210,21 @@ func (d *draft) resume(unansweredSince int64) {
 	if d.deletedAt != 0 {
 		return
 	}
-	d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: reopened}})
 	resumed := &ctc.Command_Resumed{Resumed: &ctc.Resumed{Conversation: d.env.Self.ID.Bytes()}}
 	d.send(id.Contact, d.contact, &ctc.Command{Body: resumed})
+	if resolved != nil && unansweredSince == 0 {
+		d.restoreResolution(resolved)
+		d.awaitSessions()
+		return
+	}
+	reopened := &conv.Reopened{
+		Unmerged: true, Resolved: resolved != nil, UnansweredSince: unansweredSince,
+	}
+	d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: reopened}})
 	if hadBot { // it was told that the conversation is over
 		d.leaveBot(conv.Handover_HANDOVER_AGENT, event.Author{})
 	}
-	if !d.ticket() && d.messaging == nil && d.activity != conv.Activity_CUSTOMER_GONE {
-		// Closing has ended the sessions. Those that still exist connect again.
-		grace := &conv.CustomerDisconnected{GraceUntil: d.after(d.env.Config.CustomerGrace())}
-		d.emit(&conv.Event{Body: &conv.Event_CustomerDisconnected{CustomerDisconnected: grace}})
-	}
+	d.awaitSessions()
 	if parked != nil && unansweredSince == 0 && d.mayReturn() {
 		d.park(event.Clone(parked)) // a snooze that is over ends at the next wake-up
 		// As in leaveWith, a public event tells the customer's page that it is in no queue.
@@ -230,6 +233,22 @@ func (d *draft) resume(unansweredSince int64) {
 		return
 	}
 	d.seekReturn() // within the limits, because the freed slot may be in use by now
+}
+
+// restoreResolution resolves the conversation as it was before the merge. If its time to close has
+// passed, it closes at the next wake-up.
+func (d *draft) restoreResolution(was *conv.Resolved) {
+	again := event.Clone(was)
+	again.Unmerged, again.CloseAt = true, d.endedAt+d.resolvedFor(was.By).Milliseconds()
+	d.emitAs(&conv.Event{Body: &conv.Event_Resolved{Resolved: again}}, event.System, id.ID{})
+}
+
+// awaitSessions gives the customer of a chat time to connect again. Closing has ended the sessions.
+func (d *draft) awaitSessions() {
+	if !d.ticket() && d.messaging == nil && d.activity != conv.Activity_CUSTOMER_GONE {
+		grace := &conv.CustomerDisconnected{GraceUntil: d.after(d.env.Config.CustomerGrace())}
+		d.emit(&conv.Event{Body: &conv.Event_CustomerDisconnected{CustomerDisconnected: grace}})
+	}
 }
 
 func changesMerge(e *conv.Event) bool {
@@ -255,7 +274,9 @@ func (c *core) applyMerge(body *conv.Event) {
 		c.mergedInto, c.mergedIntoNumber = idOf(b.Merged.Into), b.Merged.IntoNumber
 		c.merging = &conv.Merging{
 			Into: b.Merged.Into, By: c.merging.GetBy(), Attempt: c.merging.GetAttempt(),
-			Resolved: c.status == conv.Status_RESOLVED,
+		}
+		if c.status == conv.Status_RESOLVED {
+			c.merging.Resolved = &conv.Resolved{By: c.reason, Survey: c.survey}
 		}
 		if c.parked() {
 			c.merging.Parked = &conv.StatusSet{Status: c.status, Until: c.snoozedUntil}

@@ -61,8 +61,10 @@ func (h history) merges(i int) bool { return closesAsMerged(h.body(i)) }
 
 // mergedSince returns the merge that is in effect before the event, or -1.
 func (h history) mergedSince(i int) int {
-	reopened := h.last(i, func(n int) bool { return h.body(n).GetReopened() != nil })
-	return h.first(reopened, i, h.merges)
+	undone := h.last(i, func(n int) bool {
+		return h.body(n).GetReopened() != nil || h.body(n).GetResolved().GetUnmerged()
+	})
+	return h.first(undone, i, h.merges)
 }
 
 func (h history) givesToBot(i int) bool   { return h.body(i).GetBotAssigned() != nil }

@@ -174,14 +174,11 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 	case *conv.Event_Resolved, *conv.Event_Closed:
 		return m.followEnd(body, by)
 	case *conv.Event_Reopened:
-		switch {
-		case m.IsMerged():
-			m.unmerge(b.Reopened)
-		case m.Ended:
-			m.reopened(b.Reopened)
-		default:
-			return false // it was parked
+		wasMerged := m.unmerge()
+		if !m.Ended {
+			return wasMerged // otherwise it was parked
 		}
+		m.reopened(b.Reopened)
 	case *conv.Event_RatingRequest:
 		return m.followRequest(b.RatingRequest)
 	case *conv.Event_Rated:
@@ -341,6 +338,9 @@ func (m *measuring) respond(agent id.ID) {
 func (m *measuring) followEnd(body *conv.Event, by event.Author) bool {
 	if closesAsMerged(body) && !m.IsMerged() {
 		m.merge()
+		return true
+	}
+	if body.GetResolved().GetUnmerged() && m.unmerge() { // the earlier resolution counts again
 		return true
 	}
 	if m.Ended || m.IsMerged() {

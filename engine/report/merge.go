@@ -16,16 +16,18 @@ func closesAsMerged(body *conv.Event) bool {
 func (p *Progress) IsMerged() bool { return p.Merge != nil }
 
 // merge interrupts the conversation. After an undo its waits continue, as its place in the queue
-// and its targets do. The undo is a reopening only if the conversation was resolved before.
+// and its targets do.
 func (m *measuring) merge() {
 	m.release()
 	m.Merge = m.add(Kind_MERGED, 0)
 }
 
-func (m *measuring) unmerge(b *conv.Reopened) {
-	m.out = append(m.out, m.Merge.withValue(withdrawn))
-	if m.Ended {
-		m.reopened(b)
+// unmerge withdraws the merge, and reports whether there was one.
+func (m *measuring) unmerge() bool {
+	if !m.IsMerged() {
+		return false
 	}
+	m.out = append(m.out, m.Merge.withValue(withdrawn))
 	m.Merge = nil
+	return true
 }

@@ -12,6 +12,11 @@ func merged() *conv.Event {
 	return &conv.Event{Body: &conv.Event_Closed{Closed: &conv.Closed{Reason: conv.CloseReason_MERGED}}}
 }
 
+func resolvedAgain() *conv.Event {
+	again := &conv.Resolved{By: conv.CloseReason_BY_AGENT, Survey: true, Unmerged: true}
+	return &conv.Event{Body: &conv.Event_Resolved{Resolved: again}}
+}
+
 // resolutionClock returns the event with which the resolution target is met or missed.
 func resolutionClock(result conv.Result) *conv.Event {
 	clock := &conv.Clock{Target: conv.Target_RESOLUTION, Result: result}
@@ -36,7 +41,9 @@ func TestMergedConversations(t *testing.T) {
 			"demand 1/0, abandoned 0/1, handling 1/0, reopened 0/1, resolution_target 1/1"},
 		{"undone after a breach", events{taken, missed, merged(), undone, taken, resolved()},
 			"demand 1/0, abandoned 0/1, handling 2/0, reopened 0/1, resolution_target 0/1"},
-		{"undone after it was resolved", events{taken, resolved(), merged(), undone},
+		{"undone after it was resolved", events{taken, resolved(), met, merged(), resolvedAgain()},
+			"demand 1/0, abandoned 0/1, handling 1/0, reopened 0/1, resolution_target 1/1"},
+		{"undone for an unanswered message", events{taken, resolved(), merged(), undone},
 			"demand 1/0, abandoned 0/1, handling 1/0, reopened 1/1"},
 		{"merged again", events{merged(), undone, queued(sales), merged()}, "merged 1/0"},
 	} {
@@ -54,5 +61,18 @@ func TestMergedConversations(t *testing.T) {
 				t.Errorf("%s\nwant %s", got, c.want)
 			}
 		})
+	}
+}
+
+func TestARatingCountsForAMergedConversation(t *testing.T) {
+	asked := &conv.Event{Body: &conv.Event_RatingRequest{RatingRequest: &conv.RatingRequest{
+		State: conv.RatingRequest_ASKED, Via: "email",
+	}}}
+	good := &conv.Event{Body: &conv.Event_Rated{Rated: &conv.Rated{Score: 3}}}
+	l := newLog().then(started(), queued(sales), assigned(ana), resolved(), asked, merged(), good)
+	for _, metric := range []string{"rating_response", "satisfaction"} {
+		if row := firstHour(t, l, metric); row.GetCount() != 1 || row.GetOf() != 1 {
+			t.Errorf("%s: %v", metric, row)
+		}
 	}
 }

@@ -251,7 +251,7 @@ func TestMeasurementsAreThoseOfTheRecount(t *testing.T) {
 				botAssigned(false), botAssigned(true), handedOver(conv.Handover_HANDOVER_TIMEOUT), resolvedBy(conv.CloseReason_BY_BOT),
 				{Body: &conv.Event_PrioritySet{PrioritySet: &conv.PrioritySet{Priority: int32(len(l.events) % 3)}}},
 				{Body: &conv.Event_TargetsSet{TargetsSet: &conv.TargetsSet{Targets: &conv.Targets{Policy: agent.Bytes()}, Results: []*conv.Clock{{Target: conv.Target_RESOLUTION, Result: conv.Result_MET}}}}},
-				merged(), merged(), reopened(false), wokenBySide(), resolvedWithForm(),
+				merged(), merged(), resolvedAgain(), reopened(false), wokenBySide(), resolvedWithForm(),
 				askedVia("email"), askedVia("whatsapp"), requestFailed(), requestFailed(),
 				resolutionClock(conv.Result_MISSED),
 			}

@@ -104,7 +104,9 @@ func conversationType(e *conv.Event) string {
 	case *conv.Event_Banned:
 		return "conversation.banned"
 	case *conv.Event_Resolved:
-		return "conversation.resolved"
+		if !b.Resolved.GetUnmerged() { // receivers would count it, or send their survey, again
+			return "conversation.resolved"
+		}
 	case *conv.Event_Reopened:
 		return "conversation.reopened"
 	case *conv.Event_Closed:

@@ -76,7 +76,7 @@ type ArchivedRating struct {
 
 // ArchivedEvent is a message, or a step that reports count.
 type ArchivedEvent struct {
-	Type   string `json:"type" enum:"message,note,queued,assigned,unassigned,transferred,bot_assigned,handed_over,kind_set,status_set,resolved,reopened,closed,rating_asked,rating_failed,rated"`
+	Type   string `json:"type" enum:"message,note,queued,assigned,unassigned,transferred,bot_assigned,handed_over,kind_set,status_set,resolved,reopened,closed,rating_asked,rating_failed,rated,relayed"`
 	At     int64  `json:"at"`
 	N      uint32 `json:"n,omitempty" doc:"in an import: how many earlier events have the same time"`
 	By     string `json:"by" enum:"customer,agent,bot,third_party,system"`
@@ -87,7 +87,7 @@ type ArchivedEvent struct {
 	Agent  string `json:"agent,omitempty" doc:"who is assigned or unassigned, or the only agent who reads a note"`
 	Queue  string `json:"queue,omitempty"`
 	Bot    string `json:"bot,omitempty"`
-	Value  string `json:"value,omitempty" doc:"the kind, status, reason, channel or score"`
+	Value  string `json:"value,omitempty" doc:"the kind, status, reason, channel, score or conversation"`
 
 	OriginalText string `json:"original_text,omitempty" doc:"what the agent has written, if text is its translation"`
 	Via          string `json:"via,omitempty" enum:"email,api,whatsapp" doc:"how the customer has written, if not in the chat"`

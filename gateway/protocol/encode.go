@@ -156,6 +156,7 @@ func (w *writer) body(body any, set []byte) {
 		if m.MergedFrom != 0 {
 			w.uint(`,"merged_from":`, m.MergedFrom)
 		}
+		w.optional(`,"merged_from_conv":`, m.MergedFromConv)
 		if len(m.Additions) > 0 {
 			w.value(`,"additions":`, m.Additions)
 		}

@@ -128,6 +128,8 @@ type MessageBody struct {
 
 	MergedFrom uint64 `json:"merged_from,omitempty" doc:"number of the merged conversation to which the customer has sent it. It is a note if that has another contact, inbox or messaging channel"`
 
+	MergedFromConv string `json:"merged_from_conv,omitempty" class:"plain" doc:"its id. An imported message has only this"`
+
 	Additions []Addition `json:"additions,omitempty" doc:"the parts of text that the customer's channel has added, in their order"`
 }
 

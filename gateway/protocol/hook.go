@@ -42,7 +42,7 @@ var Hooks = []HookType{
 	{"conversation.contact_set", ConvData{Body: ContactSetBody{}}, "Its customer has signed in, has another name or address, or was merged."},
 	{"conversation.kind_set", ConvData{Body: PublicKindSet{}}, "It has become a ticket, or a live conversation again."},
 	{"conversation.merged", ConvData{Body: MergedHook{}}, "It was merged into another conversation, or another one into it."},
-	{"conversation.unmerged", ConvData{Body: MergedHook{}}, "That merge was undone."},
+	{"conversation.unmerged", ConvData{Body: MergedHook{}}, "That merge was undone. A source that is resolved again gets no further event."},
 	{"conversation.target_missed", ConvData{Body: TargetsBody{}}, "A target of an SLA policy was breached."},
 	{"conversation.banned", ConvData{Body: BannedBody{}}, "Its customer was banned, or the ban has ended."},
 	{"conversation.resolved", ConvData{Body: PublicResolved{}}, "It was resolved."},

@@ -95,6 +95,8 @@ type PublicResolved struct {
 	Survey  bool   `json:"survey" public:"true"`
 	CloseAt int64  `json:"close_at" public:"true"`
 	Program *Named `json:"program,omitempty" public:"true" doc:"the API key, if a program resolved it; the public name of the inbox or the centre without an id, if a rule did"`
+
+	Unmerged bool `json:"unmerged,omitempty" public:"true" doc:"a merge was undone, so an earlier resolution holds again"`
 }
 
 // PublicReopened reports that the conversation continues.

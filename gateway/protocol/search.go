@@ -34,4 +34,6 @@ type Hit struct {
 	Queue   Named  `json:"queue"`
 	Status  string `json:"status" class:"plain" enum:"bot,new,open,pending,on_hold,snoozed,resolved,closed"`
 	Kind    string `json:"kind" class:"plain" enum:"live,ticket"`
+
+	MergedInto string `json:"merged_into,omitempty" class:"plain" doc:"as in a row"`
 }

@@ -122,6 +122,8 @@ type Linked struct {
 	Number uint64 `json:"number"`
 	Kind   string `json:"kind" class:"plain" enum:"live,ticket"`
 	Status string `json:"status" class:"plain" enum:"bot,new,open,pending,on_hold,snoozed,resolved,closed"`
+
+	MergedInto string `json:"merged_into,omitempty" class:"plain" doc:"as in a row"`
 }
 
 // Invitation asks an agent to take part in a conversation, or to take it over. The agent answers with accept or decline.

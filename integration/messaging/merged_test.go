@@ -41,3 +41,27 @@ func TestMessagesToAMergedConversationReachItsTarget(t *testing.T) {
 		r.expectMessages(r.receive(message("four")), "four")
 	})
 }
+
+// The customer was asked before the merge, so the answer counts for the source.
+func TestAPressRatesAConversationThatWasMergedSince(t *testing.T) {
+	inRig(t, unlimited, func(r *rig) {
+		r.askForRatings(nil)
+		otherPhone := message("from another phone")
+		otherPhone.From.ID = "43"
+		source, target := r.resolve(r.answered(message("one"))), r.receive(otherPhone)
+		buttons := r.expect(time.Second, question)[0].Data.Choices
+		records := protocol.MergeContacts{Contact: r.row(target).Contact, With: r.row(source).Contact}
+		done[any](r, "merge_contacts", records)
+		done[any](r, "merge_conversations", protocol.MergeConversations{Conv: source, Into: target})
+
+		r.receive(press("1", buttons[2]))
+		r.expect(time.Second)
+		r.expectRating(source, "closed", "good")
+		r.expectMessages(target, "from another phone")
+
+		done[any](r, "unmerge_conversation", protocol.OfConv{Conv: source})
+		r.expect(time.Second)
+		r.expectRating(source, "resolved", "good")
+		r.expectRequests(source, "asked")
+	})
+}

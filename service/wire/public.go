@@ -47,6 +47,7 @@ func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
 	case *conv.Event_Resolved:
 		r := b.Resolved
 		body := protocol.PublicResolved{By: closeReasons.at(r.By), Survey: r.Survey, CloseAt: r.CloseAt, Program: Author(s, e.By).Program}
+		body.Unmerged = r.Unmerged
 		if e.By.IsRule() {
 			body.Program = &protocol.Named{Name: s.publicName()}
 		}

@@ -136,3 +136,14 @@ test('a customer whom an agent gives back to the bot is not told to wait', () =>
   expect(notes(event(5, 'unassigned', {}))).toContain('note 5');
   expect(notes(event(5, 'unassigned', {}), back)).not.toContain('note 5');
 });
+
+test('an undone merge does not repeat the resolution', () => {
+  const events = [
+    event(1, 'resolved', { by: 'customer' }),
+    event(2, 'closed', { reason: 'merged' }),
+    event(3, 'resolved', { by: 'customer', unmerged: true }),
+  ];
+  const notes = lines({ ...given, events }).flatMap((l) => (l.kind === 'note' ? [l.text] : []));
+  expect(new Set(notes).size).toBe(notes.length);
+  expect(notes.at(-1)).toContain('continues here');
+});

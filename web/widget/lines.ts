@@ -147,7 +147,7 @@ export function lines({
       greet(event.body.greeting, event.at);
       continue;
     }
-    if (event.ev === 'reopened' && merged) {
+    if ((event.ev === 'reopened' || event.ev === 'resolved') && merged) {
       date(event.at);
       out.push({ kind: 'note', key: `note ${event.seq}`, text: mergedText('undone'), at: event.at });
       merged = false;
@@ -283,6 +283,7 @@ function said({ ev, body }: Event, agent: Named | undefined, former: Named | und
     case 'kind_set':
       return [t(body.kind === 'live' ? 'becameChat' : 'becameMessage')];
     case 'resolved':
+      if (body.unmerged) return [];
       if (body.by === 'timer') return [t('hasEnded')];
       return [body.by === 'customer' ? t('youEnded') : t('markedSolved', body.program ?? { name })];
     case 'closed':

@@ -3569,7 +3569,8 @@ type Link struct {
 	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`
 	Kind          Kind                   `protobuf:"varint,3,opt,name=kind,proto3,enum=parley.conv.Kind" json:"kind,omitempty"`
 	Status        Status                 `protobuf:"varint,4,opt,name=status,proto3,enum=parley.conv.Status" json:"status,omitempty"`
-	ForSide       bool                   `protobuf:"varint,2400,opt,name=for_side,json=forSide,proto3" json:"for_side,omitempty"` // of an event: the ticket continues the side conversations of the other one. Since cluster version 6
+	ForSide       bool                   `protobuf:"varint,2400,opt,name=for_side,json=forSide,proto3" json:"for_side,omitempty"`         // of an event: the ticket continues the side conversations of the other one. Since cluster version 6
+	MergedInto    []byte                 `protobuf:"bytes,2510,opt,name=merged_into,json=mergedInto,proto3" json:"merged_into,omitempty"` // as in State. Since cluster version 6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3637,6 +3638,13 @@ func (x *Link) GetForSide() bool {
 		return x.ForSide
 	}
 	return false
+}
+
+func (x *Link) GetMergedInto() []byte {
+	if x != nil {
+		return x.MergedInto
+	}
+	return nil
 }
 
 // Merge ends a conversation, the source, as a duplicate of another one, the target.
@@ -3724,10 +3732,10 @@ func (*Unmerge) Descriptor() ([]byte, []int) {
 type Merging struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Into          []byte                 `protobuf:"bytes,1,opt,name=into,proto3" json:"into,omitempty"`
-	By            []byte                 `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`              // the agent or the program
-	Attempt       uint64                 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`   // seq of the event merging
-	Resolved      bool                   `protobuf:"varint,4,opt,name=resolved,proto3" json:"resolved,omitempty"` // of the state: the source was resolved when it was merged
-	Parked        *StatusSet             `protobuf:"bytes,5,opt,name=parked,proto3" json:"parked,omitempty"`      // of the state: the status that an undo restores; none = it was not parked
+	By            []byte                 `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`                // the agent or the program
+	Attempt       uint64                 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`     // seq of the event merging
+	Parked        *StatusSet             `protobuf:"bytes,5,opt,name=parked,proto3" json:"parked,omitempty"`        // of the state: the status that an undo restores; none = it was not parked
+	Resolved      *Resolved              `protobuf:"bytes,2510,opt,name=resolved,proto3" json:"resolved,omitempty"` // of the state: the resolution that an undo restores; none = it was not resolved
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3783,16 +3791,16 @@ func (x *Merging) GetAttempt() uint64 {
 	return 0
 }
 
-func (x *Merging) GetResolved() bool {
-	if x != nil {
-		return x.Resolved
-	}
-	return false
-}
-
 func (x *Merging) GetParked() *StatusSet {
 	if x != nil {
 		return x.Parked
+	}
+	return nil
+}
+
+func (x *Merging) GetResolved() *Resolved {
+	if x != nil {
+		return x.Resolved
 	}
 	return nil
 }
@@ -4269,7 +4277,7 @@ func (x *MergedFrom) GetContact() []byte {
 // Relayed records in a merged conversation where a message of its customer has gone.
 type Relayed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Note          *MessageCopy           `protobuf:"bytes,1,opt,name=note,proto3" json:"note,omitempty"`                       // none = the customer can read it there
+	Note          *MessageCopy           `protobuf:"bytes,1,opt,name=note,proto3" json:"note,omitempty"`                       // none = the customer can read it there. An imported one has no seq
 	At            int64                  `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"`                          // when it was stored there
 	WroteAt       int64                  `protobuf:"varint,3,opt,name=wrote_at,json=wroteAt,proto3" json:"wrote_at,omitempty"` // when it has opened the reply window of a messaging channel
 	unknownFields protoimpl.UnknownFields
@@ -9084,7 +9092,7 @@ type Event_Merged struct {
 }
 
 type Event_Unmerged struct {
-	Unmerged *Merged `protobuf:"bytes,2503,opt,name=unmerged,proto3,oneof"` // of both; in the source Reopened follows, unless it is deleted
+	Unmerged *Merged `protobuf:"bytes,2503,opt,name=unmerged,proto3,oneof"` // of both; in the source Reopened or Resolved follows, unless it is deleted
 }
 
 type Event_SourceUpdated struct {
@@ -11240,8 +11248,9 @@ type Resolved struct {
 	By            CloseReason            `protobuf:"varint,1,opt,name=by,proto3,enum=parley.conv.CloseReason" json:"by,omitempty"` // BY_AGENT or BY_CUSTOMER; in the status BOT also BY_BOT or BY_TIMER
 	Survey        bool                   `protobuf:"varint,2,opt,name=survey,proto3" json:"survey,omitempty"`                      // the customer is asked (F39)
 	CloseAt       int64                  `protobuf:"varint,3,opt,name=close_at,json=closeAt,proto3" json:"close_at,omitempty"`
-	R             []byte                 `protobuf:"bytes,4,opt,name=r,proto3" json:"r,omitempty"`          // reservation that ended with it
-	Late          bool                   `protobuf:"varint,620,opt,name=late,proto3" json:"late,omitempty"` // as in Assigned
+	R             []byte                 `protobuf:"bytes,4,opt,name=r,proto3" json:"r,omitempty"`                   // reservation that ended with it
+	Unmerged      bool                   `protobuf:"varint,2510,opt,name=unmerged,proto3" json:"unmerged,omitempty"` // an undone merge restores an earlier resolution. Since cluster version 6
+	Late          bool                   `protobuf:"varint,620,opt,name=late,proto3" json:"late,omitempty"`          // as in Assigned
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -11302,6 +11311,13 @@ func (x *Resolved) GetR() []byte {
 		return x.R
 	}
 	return nil
+}
+
+func (x *Resolved) GetUnmerged() bool {
+	if x != nil {
+		return x.Unmerged
+	}
+	return false
 }
 
 func (x *Resolved) GetLate() bool {
@@ -14926,22 +14942,24 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06origin\x18\x04 \x01(\v2\x11.parley.conv.LinkR\x06origin\x128\n" +
 	"\vcard_access\x18\x05 \x01(\x0e2\x17.parley.conv.CardAccessR\n" +
 	"cardAccess\x12\x1a\n" +
-	"\bfor_side\x18\xe0\x12 \x01(\bR\aforSide\"\xb2\x01\n" +
+	"\bfor_side\x18\xe0\x12 \x01(\bR\aforSide\"\xd4\x01\n" +
 	"\x04Link\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12%\n" +
 	"\x04kind\x18\x03 \x01(\x0e2\x11.parley.conv.KindR\x04kind\x12+\n" +
 	"\x06status\x18\x04 \x01(\x0e2\x13.parley.conv.StatusR\x06status\x12\x1a\n" +
-	"\bfor_side\x18\xe0\x12 \x01(\bR\aforSide\"\x1b\n" +
+	"\bfor_side\x18\xe0\x12 \x01(\bR\aforSide\x12 \n" +
+	"\vmerged_into\x18\xce\x13 \x01(\fR\n" +
+	"mergedInto\"\x1b\n" +
 	"\x05Merge\x12\x12\n" +
 	"\x04into\x18\x01 \x01(\fR\x04into\"\t\n" +
-	"\aUnmerge\"\x93\x01\n" +
+	"\aUnmerge\"\xab\x01\n" +
 	"\aMerging\x12\x12\n" +
 	"\x04into\x18\x01 \x01(\fR\x04into\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
-	"\aattempt\x18\x03 \x01(\x04R\aattempt\x12\x1a\n" +
-	"\bresolved\x18\x04 \x01(\bR\bresolved\x12.\n" +
-	"\x06parked\x18\x05 \x01(\v2\x16.parley.conv.StatusSetR\x06parked\"T\n" +
+	"\aattempt\x18\x03 \x01(\x04R\aattempt\x12.\n" +
+	"\x06parked\x18\x05 \x01(\v2\x16.parley.conv.StatusSetR\x06parked\x122\n" +
+	"\bresolved\x18\xce\x13 \x01(\v2\x15.parley.conv.ResolvedR\bresolved\"T\n" +
 	"\bAudience\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x18\n" +
@@ -15585,12 +15603,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06action\x18\b \x01(\bR\x06action\"3\n" +
 	"\tSeekEnded\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x18\n" +
-	"\x04code\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\"\x8a\x01\n" +
+	"\x04code\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\"\xa7\x01\n" +
 	"\bResolved\x12(\n" +
 	"\x02by\x18\x01 \x01(\x0e2\x18.parley.conv.CloseReasonR\x02by\x12\x16\n" +
 	"\x06survey\x18\x02 \x01(\bR\x06survey\x12\x19\n" +
 	"\bclose_at\x18\x03 \x01(\x03R\acloseAt\x12\f\n" +
-	"\x01r\x18\x04 \x01(\fR\x01r\x12\x13\n" +
+	"\x01r\x18\x04 \x01(\fR\x01r\x12\x1b\n" +
+	"\bunmerged\x18\xce\x13 \x01(\bR\bunmerged\x12\x13\n" +
 	"\x04late\x18\xec\x04 \x01(\bR\x04late\"\x8e\x02\n" +
 	"\bReopened\x12\x1f\n" +
 	"\vby_customer\x18\x01 \x01(\bR\n" +
@@ -16372,213 +16391,214 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	4,   // 84: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 85: parley.conv.Link.status:type_name -> parley.conv.Status
 	142, // 86: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
-	42,  // 87: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
-	40,  // 88: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	112, // 89: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	112, // 90: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
-	42,  // 91: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
-	52,  // 92: parley.conv.Relay.message:type_name -> parley.conv.Post
-	45,  // 93: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
-	40,  // 94: parley.conv.Relay.audience:type_name -> parley.conv.Audience
-	47,  // 95: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
-	52,  // 96: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	167, // 97: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	167, // 98: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	51,  // 99: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	22,  // 100: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	54,  // 101: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	55,  // 102: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
-	45,  // 103: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
-	56,  // 104: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	62,  // 105: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	69,  // 106: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	53,  // 107: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	18,  // 108: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	52,  // 109: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 110: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	58,  // 111: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	56,  // 112: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	58,  // 113: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	64,  // 114: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
-	47,  // 115: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
-	47,  // 116: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
-	19,  // 117: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
-	64,  // 118: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
-	52,  // 119: parley.conv.SidePost.message:type_name -> parley.conv.Post
-	47,  // 120: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
-	64,  // 121: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
-	52,  // 122: parley.conv.SideReply.message:type_name -> parley.conv.Post
-	65,  // 123: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
-	52,  // 124: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	169, // 125: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	144, // 126: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 127: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 128: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	163, // 129: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 130: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 131: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	169, // 132: parley.conv.Reply.action:type_name -> parley.act.Action
-	115, // 133: parley.conv.Event.started:type_name -> parley.conv.Started
-	120, // 134: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	121, // 135: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	123, // 136: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	124, // 137: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	125, // 138: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	126, // 139: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	127, // 140: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	128, // 141: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	129, // 142: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	130, // 143: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	131, // 144: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	132, // 145: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	133, // 146: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	134, // 147: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	135, // 148: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	136, // 149: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	138, // 150: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	139, // 151: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	149, // 152: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	140, // 153: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	141, // 154: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	164, // 155: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	165, // 156: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	142, // 157: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	143, // 158: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	144, // 159: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	93,  // 160: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	145, // 161: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	150, // 162: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	151, // 163: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	153, // 164: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	154, // 165: parley.conv.Event.left:type_name -> parley.conv.Left
-	106, // 166: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	107, // 167: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	155, // 168: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	50,  // 169: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	146, // 170: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	147, // 171: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	100, // 172: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	116, // 173: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	152, // 174: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	99,  // 175: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	58,  // 176: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	23,  // 177: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	36,  // 178: parley.conv.Event.linked:type_name -> parley.conv.Link
-	117, // 179: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	119, // 180: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	118, // 181: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	39,  // 182: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	39,  // 183: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	43,  // 184: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	43,  // 185: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	42,  // 186: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	46,  // 187: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	82,  // 188: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	83,  // 189: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	84,  // 190: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	33,  // 191: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	109, // 192: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	110, // 193: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	114, // 194: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 195: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 196: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	109, // 197: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	167, // 198: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	14,  // 199: parley.conv.Clock.target:type_name -> parley.conv.Target
-	15,  // 200: parley.conv.Clock.result:type_name -> parley.conv.Result
-	112, // 201: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	112, // 202: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	113, // 203: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	112, // 204: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	168, // 205: parley.conv.Started.style:type_name -> parley.centre.Style
-	137, // 206: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 207: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	36,  // 208: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 209: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	16,  // 210: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 211: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	168, // 212: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	22,  // 213: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	54,  // 214: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	55,  // 215: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	45,  // 216: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	47,  // 217: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	56,  // 218: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	62,  // 219: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	63,  // 220: parley.conv.Posted.side:type_name -> parley.conv.Side
-	53,  // 221: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	24,  // 222: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	122, // 223: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 224: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 225: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 226: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 227: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 228: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 229: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	20,  // 230: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	136, // 231: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 232: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	169, // 233: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	146, // 234: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	148, // 235: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	21,  // 236: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 237: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 238: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	162, // 239: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	168, // 240: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 241: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 242: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 243: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 244: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	42,  // 245: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	39,  // 246: parley.conv.View.merging:type_name -> parley.conv.Merging
-	30,  // 247: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	120, // 248: parley.conv.View.last:type_name -> parley.conv.Posted
-	137, // 249: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 250: parley.conv.View.kind:type_name -> parley.conv.Kind
-	36,  // 251: parley.conv.View.links:type_name -> parley.conv.Link
-	24,  // 252: parley.conv.View.rank:type_name -> parley.conv.Rank
-	156, // 253: parley.conv.View.marks:type_name -> parley.conv.Marks
-	167, // 254: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 255: parley.conv.View.channel:type_name -> parley.conv.Channel
-	61,  // 256: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	108, // 257: parley.conv.View.bot:type_name -> parley.conv.BotState
-	150, // 258: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	51,  // 259: parley.conv.View.record:type_name -> parley.conv.Record
-	65,  // 260: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	113, // 261: parley.conv.View.targets:type_name -> parley.conv.Targets
-	168, // 262: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 263: parley.conv.State.kind:type_name -> parley.conv.Kind
-	36,  // 264: parley.conv.State.links:type_name -> parley.conv.Link
-	42,  // 265: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	39,  // 266: parley.conv.State.merging:type_name -> parley.conv.Merging
-	30,  // 267: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 268: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 269: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 270: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 271: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	24,  // 272: parley.conv.State.rank:type_name -> parley.conv.Rank
-	126, // 273: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	137, // 274: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	120, // 275: parley.conv.State.last:type_name -> parley.conv.Posted
-	167, // 276: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 277: parley.conv.State.channel:type_name -> parley.conv.Channel
-	61,  // 278: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	108, // 279: parley.conv.State.bot:type_name -> parley.conv.BotState
-	150, // 280: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	51,  // 281: parley.conv.State.record:type_name -> parley.conv.Record
-	160, // 282: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	65,  // 283: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	17,  // 284: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	113, // 285: parley.conv.State.targets:type_name -> parley.conv.Targets
-	111, // 286: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	161, // 287: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	157, // 288: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	289, // [289:289] is the sub-list for method output_type
-	289, // [289:289] is the sub-list for method input_type
-	289, // [289:289] is the sub-list for extension type_name
-	289, // [289:289] is the sub-list for extension extendee
-	0,   // [0:289] is the sub-list for field type_name
+	128, // 87: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
+	42,  // 88: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
+	40,  // 89: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
+	112, // 90: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	112, // 91: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	42,  // 92: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
+	52,  // 93: parley.conv.Relay.message:type_name -> parley.conv.Post
+	45,  // 94: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
+	40,  // 95: parley.conv.Relay.audience:type_name -> parley.conv.Audience
+	47,  // 96: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
+	52,  // 97: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	167, // 98: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	167, // 99: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	51,  // 100: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	22,  // 101: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	54,  // 102: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	55,  // 103: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	45,  // 104: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
+	56,  // 105: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	62,  // 106: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	69,  // 107: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	53,  // 108: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	18,  // 109: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	52,  // 110: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 111: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	58,  // 112: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	56,  // 113: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	58,  // 114: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	64,  // 115: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
+	47,  // 116: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
+	47,  // 117: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
+	19,  // 118: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	64,  // 119: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	52,  // 120: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	47,  // 121: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
+	64,  // 122: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	52,  // 123: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	65,  // 124: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
+	52,  // 125: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	169, // 126: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	144, // 127: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 128: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 129: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	163, // 130: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 131: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 132: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	169, // 133: parley.conv.Reply.action:type_name -> parley.act.Action
+	115, // 134: parley.conv.Event.started:type_name -> parley.conv.Started
+	120, // 135: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	121, // 136: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	123, // 137: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	124, // 138: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	125, // 139: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	126, // 140: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	127, // 141: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	128, // 142: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	129, // 143: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	130, // 144: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	131, // 145: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	132, // 146: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	133, // 147: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	134, // 148: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	135, // 149: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	136, // 150: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	138, // 151: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	139, // 152: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	149, // 153: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	140, // 154: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	141, // 155: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	164, // 156: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	165, // 157: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	142, // 158: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	143, // 159: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	144, // 160: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	93,  // 161: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	145, // 162: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	150, // 163: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	151, // 164: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	153, // 165: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	154, // 166: parley.conv.Event.left:type_name -> parley.conv.Left
+	106, // 167: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	107, // 168: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	155, // 169: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	50,  // 170: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	146, // 171: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	147, // 172: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	100, // 173: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	116, // 174: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	152, // 175: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	99,  // 176: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	58,  // 177: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	23,  // 178: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	36,  // 179: parley.conv.Event.linked:type_name -> parley.conv.Link
+	117, // 180: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	119, // 181: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	118, // 182: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	39,  // 183: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	39,  // 184: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	43,  // 185: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	43,  // 186: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	42,  // 187: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	46,  // 188: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	82,  // 189: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	83,  // 190: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	84,  // 191: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	33,  // 192: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	109, // 193: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	110, // 194: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	114, // 195: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 196: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 197: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	109, // 198: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	167, // 199: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	14,  // 200: parley.conv.Clock.target:type_name -> parley.conv.Target
+	15,  // 201: parley.conv.Clock.result:type_name -> parley.conv.Result
+	112, // 202: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	112, // 203: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	113, // 204: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	112, // 205: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	168, // 206: parley.conv.Started.style:type_name -> parley.centre.Style
+	137, // 207: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 208: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	36,  // 209: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 210: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	16,  // 211: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 212: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	168, // 213: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	22,  // 214: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	54,  // 215: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	55,  // 216: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	45,  // 217: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	47,  // 218: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	56,  // 219: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	62,  // 220: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	63,  // 221: parley.conv.Posted.side:type_name -> parley.conv.Side
+	53,  // 222: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	24,  // 223: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	122, // 224: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 225: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 226: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 227: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 228: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 229: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 230: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	20,  // 231: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	136, // 232: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 233: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	169, // 234: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	146, // 235: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	148, // 236: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	21,  // 237: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 238: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 239: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	162, // 240: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	168, // 241: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 242: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 243: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 244: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 245: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	42,  // 246: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	39,  // 247: parley.conv.View.merging:type_name -> parley.conv.Merging
+	30,  // 248: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	120, // 249: parley.conv.View.last:type_name -> parley.conv.Posted
+	137, // 250: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 251: parley.conv.View.kind:type_name -> parley.conv.Kind
+	36,  // 252: parley.conv.View.links:type_name -> parley.conv.Link
+	24,  // 253: parley.conv.View.rank:type_name -> parley.conv.Rank
+	156, // 254: parley.conv.View.marks:type_name -> parley.conv.Marks
+	167, // 255: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 256: parley.conv.View.channel:type_name -> parley.conv.Channel
+	61,  // 257: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	108, // 258: parley.conv.View.bot:type_name -> parley.conv.BotState
+	150, // 259: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	51,  // 260: parley.conv.View.record:type_name -> parley.conv.Record
+	65,  // 261: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	113, // 262: parley.conv.View.targets:type_name -> parley.conv.Targets
+	168, // 263: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 264: parley.conv.State.kind:type_name -> parley.conv.Kind
+	36,  // 265: parley.conv.State.links:type_name -> parley.conv.Link
+	42,  // 266: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	39,  // 267: parley.conv.State.merging:type_name -> parley.conv.Merging
+	30,  // 268: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 269: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 270: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 271: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 272: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	24,  // 273: parley.conv.State.rank:type_name -> parley.conv.Rank
+	126, // 274: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	137, // 275: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	120, // 276: parley.conv.State.last:type_name -> parley.conv.Posted
+	167, // 277: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 278: parley.conv.State.channel:type_name -> parley.conv.Channel
+	61,  // 279: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	108, // 280: parley.conv.State.bot:type_name -> parley.conv.BotState
+	150, // 281: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	51,  // 282: parley.conv.State.record:type_name -> parley.conv.Record
+	160, // 283: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	65,  // 284: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	17,  // 285: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	113, // 286: parley.conv.State.targets:type_name -> parley.conv.Targets
+	111, // 287: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	161, // 288: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	157, // 289: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	290, // [290:290] is the sub-list for method output_type
+	290, // [290:290] is the sub-list for method input_type
+	290, // [290:290] is the sub-list for extension type_name
+	290, // [290:290] is the sub-list for extension extendee
+	0,   // [0:290] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }

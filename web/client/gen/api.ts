@@ -4969,7 +4969,7 @@ export interface webhooks {
         };
         get?: never;
         put?: never;
-        /** That merge was undone. */
+        /** That merge was undone. A source that is resolved again gets no further event. */
         post: operations["on_conversation_unmerged"];
         delete?: never;
         options?: never;
@@ -5634,8 +5634,8 @@ export interface components {
             survey?: boolean;
             text?: string;
             /** @enum {string} */
-            type: "message" | "note" | "queued" | "assigned" | "unassigned" | "transferred" | "bot_assigned" | "handed_over" | "kind_set" | "status_set" | "resolved" | "reopened" | "closed" | "rating_asked" | "rating_failed" | "rated";
-            /** @description the kind, status, reason, channel or score */
+            type: "message" | "note" | "queued" | "assigned" | "unassigned" | "transferred" | "bot_assigned" | "handed_over" | "kind_set" | "status_set" | "resolved" | "reopened" | "closed" | "rating_asked" | "rating_failed" | "rated" | "relayed";
+            /** @description the kind, status, reason, channel, score or conversation */
             value?: string;
             /**
              * @description how the customer has written, if not in the chat
@@ -8848,6 +8848,8 @@ export interface components {
             kind: "live" | "ticket";
             /** @description begin and end of each match in the snippet, in code points */
             marks?: number[];
+            /** @description as in a row */
+            merged_into?: string;
             name: string;
             /** @description the message is a note */
             note?: boolean;
@@ -9613,6 +9615,8 @@ export interface components {
              */
             seq: number;
             survey: boolean;
+            /** @description a merge was undone, so an earlier resolution holds again */
+            unmerged?: boolean;
             /** @description only for bots, beside a value: a choice in this conversation has it */
             value_offered?: boolean;
         };
@@ -9927,6 +9931,8 @@ export interface components {
              * @description number of the merged conversation to which the customer has sent it. It is a note if that has another contact, inbox or messaging channel
              */
             merged_from?: number;
+            /** @description its id. An imported message has only this */
+            merged_from_conv?: string;
             note?: boolean;
             /** @description it asks for no answer, such as the news of another phone number */
             notice?: boolean;
@@ -10738,6 +10744,8 @@ export interface components {
             conv: string;
             /** @enum {string} */
             kind: "live" | "ticket";
+            /** @description as in a row */
+            merged_into?: string;
             /** Format: int64 */
             number: number;
             /** @enum {string} */
@@ -11387,6 +11395,8 @@ export interface components {
              * @description number of the merged conversation to which the customer has sent it. It is a note if that has another contact, inbox or messaging channel
              */
             merged_from?: number;
+            /** @description its id. An imported message has only this */
+            merged_from_conv?: string;
             note?: boolean;
             /** @description it asks for no answer, such as the news of another phone number */
             notice?: boolean;
@@ -11989,6 +11999,8 @@ export interface components {
             /** @description the API key, if a program resolved it; the public name of the inbox or the centre without an id, if a rule did */
             program?: components["schemas"]["Named"];
             survey: boolean;
+            /** @description a merge was undone, so an earlier resolution holds again */
+            unmerged?: boolean;
         };
         Push: components["schemas"]["PushQueue"] | components["schemas"]["PushAvailability"] | components["schemas"]["PushChatAvailability"] | components["schemas"]["PushInbox"] | components["schemas"]["PushTyping"] | components["schemas"]["PushStream"] | components["schemas"]["PushViewing"] | components["schemas"]["PushPeek"] | components["schemas"]["PushVisits"] | components["schemas"]["PushMarks"] | components["schemas"]["PushOnline"] | components["schemas"]["PushMe"] | components["schemas"]["PushResult"] | components["schemas"]["PushRole"] | components["schemas"]["PushRow"] | components["schemas"]["PushConv"] | components["schemas"]["PushHidden"] | components["schemas"]["PushQueues"] | components["schemas"]["PushAgents"] | components["schemas"]["PushBye"];
         /** @description To watchers, at most 4 times a second: the agents that have changed. With `all` they replace those sent earlier, as at first and, except in the short form, after a deactivation. Watchers with the role agent get no `reason`, and `since` 0. */

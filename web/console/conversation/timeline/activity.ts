@@ -260,6 +260,7 @@ export function activity(
     case 'left':
       return act('user', body.agent, did(body.agent, self, 'youLeft', 'nameLeft'));
     case 'resolved': {
+      if (body.unmerged) return undefined;
       if (body.by === 'customer') return act('stResolved', CUSTOMER, said('customerEnded'));
       if (body.by === 'timer') return act('stResolved', undefined, said('botUnanswered'));
       const done = by ? did(by, self, 'youResolved', 'nameResolved') : said('resolvedPlain');
