@@ -73,7 +73,7 @@ func (d *draft) createTicket(who *centre.Agent, c *conv.CreateTicket) error {
 	if err != nil {
 		return err
 	}
-	created.Origin = &conv.Link{Conversation: d.env.Self.ID.Bytes(), Number: d.number, Kind: d.kind, Status: d.status}
+	created.Origin = d.asLink()
 	start := &ctc.Start{
 		Inbox: d.inbox.Bytes(), Email: c.Email, Message: note, Key: d.in.Key.Bytes(), Language: d.language, Topic: d.topic,
 		Kind: conv.Kind_KIND_TICKET, Subject: c.Subject, Created: created,
@@ -190,9 +190,15 @@ func (d *draft) tellLinked(before conv.Status) {
 		return
 	}
 	for _, l := range d.links {
-		d.send(id.Conversation, idOf(l.Conversation), &conv.Command{Body: &conv.Command_Link{Link: &conv.Link{
-			Conversation: d.env.Self.ID.Bytes(), Number: d.number, Kind: d.kind, Status: d.status,
-		}}})
+		d.send(id.Conversation, idOf(l.Conversation), &conv.Command{Body: &conv.Command_Link{Link: d.asLink()}})
+	}
+}
+
+// asLink returns what linked conversations show of this one.
+func (d *draft) asLink() *conv.Link {
+	return &conv.Link{
+		Conversation: d.env.Self.ID.Bytes(), Number: d.number, Kind: d.kind, Status: d.status,
+		MergedInto: d.mergedInto.Bytes(),
 	}
 }
 

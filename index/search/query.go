@@ -283,5 +283,9 @@ func (p *page) offer(r *record) {
 
 // summary has what a result shows of a conversation, because a page must fit into one response of a node.
 func summary(v *conv.View) *conv.View {
-	return &conv.View{Id: v.Id, Number: v.Number, Contact: v.Contact, Name: v.Name, Email: v.Email, Record: v.Record, Queue: v.Queue, Inbox: v.Inbox, Status: v.Status, Kind: v.Kind, Agent: v.Agent, LastAgent: v.LastAgent}
+	return &conv.View{
+		Id: v.Id, Number: v.Number, Contact: v.Contact, Name: v.Name, Email: v.Email, Record: v.Record,
+		Queue: v.Queue, Inbox: v.Inbox, Status: v.Status, Kind: v.Kind, MergedInto: v.MergedInto,
+		Agent: v.Agent, LastAgent: v.LastAgent,
+	}
 }

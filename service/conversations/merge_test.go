@@ -1,6 +1,7 @@
 package conversations_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -169,5 +170,28 @@ func TestMergedRecordsDoNotReadEachOther(t *testing.T) {
 		if lead.Row(next).Previous != source || timesInHistory(first, next, "Anybody?") != 1 {
 			t.Errorf("the follow-up: %+v", lead.Row(next))
 		}
+	})
+}
+
+func TestHitsAndLinksShowAMerge(t *testing.T) {
+	RunDemo(t, func(t *testing.T, r *Centre) {
+		customer, lead := r.Customer(), r.Agent(2)
+		source, target := leaveTicket(customer), leaveTicket(customer)
+		form := protocol.Ticket{Conv: source, Subject: "Carrier", Text: "Call them"}
+		linked := Do[protocol.StartOK](lead, "ticket", form).Conv
+		expect := func(into string) {
+			t.Helper()
+			r.Pass(5 * time.Second)
+			hits := Do[protocol.SearchOK](lead, "search", protocol.Search{Query: "Boots"}).Hits
+			i := slices.IndexFunc(hits, func(h protocol.Hit) bool { return h.Conv == source })
+			links := lead.Row(linked).Linked
+			if i < 0 || hits[i].MergedInto != into || links[0].MergedInto != into {
+				t.Errorf("want %q in the hits %+v and the links %+v", into, hits, links)
+			}
+		}
+		Do[any](lead, "merge_conversations", merging(source, target))
+		expect(target)
+		Do[any](lead, "unmerge_conversation", protocol.OfConv{Conv: source})
+		expect("")
 	})
 }

@@ -68,7 +68,7 @@ func Hit(h *listing.Hit, c *centre.Config) protocol.Hit {
 	return protocol.Hit{
 		Conv: id.Format(id.Conversation, s.Conv), Number: v.Number, Seq: h.Seq, At: h.At, Note: h.Note, Snippet: h.Snippet, Marks: marks,
 		Contact: id.Format(id.Contact, id.FromBytes(customer.Contact)), Name: customer.Name, Queue: s.queue(v.Queue), Status: Status(v.Status), Kind: kinds.at(v.Kind),
-		Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)),
+		Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), MergedInto: conversationID(v.MergedInto),
 	}
 }
 

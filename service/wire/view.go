@@ -115,7 +115,10 @@ func nameRow(r *protocol.Row, v *conv.View, c *centre.Config) {
 }
 
 func linked(l *conv.Link) protocol.Linked {
-	return protocol.Linked{Conv: id.Format(id.Conversation, id.FromBytes(l.Conversation)), Number: l.Number, Kind: kinds.at(l.Kind), Status: Status(l.Status)}
+	return protocol.Linked{
+		Conv: conversationID(l.Conversation), Number: l.Number, Kind: kinds.at(l.Kind),
+		Status: Status(l.Status), MergedInto: conversationID(l.MergedInto),
+	}
 }
 
 // CustomerMark is the customer's key among the marks of a conversation. The keys of agents are their identifiers.

@@ -300,7 +300,7 @@ function Linked({ to }: { to: NonNullable<Row['linked']>[number] }) {
     <Link className="row" style={{ gap: 6, minHeight: 28 }} to={`/c/${to.number}?id=${to.conv}`}>
       <span className="num">{t(to.kind === 'ticket' ? 'ticketNumber' : 'chatNumber', { number: to.number })}</span>
       <span className="meta">
-        <StatusMark row={{ status: to.status, route: 'idle' }} />
+        <StatusMark row={{ ...to, route: 'idle' }} />
       </span>
     </Link>
   );
