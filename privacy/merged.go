@@ -62,7 +62,7 @@ func (r *redaction) noteRelay(e *event.Event) {
 // another customer by now.
 func (r *redaction) eraseRelayed() error {
 	for _, relayed := range r.relayed {
-		err := ignoreUnknown(r.eraser.eraseNote(r.ctx, relayed))
+		err := ignoreUnknown(r.eraser.eraseNote(r.ctx, r.source.ID, relayed))
 		if err != nil {
 			return fmt.Errorf("erase a message in its target: %v", err) // a refusal would end the effect
 		}
@@ -70,7 +70,7 @@ func (r *redaction) eraseRelayed() error {
 	return nil
 }
 
-func (x *Eraser) eraseNote(ctx context.Context, relayed *conv.Relayed) error {
+func (x *Eraser) eraseNote(ctx context.Context, source id.ID, relayed *conv.Relayed) error {
 	target := id.Ref{Kind: id.Conversation, ID: id.FromBytes(relayed.Note.Conversation)}
 	view, err := x.node.View(ctx, target)
 	// The erasure of the target may be waiting for this one.
@@ -80,14 +80,45 @@ func (x *Eraser) eraseNote(ctx context.Context, relayed *conv.Relayed) error {
 	if err := x.redacted(ctx, target); err != nil {
 		return err
 	}
+	if relayed.Note.Seq == 0 {
+		return x.eraseImportedNotes(ctx, source, target)
+	}
 	note := actors.History{Target: target, Before: relayed.Note.Seq + 1, Limit: 1}
 	events, err := x.node.History(ctx, note)
 	// After a restore another message may have the seq.
 	if err != nil || len(events) == 0 || events[0].At.UnixMilli() != relayed.At {
 		return err
 	}
-	erase := conversation.EraseRelayed(relayed)
-	if conversation.Redacted(&events[0], erase.GetRedactMessage()) == nil {
+	return x.eraseStoredNote(ctx, target, &events[0])
+}
+
+// eraseImportedNotes looks for the notes of a source, because an import changes their seqs.
+func (x *Eraser) eraseImportedNotes(ctx context.Context, source id.ID, target id.Ref) error {
+	page := actors.History{Target: target, Limit: erasedEvents}
+	for {
+		events, err := x.node.History(ctx, page)
+		if err != nil || len(events) == 0 {
+			return err
+		}
+		for i, e := range events {
+			page.After = e.Seq
+			body, _ := e.Body.(*conv.Event)
+			path := body.GetPosted().GetMergedFrom().GetPath()
+			if len(path) == 0 || id.FromBytes(path[0]) != source || !body.GetPosted().Note {
+				continue
+			}
+			if err := x.eraseStoredNote(ctx, target, &events[i]); err != nil {
+				return err
+			}
+		}
+	}
+}
+
+func (x *Eraser) eraseStoredNote(ctx context.Context, target id.Ref, note *event.Event) error {
+	erase := conversation.EraseRelayed(&conv.Relayed{
+		Note: &conv.MessageCopy{Seq: note.Seq}, At: note.At.UnixMilli(),
+	})
+	if conversation.Redacted(note, erase.GetRedactMessage()) == nil {
 		return nil
 	}
 	return x.eraseAll(ctx, erase, target)

@@ -98,6 +98,7 @@ func AddArchived(to *protocol.ArchivedConversation, e *event.Event, v *conv.View
 		return
 	}
 	a.At, a.Failed = e.At.UnixMilli(), a.Failed || conversation.DeliveryOf(v.Messaging, e.Seq).GetState() == conv.DeliveryState_DELIVERY_FAILED
+	a.MergedFrom = mergedFrom(e, body.GetPosted())
 	a.Additions = additions(body.GetPosted(), v)
 	for i := range a.Additions {
 		a.Additions[i].MessageSeq = 0 // it means nothing in another centre
@@ -123,9 +124,6 @@ func archivedEvent(body *conv.Event, c *centre.Config) (a protocol.ArchivedEvent
 	case *conv.Event_Posted:
 		a.Type, a.Text, a.Quoted, a.Files, agent = "message", withNames(b.Posted, c), b.Posted.Quoted, files(b.Posted.Attachments), b.Posted.To
 		a.OriginalText, a.Doubt, a.Failed = b.Posted.OriginalText, b.Posted.Doubt, b.Posted.Failed
-		if from := b.Posted.MergedFrom; len(from.GetPath()) > 0 && (from.Number != 0 || b.Posted.Note) {
-			a.MergedFrom = conversationID(from.Path[0])
-		}
 		if !b.Posted.People.Forwarded() || b.Posted.Side != nil { // the other centre must not take it as a proof of the customer's address
 			a.Via = b.Posted.Via
 		}
@@ -160,6 +158,10 @@ func archivedEvent(body *conv.Event, c *centre.Config) (a protocol.ArchivedEvent
 	case *conv.Event_Resolved:
 		a.Type, a.Value = "resolved", closeReasons.at(b.Resolved.By)
 		a.Survey = b.Resolved.Survey
+	case *conv.Event_Relayed:
+		if note := b.Relayed.Note; note != nil {
+			a.Type, a.Value = "relayed", conversationID(note.Conversation)
+		}
 	case *conv.Event_RatingRequest:
 		a.Type, a.Value = archivedRatingRequests.at(b.RatingRequest.State), b.RatingRequest.Via
 	case *conv.Event_Reopened:

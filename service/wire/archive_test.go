@@ -19,7 +19,7 @@ const archived = `
 	Posted.text Posted.attachments Posted.note Posted.by Posted.via Posted.quoted Posted.doubt Posted.original_text Posted.to Posted.failed Posted.from
 	Posted.additions Posted.side
 	Posted.merged_from Posted.copy_of
-	Event.merged Event.unmerged Event.merging Event.merge_failed
+	Event.merged Event.unmerged Event.merging Event.merge_failed Event.relayed
 	Event.started Event.posted Event.queued Event.assigned Event.unassigned Event.transferred Event.bot_assigned Event.handed_over Event.kind_set
 	Event.status_set Event.resolved Event.reopened Event.closed Event.rated Event.rating_request Event.labelled Event.attributes_set Event.priority_set Event.skills_set
 	Event.muted Event.contact_set Event.banned Event.message_redacted`
@@ -38,7 +38,7 @@ var notArchived = map[string]string{
 	"mentions in notes": "Posted.team_members",
 	"offers":            "Event.offered Event.offer_ended Event.seeking Event.seek_ended Event.not_held Event.return_waits Event.owner_lost",
 	"invitations":       "Event.invited Event.invitation_ended Event.joined Event.left",
-	"links":             "Event.linked Event.relayed",
+	"links":             "Event.linked",
 	"targets and other deadlines": `Event.targets_set Event.resolve_scheduled Event.resolve_cancelled Event.unattended Event.silence_timed Event.unread_checked
 		Posted.reply_until Posted.awaits Posted.unread_at Posted.silent_until Event.source_updated`,
 	"last asked for a rating": "State.rating_asked",

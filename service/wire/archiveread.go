@@ -313,6 +313,8 @@ func (r *archiveReader) event(e *protocol.ArchivedEvent, s *conv.Started) *conv.
 		if e.Value == "merged" && !r.supportsMerges() {
 			out.GetClosed().Reason = conv.CloseReason_BY_AGENT
 		}
+	case "relayed":
+		return r.relayed(e)
 	case "rated":
 		out.Body = &conv.Event_Rated{Rated: r.rated(e.Value, e.Text)}
 	default:

@@ -175,6 +175,7 @@ func messageBody(s *Scope, e *event.Event, p *conv.Posted) protocol.MessageBody 
 	m := protocol.MessageBody{PublicMessage: message(s, e, p), Note: p.Note, To: s.agentOrNone(p.To), Via: p.Via, Doubt: p.Doubt, SentAt: p.SentAt, Notice: p.Notice}
 	m.SentBy, m.Failed = s.agentOrNone(p.SentBy), p.Failed
 	m.MergedFrom = p.MergedFrom.GetNumber()
+	m.MergedFromConv = mergedFrom(e, p)
 	switch {
 	case !m.Deleted || s.Original:
 		m.Mentions, m.Quoted, m.People = mentions(s, p), p.Quoted, mailPeople(p.People)

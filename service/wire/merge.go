@@ -2,6 +2,7 @@ package wire
 
 import (
 	"parley/engine/conversation"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
@@ -15,6 +16,26 @@ func mergedBody(m *conv.Merged) protocol.MergedBody {
 		Conv: conversationID(m.Conversation), Number: m.Number,
 		Into: conversationID(m.Into), IntoNumber: m.IntoNumber,
 	}
+}
+
+// mergedFrom returns the merged conversation to which the customer has sent a message, or "".
+func mergedFrom(e *event.Event, p *conv.Posted) string {
+	from := p.GetMergedFrom()
+	beginsFollowUp := from.GetNumber() == 0 && e.Imported == nil
+	if len(from.GetPath()) == 0 || beginsFollowUp {
+		return ""
+	}
+	return conversationID(from.Path[0])
+}
+
+// relayed returns the event by which an erasure or an export finds a customer's notes in a target.
+func (r *archiveReader) relayed(e *protocol.ArchivedEvent) *conv.Event {
+	target, err := id.Parse(id.Conversation, e.Value)
+	if err != nil || !r.supportsMerges() {
+		r.fail("value", e.Value)
+	}
+	relayed := &conv.Relayed{Note: &conv.MessageCopy{Conversation: target.Bytes()}}
+	return &conv.Event{Body: &conv.Event_Relayed{Relayed: relayed}}
 }
 
 func (r *archiveReader) supportsMerges() bool {

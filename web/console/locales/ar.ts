@@ -642,6 +642,7 @@ export const words = {
   cmdMerge: 'دمج المحادثات…',
   statusMerged: 'مدمجة',
   writtenIn: 'كُتبت في #{number}',
+  writtenInMerged: 'كُتبت في محادثة مدمجة',
   youMerged: 'دمجت {number} في {into}.',
   nameMerged: 'دُمجت {number} في {into} بواسطة {name}.',
   youUnmerged: 'فصلت {number} عن {into}.',

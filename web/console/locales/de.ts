@@ -650,6 +650,7 @@ export const words = {
   cmdMerge: 'Gespräche zusammenführen…',
   statusMerged: 'Zusammengeführt',
   writtenIn: 'Geschrieben in #{number}',
+  writtenInMerged: 'Geschrieben in einem zusammengeführten Gespräch',
   youMerged: 'Sie haben {number} in {into} zusammengeführt.',
   nameMerged: '{name} hat {number} in {into} zusammengeführt.',
   youUnmerged: 'Sie haben {number} von {into} getrennt.',

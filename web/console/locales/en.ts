@@ -515,6 +515,7 @@ export const words = {
   cmdMerge: 'Merge conversations…',
   statusMerged: 'Merged',
   writtenIn: 'Written in #{number}',
+  writtenInMerged: 'Written in a merged conversation',
   youMerged: 'You merged {number} into {into}.',
   nameMerged: '{name} merged {number} into {into}.',
   youUnmerged: 'You separated {number} from {into}.',

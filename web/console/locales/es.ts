@@ -639,6 +639,7 @@ export const words = {
   cmdMerge: 'Combinar conversaciones…',
   statusMerged: 'Combinada',
   writtenIn: 'Escrito en #{number}',
+  writtenInMerged: 'Escrito en una conversación fusionada',
   youMerged: 'Combinaste {number} en {into}.',
   nameMerged: '{name} combinó {number} en {into}.',
   youUnmerged: 'Separaste {number} de {into}.',

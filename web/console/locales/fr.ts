@@ -645,6 +645,7 @@ export const words = {
   cmdMerge: 'Fusionner des conversations…',
   statusMerged: 'Fusionnée',
   writtenIn: 'Écrit dans #{number}',
+  writtenInMerged: 'Écrit dans une conversation fusionnée',
   youMerged: 'Vous avez fusionné {number} dans {into}.',
   nameMerged: '{name} a fusionné {number} dans {into}.',
   youUnmerged: 'Vous avez séparé {number} de {into}.',

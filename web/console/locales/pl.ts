@@ -642,6 +642,7 @@ export const words = {
   cmdMerge: 'Scal rozmowy…',
   statusMerged: 'Scalona',
   writtenIn: 'Napisano w #{number}',
+  writtenInMerged: 'Napisano w scalonej rozmowie',
   youMerged: 'Scalono {number} z {into} (Ty).',
   nameMerged: 'Scalono {number} z {into} ({name}).',
   youUnmerged: 'Oddzielono {number} od {into} (Ty).',

@@ -1,12 +1,14 @@
 package moving_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 )
 
@@ -43,5 +45,37 @@ func TestMergesHoldAfterTheMove(t *testing.T) {
 		move()
 		ask[any](b, "unmerge_conversation", object{"conv": source})
 		equal(t, []any{row(b, source).Status, len(row(b, target).Merged)}, []any{"new", 0})
+	})
+}
+
+// The merge is undone before the move, so only the messages connect the two conversations.
+func TestAMovedNoteIsErasedWithTheConversationThatHasPassedItOn(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		a, b := newRig(t), newOtherRig(t)
+		customer := id.ID{1: 9}
+		chat := a.node.Begin(customer, "Cy", "Where is my tent?")
+		source, contact := id.Format(id.Conversation, chat), id.Format(id.Contact, customer)
+		target := a.mails("Shop", "cy@example.org", "My tent")
+		ask[any](a, "merge_contacts", object{"contact": target.Contact, "with": contact})
+		resolve := &conv.Command{Body: &conv.Command_Resolve{Resolve: &conv.Resolve{}}}
+		a.node.Converse(event.Agent(gatewaytest.Sofia), chat, resolve)
+		ask[any](a, "merge_conversations", object{"conv": source, "into": target.Conv})
+		for _, text := range []string{"The green one", "With two poles"} {
+			later := &conv.Command_Post{Post: &conv.Post{Text: text}}
+			a.node.Converse(event.Customer(customer), chat, &conv.Command{Body: later})
+		}
+		ask[any](a, "unmerge_conversation", object{"conv": source})
+		time.Sleep(time.Second)
+		folder, _ := a.export()
+		b.imports(folder, "problems: 0")
+		history := fmt.Sprint(ask[object](b, "history", object{"conv": target.Conv}))
+		has(t, history, "merged_from_conv:"+source)
+		has(t, fmt.Sprint(ask[object](b, "history", object{"conv": source})), "unmerged:true")
+		has(t, b.exported(), "The green one", `"type":"relayed"`)
+
+		ask[any](b, "erase", protocol.Erase{Conv: source})
+		time.Sleep(10 * time.Second)
+		has(t, b.exported(), "My tent")
+		lacks(t, b.exported(), "The green one", "With two poles")
 	})
 }

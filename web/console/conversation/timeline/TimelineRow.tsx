@@ -430,9 +430,9 @@ function Foot({ line, conv, newest, colleague }: { line: Line; conv: string; new
           <span aria-hidden="true">·</span>
         </>
       )}
-      {line.mergedFrom && (
+      {line.mergedFrom !== undefined && (
         <>
-          <span>{t('writtenIn', { number: line.mergedFrom })}</span>
+          <span>{line.mergedFrom ? t('writtenIn', { number: line.mergedFrom }) : t('writtenInMerged')}</span>
           <span aria-hidden="true">·</span>
         </>
       )}

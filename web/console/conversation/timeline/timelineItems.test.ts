@@ -241,3 +241,13 @@ test('a message that arrived late has the time at which it was written, and its 
     [undefined, true],
   ]);
 });
+
+test('an imported message finds the number of its merged conversation', () => {
+  const relayed = (conv: string) => event('message', { from: customer, text: 'a', note: true, merged_from_conv: conv });
+  const row = { merged: [{ conv: 'direct', number: 7 }] } as Look['row'];
+  const shown = lines(timeline([relayed('direct'), relayed('undone')], { ...look, row }));
+  expect(shown.map((line) => [line.side, line.mergedFrom])).toEqual([
+    ['in', 7],
+    ['in', 0],
+  ]);
+});

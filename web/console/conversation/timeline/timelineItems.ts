@@ -71,7 +71,7 @@ export interface Line {
   inChannel?: boolean;
   /** When the customer has written it, if it arrived much later. */
   writtenAt?: number;
-  /** The number of the merged conversation to which the customer has sent it. */
+  /** The number of the merged conversation to which the customer has sent it; 0 if it is unknown. */
   mergedFrom?: number;
   /** It is shown inside another conversation, where it cannot be changed. */
   readOnly?: boolean;
@@ -221,7 +221,8 @@ function itemOf(
     const text = hidden ? '' : withNames(body.text, body.mentions);
     if (body.key) keys.add(body.key);
     // What a customer writes to a merged conversation may be stored as a note, but needs an answer.
-    const passedOn = body.merged_from !== undefined && from.kind === 'customer' && !people?.in_copy;
+    const mergedFrom = sourceNumber(body, look.row);
+    const passedOn = mergedFrom !== undefined && from.kind === 'customer' && !people?.in_copy;
     const side = note && !passedOn ? 'note' : from.kind === 'customer' ? 'in' : 'out';
     const own = from.kind === 'agent' && from.id === look.self;
     // It keeps the key that it had while it was being sent, so that its element is reused.
@@ -249,7 +250,7 @@ function itemOf(
         ...(body.side && { thread: body.side, mailReports: body.side.incoming || imported ? undefined : [] }),
         people: hidden && !people?.in_copy ? undefined : people,
         ...(!hidden && body.additions && { additions: body.additions }),
-        ...(body.merged_from && { mergedFrom: body.merged_from }),
+        ...(mergedFrom !== undefined && { mergedFrom }),
         ...(body.failed && { undelivered: true, state: 'undeliverable' as const }),
         ...(look.row?.messaging && !note && { inChannel: true }),
         ...(body.sent_at !== undefined && at - body.sent_at > LATE_MS && { writtenAt: body.sent_at }),
@@ -382,4 +383,10 @@ function fold(items: TimelineItem[]): TimelineItem[] {
     }
   }
   return [...out, ...run];
+}
+
+/** An import gives conversations new numbers, so its messages name their source only by its id. */
+function sourceNumber(body: EventOf<'message'>['body'], row: Row | undefined): number | undefined {
+  if (!body.merged_from_conv) return undefined;
+  return body.merged_from ?? row?.merged?.find(({ conv }) => conv === body.merged_from_conv)?.number ?? 0;
 }
