@@ -1,6 +1,7 @@
 package webpush
 
 import (
+	"fmt"
 	"cmp"
 	"slices"
 	"sync"
@@ -42,8 +43,9 @@ type offer struct {
 }
 
 type message struct {
-	seq uint64
-	at  time.Time
+	seq  uint64
+	at   time.Time
+	note bool // a merged conversation has passed it on, and it is not the view's last message
 }
 
 func (w *watcher) follow(conversation id.ID) *heldConversation {
@@ -89,7 +91,16 @@ func (c *heldConversation) unseen(now time.Time, patience time.Duration) (*notif
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.mu.notified = true
-	return ofMessage(c.conv, c.mu.view.Number, c.customerName(), c.mu.view.Last.GetText(), now), rest
+	return ofMessage(c.conv, c.mu.view.Number, c.customerName(), c.unreadText(), now), rest
+}
+
+// unreadText returns the newest unread message. A note is not quoted, as in mentions.
+// The lock must be held.
+func (c *heldConversation) unreadText() string {
+	if n := len(c.mu.unread); n > 0 && c.mu.unread[n-1].note {
+		return fmt.Sprintf("#%d", c.mu.view.Number)
+	}
+	return c.mu.view.Last.GetText()
 }
 
 // refresh reads the position up to which the agent has read from the conversation, because pushed marks may be lost between
@@ -155,7 +166,7 @@ func (c *heldConversation) posted(e *event.Event) {
 	switch p := m.GetPosted(); {
 	case p == nil || p.Note && p.MergedFrom == nil || p.Notice:
 	case e.By.IsCustomer():
-		c.mu.unread = append(c.mu.unread, message{seq: e.Seq, at: e.At})
+		c.mu.unread = append(c.mu.unread, message{seq: e.Seq, at: e.At, note: p.Note})
 		c.mu.unread = c.mu.unread[max(0, len(c.mu.unread)-maxUnread):]
 	case e.By.IsAgent():
 		c.read(e.Seq)
@@ -181,7 +192,8 @@ func (c *heldConversation) Opened(view event.Message) {
 	c.mu.view, c.mu.unread = v, nil
 	c.offers()
 	c.read(v.Marks.GetOf()[c.w.agent.String()].GetSeen())
-	c.mu.behind = v.LastByCustomer && c.mu.seen < v.Seq
+	mayHaveNote := len(v.Merged) > 0 && v.UnansweredSince != 0
+	c.mu.behind = (v.LastByCustomer || mayHaveNote) && c.mu.seen < v.Seq
 	c.mu.Unlock()
 	c.w.wake()
 }
