@@ -286,6 +286,11 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 	}
 	out.Messages = messages
 	out.Thread = s.derive().MessageID(out.From, conversationID, 0)
+	if replies && !ticket {
+		if err := s.continueMergedThread(ctx, out, v); err != nil {
+			return nil, 0, err
+		}
+	}
 	if out.Answers && !c.Mailboxes[inbox].Smtp.PlainReply {
 		out.ReplyTo = s.derive().ReplyAddress(out.From, conversationID)
 	}
