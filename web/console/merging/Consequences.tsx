@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
-import { type Direction, inChat } from './direction';
+import { type Direction, inChat, lostCopies } from './direction';
 import { type Key, t } from './locales';
 
 interface Props extends Direction {
@@ -27,7 +27,7 @@ function warnings({ source, target, severalRecords }: Props): Key[] {
   if (inChat(source)) keys.push('mergeEndsChat');
   if (intoChat && source.kind === 'ticket' && source.mail) keys.push('mergeIntoChat');
   if (severalRecords && anonymousChat) keys.push('mergeUnverified');
-  if (source.copies?.some((address) => !target.copies?.includes(address))) keys.push('mergeDropsCopies');
+  if (lostCopies({ source, target }).length > 0) keys.push('mergeDropsCopies');
   return keys;
 }
 

@@ -4,11 +4,16 @@ import { defaultDirection } from './direction';
 
 const NOW = 1_000;
 const owner = { id: 'marta', name: 'Marta', role: 'agent' };
-const ticket = { kind: 'ticket', mail: true };
+const ticket = { kind: 'ticket', mail: true, last: { text: 'Hello' } };
 
 test.each([
   ['that of a colleague', { ...ticket, owner: { id: 'jonas' } }, { customer_online: true }],
-  ['a chat whose customer is there', { customer_online: true }, { ...ticket, owner }],
+  ['a ticket, even if the customer is in the chat', ticket, { customer_online: true, owner }],
+  ['a messenger, even if the customer is in the chat', { messaging: {} }, { customer_online: true }],
+  ['an open chat, if the ticket is resolved', { customer_online: true }, { ...ticket, status: 'resolved' }],
+  ['an open chat, if the ticket is internal', { customer_online: true }, { ...ticket, last: undefined }],
+  ['an open chat, if e-mails fail', { customer_online: true }, { ...ticket, email_failed: true }],
+  ['the ticket with people in copy', { ...ticket, copies: ['per@example.org'] }, { ...ticket, owner }],
   ['a ticket, if the customer has left the chat', ticket, { owner }],
   ['a ticket, even if the chat has an address', ticket, { owner, mail: true }],
   ['a ticket, if the chat is resolved', ticket, { customer_online: true, status: 'resolved' }],

@@ -37,10 +37,22 @@ function reachesCustomer(row: Row, now: number): boolean {
   return row.mail === true && !row.email_failed;
 }
 
+/** Whether the customer knows it as a thread of e-mails or in a messenger, which outlasts any chat. */
+function hasThread(row: Row, now: number): boolean {
+  const internal = row.kind === 'ticket' && !row.last;
+  return !internal && reachesCustomer(row, now);
+}
+
+/** The people in copy of a source who get no replies of its target. */
+export const lostCopies = ({ source, target }: Direction): string[] =>
+  (source.copies ?? []).filter((address) => !target.copies?.includes(address));
+
 /** Proposes which of two conversations continues. The first difference decides, and else the age. */
 export function defaultDirection(a: Row, b: Row, agent: Agent, now: number): Direction {
   const preferences: ((row: Row) => boolean)[] = [
     (row) => !mayEnd(row, agent),
+    // The customer can leave a chat at any moment, so it must not take over work from a thread.
+    (row) => hasThread(row, now) && !ended(row),
     (row) => inChat(row) && !ended(row),
     // Of two open chats, the customer is more likely to look at the newer one.
     (row) => inChat(row) && !ended(row) && row.started_at === Math.max(a.started_at, b.started_at),
@@ -48,6 +60,7 @@ export function defaultDirection(a: Row, b: Row, agent: Agent, now: number): Dir
     // Unlike a chat that the customer has left, these keep their thread.
     (row) => row.kind === 'ticket' || (row.messaging !== undefined && reachesCustomer(row, now)),
     (row) => !ended(row),
+    (row) => lostCopies({ source: row, target: row === a ? b : a }).length > 0,
     (row) => row.owner !== undefined,
   ];
   const decisive = preferences.find((holds) => holds(a) !== holds(b));

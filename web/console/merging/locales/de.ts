@@ -25,7 +25,7 @@ export const words = {
   mergeUnverified:
     'Die Person in #{into} ist nicht verifiziert. Prüfen Sie, wer es ist, bevor Sie Details aus #{number} nennen.',
   mergeIntoChat:
-    'Ein Chat hat kein Cc und sendet keine Bewertungs-E-Mail. Mit „Tauschen“ bleibt der E-Mail-Verlauf erhalten.',
+    'Verlässt der Kunde den Chat, kommen Antworten möglicherweise nicht an. Ein Chat hat kein Cc und sendet keine Bewertungs-E-Mail. Mit „Tauschen“ bleibt das Ticket erhalten.',
   mergeDropsCopies: 'Die Personen in Kopie von #{number} werden nicht in #{into} übernommen.',
   mergeSamePerson: 'Das ist dieselbe Person. Auch die beiden Kundeneinträge zusammenführen.',
   mergeRecordsForbidden:

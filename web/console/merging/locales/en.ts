@@ -22,7 +22,8 @@ export const words = {
   mergeExplained: 'Your team sees the messages of #{number} in #{into}. You can undo this until #{into} is closed.',
   mergeEndsChat: 'The customer has the chat of #{number} open, and will not see your replies there.',
   mergeUnverified: 'The visitor in #{into} is not verified. Check who it is before you share details from #{number}.',
-  mergeIntoChat: 'A chat has no Cc and sends no rating e-mail. To keep the e-mail thread, choose Swap.',
+  mergeIntoChat:
+    'If the customer leaves the chat, replies may not reach them. A chat has no Cc and sends no rating e-mail. To keep the ticket, choose Swap.',
   mergeDropsCopies: 'The people in copy of #{number} are not added to #{into}.',
   mergeSamePerson: 'This is the same person. Merge the two customer records too.',
   mergeRecordsForbidden: 'The two customer records have to be merged first, which your role does not allow.',

@@ -23,7 +23,7 @@ export const words = {
   mergeEndsChat: 'El cliente tiene abierto el chat de #{number} y no verá allí tus respuestas.',
   mergeUnverified: 'El visitante de #{into} no está verificado. Comprueba quién es antes de dar detalles de #{number}.',
   mergeIntoChat:
-    'Un chat no tiene Cc ni envía el correo de valoración. Para conservar el hilo de correo, elige Intercambiar.',
+    'Si el cliente sale del chat, puede que no reciba las respuestas. Un chat no tiene Cc ni envía el correo de valoración. Para conservar el ticket, elige Intercambiar.',
   mergeDropsCopies: 'Las personas en copia de #{number} no se añaden a #{into}.',
   mergeSamePerson: 'Es la misma persona. Combinar también las dos fichas.',
   mergeRecordsForbidden: 'Primero hay que combinar las dos fichas, y tu rol no lo permite.',

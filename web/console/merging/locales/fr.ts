@@ -25,7 +25,7 @@ export const words = {
   mergeUnverified:
     'Le visiteur de #{into} n’est pas vérifié. Confirmez son identité avant de donner des détails de #{number}.',
   mergeIntoChat:
-    'Un chat n’a pas de Cc et n’envoie pas d’e-mail d’évaluation. Pour garder le fil d’e-mails, choisissez Inverser.',
+    'Si le client quitte le chat, il risque de ne pas recevoir les réponses. Un chat n’a pas de Cc et n’envoie pas d’e-mail d’évaluation. Pour garder le ticket, choisissez Inverser.',
   mergeDropsCopies: 'Les personnes en copie de #{number} ne sont pas ajoutées à #{into}.',
   mergeSamePerson: 'C’est la même personne. Fusionner aussi les deux fiches client.',
   mergeRecordsForbidden: 'Il faut d’abord fusionner les deux fiches client, ce que votre rôle ne permet pas.',

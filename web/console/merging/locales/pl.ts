@@ -23,7 +23,7 @@ export const words = {
   mergeEndsChat: 'Klient ma otwarty czat #{number} i nie zobaczy tam Twoich odpowiedzi.',
   mergeUnverified: 'Osoba w #{into} nie jest zweryfikowana. Sprawdź, kim jest, zanim podasz szczegóły z #{number}.',
   mergeIntoChat:
-    'Czat nie ma pola DW i nie wysyła e-maila z prośbą o ocenę. Aby zachować wątek e-mail, wybierz „Zamień”.',
+    'Jeśli klient opuści czat, odpowiedzi mogą do niego nie dotrzeć. Czat nie ma pola DW i nie wysyła e-maila z prośbą o ocenę. Aby zachować zgłoszenie, wybierz „Zamień”.',
   mergeDropsCopies: 'Osoby w kopii #{number} nie zostaną dodane do #{into}.',
   mergeSamePerson: 'To ta sama osoba. Scal także obie karty klienta.',
   mergeRecordsForbidden: 'Najpierw trzeba scalić obie karty klienta, na co Twoja rola nie pozwala.',
