@@ -43,3 +43,22 @@ func TestTheCustomerOfAMergedChat(t *testing.T) {
 		}
 	})
 }
+
+func TestAMergeWhileTheCustomerIsTyping(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		agent := h.agent(0)
+		customer, source := h.talk()
+		form := protocol.Ticket{Email: "cy@example.org", Subject: "Boots", Text: "Where are they?"}
+		target := done[protocol.StartOK](customer, "ticket", form).Conv
+		done[protocol.Empty](agent, "pick", protocol.OfConv{Conv: source})
+		typing := protocol.Typing{Conv: source, On: true}
+
+		done[protocol.Empty](customer, "typing", typing)
+		done[protocol.Empty](agent, "merge_conversations", map[string]string{"conv": source, "into": target})
+		done[protocol.Empty](customer, "typing", typing) // the page may not know of the merge yet
+		sent := done[protocol.SendOK](customer, "send", protocol.Send{Conv: source, Text: "Size 42"})
+		if sent.Moved == nil || sent.Moved.Conv != target || agent.row(target).Last.Text != "Size 42" {
+			t.Errorf("the message has gone to %+v", sent.Moved)
+		}
+	})
+}
