@@ -6,7 +6,7 @@ import { png } from './lib/picture.mjs';
 import { administrator, replyAsProgram } from './lib/rest.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
-let place, admin, marta, laptop, phone, first, second, ticket;
+let place, admin, marta, supervisor, laptop, phone, first, second, ticket;
 
 /** Starts a chat in a new browser, which Marta accepts. Returns the visitor and the row. */
 async function chat(name, text) {
@@ -84,6 +84,29 @@ test('ci: the agent of the target is told of a colleague’s merge', async () =>
   assert.equal(await marta.box.inputValue(), 'Half a sentence');
 });
 
+test('ci: the keyboard keeps its place after an undo, and when a merge wakes the target', async () => {
+  await marta.box.fill('');
+  await button('Undo merge', frameOf(second)).press('Enter');
+  await frameOf(second).waitFor({ state: 'detached' });
+  await marta.page.waitForFunction(() => document.activeElement.closest('main, [data-pane]'));
+
+  await admin.call('set_status', { conv: first.conv, status: 'on_hold' });
+  await marta.page.locator('.log').getByText('On hold').waitFor();
+  await marta.box.focus();
+  await admin.call('merge_conversations', { conv: second.conv, into: first.conv });
+  await frameOf(second).waitFor();
+  await marta.page.locator('.thead .sub').getByText('Open', { exact: true }).waitFor();
+  await marta.page.keyboard.type('Both are here now');
+  await marta.page.keyboard.press('Enter');
+  await laptop.line('Both are here now').waitFor();
+});
+
+test('ci: search shows that a source is merged', async () => {
+  supervisor = await place.supervisor();
+  await supervisor.page.goto(`${place.demo.base}/search?q=${encodeURIComponent('"Me again, from the phone"')}`);
+  await supervisor.page.getByRole('main').getByText('Merged', { exact: true }).waitFor();
+});
+
 test('ci: a chain is shown, and the customer follows it to an own ticket', async () => {
   ticket = await admin.call('ticket', { conv: first.conv, subject: 'Missing tent', text: 'Ask the carrier' });
   await replyAsProgram(place.demo, admin, ticket.conv, 'We are asking the carrier.');
@@ -107,7 +130,6 @@ test('ci: a chain is shown, and the customer follows it to an own ticket', async
 });
 
 test('ci: an erasure names the sources, and a deleted source leaves the timeline', async () => {
-  const supervisor = await place.supervisor();
   await open(ticket, supervisor);
   await button('More', supervisor.page).click();
   await supervisor.page.getByRole('menuitem', { name: /^Erase/ }).click();
