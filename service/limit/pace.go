@@ -31,7 +31,8 @@ func (p *Pace) Take(key id.ID, now time.Time, rate float64, burst int) (wait tim
 }
 
 func (p *Pace) takeNew(tokens int, key id.ID, now time.Time, rate float64, burst int) (wait time.Duration, ok bool) {
-	if wait, ok = p.bucket.spend(float64(tokens), now, rate, burst); ok {
+	wait, ok = p.bucket.spend(float64(tokens), now, rate, burst)
+	if ok {
 		if len(p.let) == maxLet {
 			p.let = slices.Delete(p.let, 0, 1)
 		}
