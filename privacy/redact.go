@@ -142,8 +142,8 @@ const (
 	erasedBytes  = 100 << 10
 )
 
-// begin finishes the effects that leave the cluster, such as e-mails, and removes texts from stored answers. It reports whether
-// effects on other entities are not answered yet.
+// begin finishes the effects that leave the cluster, such as e-mails, and removes texts from stored answers and
+// unsent uploads. It reports whether effects on other entities are not answered yet.
 func (r *redaction) begin() (unanswered bool, err error) {
 	state, err := r.stored.Load()
 	if err != nil {
@@ -157,7 +157,14 @@ func (r *redaction) begin() (unanswered bool, err error) {
 		}
 	}
 	r.batch.Finished, unanswered = r.stored.Pending(state.Effects)
-	return unanswered, nil
+	if unanswered {
+		return true, nil // they may still copy an upload, so the next attempt removes it
+	}
+	uploads, err := r.stored.ExpireUploads()
+	if uploads {
+		r.batch.Files = append(r.batch.Files, journal.UploadsGone)
+	}
+	return false, err
 }
 
 func (r *redaction) events() error {

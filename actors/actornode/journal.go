@@ -27,4 +27,6 @@ type Journal interface {
 	PutFile(shard uint16, conv id.ID, r io.Reader, limit int64) (hash [32]byte, size int64, err error)
 	OpenFile(shard uint16, conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error)
 	FileFresh(shard uint16, conv id.ID, hash [32]byte) bool
+	// ExpireUploads precedes an erasure with journal.UploadsGone. It may wait for other nodes.
+	ExpireUploads(shard uint16, conv id.ID) error
 }

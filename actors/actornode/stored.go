@@ -10,6 +10,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/conv"
 )
 
 // Stored is what the log contains of an entity whose shard this node leads. It lets the package privacy rewrite events without the
@@ -84,6 +85,23 @@ func (s *Stored) Pending(effects []journal.Effect) (outside []journal.EffectRef,
 	return outside, onEntities
 }
 
+// ExpireUploads reports whether the entity is a closed conversation. If so, it gives up the files
+// that no message references, and the caller erases them with journal.UploadsGone. They are uploads
+// that were never sent, and files that the conversation has passed on to another one.
+//
+// Errors: those of the journal.
+func (s *Stored) ExpireUploads() (bool, error) {
+	if s.ref.Kind != id.Conversation {
+		return false, nil
+	}
+	view, err := s.node.LocalView(s.ref)
+	v, _ := view.(*conv.View)
+	if err != nil || v.GetStatus() != conv.Status_CLOSED {
+		return false, err
+	}
+	return true, s.node.journal.ExpireUploads(s.shard.Lease.Shard, s.ref.ID)
+}
+
 // Commit proposes a batch for the entity, and waits until it is applied. It sets the batch's Shard, Entity and Epoch, and lets it use
 // the disk reserve.
 //
@@ -102,7 +120,8 @@ func (s *Stored) Commit(ctx context.Context, b *journal.Batch) error {
 	}
 }
 
-// Purge has every replica of the entity's shard remove from its files what was deleted in the entity before. It blocks.
+// Purge has every replica of the entity's shard remove from its files what was deleted in the entity before,
+// and the files of Stored.ExpireUploads. It blocks.
 //
 // Errors: ErrBusy while the entity has effects that are not answered, the other sentinels of actors, and those of ctx.
 func (n *Node) Purge(ctx context.Context, r id.Ref) error {
@@ -143,7 +162,12 @@ func (n *Node) purgeHere(l *shardactor.Shard, r id.Ref, done func(error)) {
 			done(actors.ErrBusy)
 			return
 		}
-		b := journal.PurgeBatch(l.Lease.Shard, l.Term, r, n.ClusterVersion())
+		uploads, err := s.ExpireUploads()
+		if err != nil {
+			done(actors.ErrBusy)
+			return
+		}
+		b := journal.PurgeBatch(l.Lease.Shard, l.Term, r, n.ClusterVersion(), uploads)
 		if l.Propose(b, func(r journal.Result) { done(busyUnlessApplied(r)) }) != nil {
 			done(actors.ErrBusy)
 		}

@@ -102,6 +102,11 @@ type FileMark struct {
 	Gone bool
 }
 
+// UploadsGone, in a batch that erases text, also erases the entity's attachments that no event
+// references. It names no hash, because each replica may have other uploads. Older releases
+// ignore it.
+var UploadsGone = FileMark{Gone: true}
+
 // ExpiredKey identifies a ClientKey or Received row to delete.
 type ExpiredKey struct {
 	Entity   id.Ref

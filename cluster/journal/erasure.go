@@ -17,7 +17,7 @@ import (
 type Erasure struct {
 	Index  uint64
 	Entity id.Ref               // whose keys are purged; id.Shard: all keys
-	Files  []FileRef            // attachments that are not referenced any more
+	Files  []FileRef            // attachments that are not referenced any more, or FileRef.Uploads
 	Conf   []byte               // members at that index; nil = only replica 1
 	Done   map[uint64]time.Time // replicas that have purged the text, and when
 }
@@ -60,10 +60,15 @@ const purgeEntitySince = 4
 
 // PurgeBatch returns a batch of the shard that erases nothing. It is an erasure nevertheless, after which the replicas purge what was
 // deleted or overwritten in an entity. In a cluster of an older version they purge the whole shard.
-func PurgeBatch(shard uint16, epoch uint64, entity id.Ref, clusterVersion uint32) *Batch {
+// With uploads it includes UploadsGone, except in such a cluster.
+func PurgeBatch(shard uint16, epoch uint64, entity id.Ref, clusterVersion uint32, uploads bool) *Batch {
 	b := &Batch{Shard: shard, Entity: id.Ref{Kind: id.Shard}, Epoch: epoch, Erased: []Event{{Seq: 1}}}
-	if clusterVersion >= purgeEntitySince {
-		b.Erased[0].Data = appendRef(nil, entity)
+	if clusterVersion < purgeEntitySince {
+		return b
+	}
+	b.Erased[0].Data = appendRef(nil, entity)
+	if uploads {
+		b.Files = []FileMark{UploadsGone}
 	}
 	return b
 }

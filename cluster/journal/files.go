@@ -268,3 +268,36 @@ func (s *Store) RemoveFile(shard uint16, conv id.ID, hash [32]byte) error {
 	}
 	return syncDir(s.fs, dir)
 }
+
+// RemoveUnreferenced removes a file of an Erasure unless an event references it. For
+// FileRef.Uploads it removes all such files of the conversation.
+func (s *Store) RemoveUnreferenced(shard uint16, f FileRef) error {
+	if f == f.Uploads() {
+		return s.removeUploads(shard, f.Conv)
+	}
+	named, err := s.FileNamed(shard, f)
+	if err != nil || named {
+		return err
+	}
+	return s.RemoveFile(shard, f.Conv, f.Hash)
+}
+
+func (s *Store) removeUploads(shard uint16, conv id.ID) error {
+	done, err := s.read()
+	if err != nil {
+		return err
+	}
+	defer done()
+	var unread error
+	dir := s.fileDir(shard, conv)
+	anyAge := s.opts.Now().Add(SweepAge) // also after the clock was set back
+	removed, err := s.sweepDir(dir, anyAge, func(hash [32]byte) bool {
+		named, err := s.FileNamed(shard, FileRef{conv, hash})
+		unread = errors.Join(unread, err)
+		return named || err != nil
+	})
+	if removed > 0 {
+		err = errors.Join(err, syncDir(s.fs, dir))
+	}
+	return errors.Join(err, unread)
+}

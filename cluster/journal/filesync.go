@@ -19,6 +19,9 @@ type FileRef struct {
 	Hash [32]byte
 }
 
+// Uploads returns the reference by which an Erasure lists UploadsGone for the entity of f.
+func (f FileRef) Uploads() FileRef { return FileRef{Conv: f.Conv} }
+
 // ErrBadFile is returned if the content that another node has sent has the wrong hash. The attachment can be requested again.
 var ErrBadFile = errors.New("journal: not the requested attachment")
 

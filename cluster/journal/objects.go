@@ -138,14 +138,31 @@ func (s *Store) ObjectOf(shard uint16, f FileRef) (o Object, found bool, err err
 
 // LooseObjects returns the objects of a shard that no event references.
 func (s *Store) LooseObjects(shard uint16) ([]LooseObject, error) {
+	return s.looseObjects(shard, nil)
+}
+
+// LooseObjectsOf is LooseObjects for one conversation.
+func (s *Store) LooseObjectsOf(shard uint16, conv id.ID) ([]LooseObject, error) {
+	return s.looseObjects(shard, &conv)
+}
+
+func (s *Store) looseObjects(shard uint16, only *id.ID) ([]LooseObject, error) {
 	prefix := subKey(shard, subLoose)
 	c, err := s.scan(shard, prefix)
 	if err != nil {
 		return nil, err
 	}
+	from := prefix
+	if only != nil {
+		from = looseKey(shard, Object{FileRef: FileRef{Conv: *only}})
+	}
 	var out []LooseObject
-	err = c.close(c.each(prefix, prefix, func(rest, v []byte) (bool, error) {
-		o, err := readLoose(fileRefOf(rest[1:]), v)
+	err = c.close(c.each(prefix, from, func(rest, v []byte) (bool, error) {
+		f := fileRefOf(rest[1:])
+		if only != nil && f.Conv != *only {
+			return false, nil
+		}
+		o, err := readLoose(f, v)
 		out = append(out, o)
 		return true, err
 	}))

@@ -24,7 +24,7 @@ const maxPurgedEntities = 10_000
 // Purge completes the erasures of the shard up to an index. After that, no table, write-ahead log or received snapshot of this node
 // contains anything that was erased, deleted or overwritten in their entities, or truncated from the shard's log. All entries up to the
 // index must be applied and truncated. Purge can run at the same time as all other methods. If it was interrupted, it has to be called
-// again. Attachments are removed by RemoveFile.
+// again. Attachments are removed by RemoveUnreferenced.
 //
 // Purge waits for open snapshots and readers, because they keep files. It has no influence on how the disk treats freed blocks.
 //

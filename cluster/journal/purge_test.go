@@ -284,7 +284,7 @@ func TestPurgeBatch(t *testing.T) {
 			}
 			h = journaltest.OpenOn(t, fs, nil)
 		}
-		r := journaltest.Commit(t, h, journal.PurgeBatch(shard7, h.Term(shard7), conv(1), version))
+		r := journaltest.Commit(t, h, journal.PurgeBatch(shard7, h.Term(shard7), conv(1), version, false))
 		if all, err := h.Erasures(shard7); err != nil || len(all) != 1 || all[0].Entity != want {
 			t.Errorf("version %d: %+v, %v", version, all, err)
 		}

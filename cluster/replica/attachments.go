@@ -170,10 +170,7 @@ func (k *attachmentFetcher) fetch(shard uint16, ref journal.FileRef) error {
 		return err
 	}
 	// The attachment was erased while it was being sent, and nothing else would remove it.
-	if named, err := h.Store.FileNamed(shard, ref); err != nil || named {
-		return nil
-	}
-	return h.Store.RemoveFile(shard, ref.Conv, ref.Hash)
+	return h.Store.RemoveUnreferenced(shard, ref)
 }
 
 func (k *attachmentFetcher) noteMissing(shard uint16, n int) {
@@ -230,7 +227,7 @@ func (k *attachmentFetcher) sendUploadsTo(shard uint16, m Member) error {
 		if named || !h.Store.FileFresh(shard, ref.Conv, ref.Hash) {
 			continue
 		}
-		if erased[ref] {
+		if erased[ref] || erased[ref.Uploads()] {
 			return errBeingErased
 		}
 		err = within(ctx, h.transfers.sending, func() error {

@@ -227,11 +227,7 @@ func (r *eraser) purge(ctx context.Context, g *group, all []journal.Erasure, upT
 	h := r.h
 	for _, e := range all {
 		for _, f := range e.Files {
-			named, err := h.Store.FileNamed(g.shard, f)
-			if err == nil && !named {
-				err = h.Store.RemoveFile(g.shard, f.Conv, f.Hash)
-			}
-			if err != nil {
+			if err := h.Store.RemoveUnreferenced(g.shard, f); err != nil {
 				return false, err
 			}
 		}

@@ -138,6 +138,34 @@ func TestErasure(t *testing.T) {
 	})
 }
 
+// The leader lacks the upload, so it could not have listed it.
+func TestErasureOfUnsentUploads(t *testing.T) {
+	live(t, 3, func(t *testing.T, c *cluster) {
+		c.want(c.nodes...)
+		leader := c.leader(1)
+		sent := leader.upload(1)
+		c.name(1, 0, sent)
+		for _, m := range c.nodes {
+			if m == leader {
+				continue
+			}
+			if _, _, err := m.host.Store.PutFile(1, conv(1).ID, bytes.NewReader(canaries[2]), 0); err != nil {
+				t.Fatal(err)
+			}
+		}
+		other, _, err := leader.host.PutFile(1, conv(2).ID, bytes.NewReader(content(2)), 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		c.eraseText(1, journal.UploadsGone.Hash)
+		c.until("erased", 20*time.Second, c.allDone(leader, 1, 3))
+		c.silent()
+		if c.holders(1, sent) != 3 || !leader.host.FileFresh(1, conv(2).ID, other) {
+			t.Error("a referenced file or the upload of another conversation is gone")
+		}
+	})
+}
+
 // A node that was down during an erasure and lost its replica meanwhile purges its files nevertheless.
 func TestErasureOnWhoWasRemoved(t *testing.T) {
 	live(t, 4, func(t *testing.T, c *cluster) {

@@ -159,6 +159,26 @@ func (h *Host) openHeld(ctx context.Context, shard uint16, ref journal.FileRef) 
 	return f, o.Size, err
 }
 
+// ExpireUploads releases the objects of a conversation that no event references, so that an erasure
+// with journal.UploadsGone waits for their removal.
+//
+// Errors: ErrNoMajority, journal.ErrNotHeld, ErrStopped.
+func (h *Host) ExpireUploads(shard uint16, conv id.ID) error {
+	loose, err := h.Store.LooseObjectsOf(shard, conv)
+	if err != nil {
+		return err
+	}
+	for _, o := range loose {
+		if o.State != journal.ObjectUnsent {
+			continue
+		}
+		if err := h.recordObject(h.transfers.ctx, shard, journal.ObjectExpired, o.Object); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // SweepObjects starts to remove the objects that are not needed from the store, and does not wait for that. Every replica does so,
 // because the leader may have no access to the store. What fails is left for the next call.
 func (h *Host) SweepObjects(now time.Time) {
@@ -218,7 +238,12 @@ func (h *Host) objectsRemain(shard uint16) func([]journal.FileRef) bool {
 		loose, err := h.Store.LooseObjects(shard)
 		remain := map[journal.FileRef]bool{}
 		for _, o := range loose {
-			remain[o.FileRef] = remain[o.FileRef] || o.State != journal.ObjectUnsent
+			if o.State != journal.ObjectUnsent {
+				remain[o.FileRef] = true
+			}
+			if o.State == journal.ObjectReleased {
+				remain[o.Uploads()] = true
+			}
 		}
 		return remain, err
 	})

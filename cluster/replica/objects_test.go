@@ -149,6 +149,31 @@ func TestObjectsAreErased(t *testing.T) {
 	})
 }
 
+func TestAReceiptWaitsForTheObjectsOfUnsentUploads(t *testing.T) {
+	liveWithStore(t, func(t *testing.T, c *cluster, b *bucket) {
+		m := c.nodes[1]
+		c.name(1, 0, m.upload(1))
+		m.upload(2)
+		if _, _, err := m.host.PutFile(1, conv(2).ID, bytes.NewReader(content(3)), 0); err != nil {
+			t.Fatal(err)
+		}
+		b.locked(func() { b.down = true })
+		if err := c.leader(1).host.ExpireUploads(1, conv(1).ID); err != nil {
+			t.Fatal(err)
+		}
+		c.eraseText(1, journal.UploadsGone.Hash)
+		c.pass(10 * time.Second)
+		if r := c.receipt(m, 1); len(r.Done) > 0 {
+			t.Errorf("done while the store has the upload: %+v", r)
+		}
+		b.locked(func() { b.down = false })
+		c.until("erased", 20*time.Second, c.allDone(m, 1, 3))
+		if n := b.count(); n != 2 {
+			t.Errorf("%d objects are left; want the referenced one and that of the other conversation", n)
+		}
+	})
+}
+
 func TestAnObjectThatCannotBeRemovedHoldsOnlyItsOwnReceipt(t *testing.T) {
 	liveWithStore(t, func(t *testing.T, c *cluster, b *bucket) {
 		first, second := c.nodes[1].upload(1), c.nodes[1].upload(2)

@@ -80,6 +80,14 @@ func cmdMail(ts *testscript.TestScript, _ bool, args []string) {
 	}
 }
 
+// cmdUpload is `upload NODE CONVERSATION TEXT`: the supervisor uploads a file and does not send it.
+func cmdUpload(ts *testscript.TestScript, _ bool, args []string) {
+	supervisor := &writer{auth: bearer(ts.Getenv("SUPERVISOR"))}
+	base, content := ts.Getenv("URL_"+args[0]), []byte(args[2])
+	_, err := supervisor.upload(theCast(ts).ctx, base, args[1], "draft.txt", content)
+	ts.Check(err)
+}
+
 // cmdStored is `stored TEXT FOLDER`: some file below the folder contains the text. The text must be one that tables do not compress.
 func cmdStored(ts *testscript.TestScript, neg bool, args []string) {
 	var found []string

@@ -27,6 +27,7 @@ var scriptCommands = map[string]func(ts *testscript.TestScript, neg bool, args [
 	"bit":        cmdBit,
 	"supervisor": cmdSupervisor,
 	"stored":     cmdStored,
+	"upload":     cmdUpload,
 	"mail":       cmdMail,
 	"apikey":     cmdAPIKey,
 	"repeat":     cmdRepeat,

@@ -314,3 +314,6 @@ func (h *Host) tell(i *item, out journal.Outcome) {
 func (h *Host) PutLocalFile(shard uint16, conv id.ID, r io.Reader, limit int64) (hash [32]byte, size int64, err error) {
 	return h.PutFile(shard, conv, r, limit)
 }
+
+// ExpireUploads does nothing, because a Host has no object store.
+func (h *Host) ExpireUploads(uint16, id.ID) error { return nil }
