@@ -30,7 +30,13 @@ type sideRig struct {
 
 func withSides(t *testing.T, test func(*testing.T, *sideRig)) {
 	t.Helper()
-	o := gatewaytest.Options{Lists: true, Handlers: gatewaytest.DiscardMail()}
+	withSidesAt(t, 0, test)
+}
+
+// withSidesAt is withSides at a cluster version; 0 is that of this build.
+func withSidesAt(t *testing.T, version uint32, test func(*testing.T, *sideRig)) {
+	t.Helper()
+	o := gatewaytest.Options{Lists: true, Handlers: gatewaytest.DiscardMail(), ClusterVersion: version}
 	RunWith(t, o, func(t *testing.T, c *Centre) {
 		r := &sideRig{
 			Centre: c, ana: c.As(service.Agent), admin: c.As(service.Administrator), customer: c.Visitor(1),
