@@ -124,7 +124,7 @@ func (d *draft) changePriority(to int32) {
 	}
 }
 
-// updateSource takes over what has happened in a source while it was being merged.
+// updateSource takes over what has happened in a source while it was being merged, or its deletion.
 func (d *draft) updateSource(c *conv.MergeSource) {
 	known := d.source(idOf(c.Conversation))
 	if known == nil || known.Attempt != c.Attempt {
@@ -143,7 +143,9 @@ func (d *draft) updateSource(c *conv.MergeSource) {
 	d.emit(&conv.Event{Body: &conv.Event_SourceUpdated{SourceUpdated: taken}})
 	d.changePriority(d.priorityWithout(known))
 	d.takeOverFrom(taken)
-	if d.isMerged() {
+	// The needs of a merged conversation are those at its merge, which its target may have met long
+	// ago. So they are sent again only with a new one.
+	if d.isMerged() && isUnfinished(c) {
 		d.updateTarget(d.asSource())
 	}
 }
@@ -191,6 +193,9 @@ func (d *draft) releaseSources(hasWork func(*conv.MergeSource) bool) {
 
 func (d *draft) releaseSource(s *conv.MergeSource) {
 	d.emitAs(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: d.mergeOf(s)}}, event.System, id.ID{})
+	if d.status != conv.Status_CLOSED {
+		d.changePriority(d.priorityWithout(s))
+	}
 	release := &conv.Command_ReleaseSource{ReleaseSource: s}
 	d.send(id.Conversation, idOf(s.Conversation), &conv.Command{Body: release})
 }

@@ -1,6 +1,10 @@
 package conversation
 
-import "parley/engine/msg/conv"
+import (
+	"slices"
+
+	"parley/engine/msg/conv"
+)
 
 // The answer of a third party, a merge and its undoing can send a conversation through routing
 // again. The customer has not asked for that, and must not notice it.
@@ -8,6 +12,9 @@ import "parley/engine/msg/conv"
 // applyWaking keeps why the conversation was woken. The rest of the event is already applied.
 func (c *core) applyWaking(body *conv.Event, at int64) {
 	reopened, side := body.GetReopened(), body.GetPosted().GetSide()
+	if body.GetMerged() != nil {
+		c.restartTargets(at)
+	}
 	switch {
 	case c.ended():
 		c.wokenBy, c.reopenedForSide = conv.WokenBy_WOKEN_BY_UNSET, false
@@ -16,12 +23,10 @@ func (c *core) applyWaking(body *conv.Event, at int64) {
 	case reopened.GetSideReply(), c.lost && side.GetIncoming() && !side.Automatic:
 		c.wokenBy = conv.WokenBy_WOKEN_BY_SIDE_REPLY
 		if reopened.GetResolved() {
-			c.reopenedForSide = c.unansweredSince != at // otherwise the customer wrote the answer
+			c.reopenedForSide = !slices.Contains(c.awaiting, at) // otherwise the customer wrote the answer
 		}
 	case reopened.GetForMerge(), reopened.GetUnmerged():
 		c.wokenBy = conv.WokenBy_WOKEN_BY_MERGE
-	case body.GetMerged() != nil:
-		c.restartTargets(at)
 	}
 }
 

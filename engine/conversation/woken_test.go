@@ -88,6 +88,20 @@ func TestAnAnswerAfterTheResolutionStartsNoClock(t *testing.T) {
 	}
 }
 
+func TestTheCustomersAnswerAfterTheirThanksStartsTheClocks(t *testing.T) {
+	k := awaitingCarrier(t, conv.Status_OPEN)
+	k.do(customer, say("Thanks"))
+	k.do(event.Agent(ana), resolve)
+	k.advance(time.Second)
+	k.cfg.Queues[support].ResolveMs = time.Hour.Milliseconds()
+	reply := k.carrierReply("cy@example.org")
+	reply.GetSideReply().Customer = []string{"cy@example.org"}
+	k.do(event.System, reply)
+	if _, c := conversation.Clocks(k.s.View(), k.cfg, inUTC); c.Due == 0 {
+		t.Error(k.s.View())
+	}
+}
+
 func TestAnAnswerTakesTheConversationFromALostOwner(t *testing.T) {
 	k := awaitingCarrier(t, conv.Status_OPEN)
 	k.cfg.Queues[support].AgentLost = "on_next_message"

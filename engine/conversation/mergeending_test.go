@@ -1,0 +1,51 @@
+package conversation_test
+
+import (
+	"testing"
+	"time"
+
+	"parley/engine/conversation"
+	"parley/engine/event"
+	"parley/engine/msg/conv"
+	"parley/engine/rules"
+)
+
+func TestErasingTheFirstOfAChainReopensNothing(t *testing.T) {
+	w := newDuplicates(t, 3)
+	w.merge(0, 1)
+	w.settle()
+	w.merge(1, 2)
+	w.settle()
+	w.serve(2)
+	w.do(2, event.Agent(ana), resolve)
+	w.do(0, event.Agent(sue), erase)
+	w.expect(1, 2, -1)
+	if v := w.view(2); v.Status != conv.Status_RESOLVED {
+		t.Error(v)
+	}
+}
+
+func TestARuleEndsNoUnansweredSource(t *testing.T) {
+	k := awaitingCarrier(t, conv.Status_OPEN)
+	k.takesSource(&conv.MergeSource{Unresolved: true, UnansweredSince: k.now.UnixMilli(), Priority: 1})
+	k.rules(on(rules.Trigger_CUSTOMER_MESSAGE, when("text contains bye"), withStatus("resolved")))
+	k.do(customer, say("Good bye"))
+	v := k.s.View()
+	if v.Status != conv.Status_RESOLVED || len(v.Merged) > 0 || v.Rank.GetPriority() != 0 {
+		t.Error(v)
+	}
+}
+
+func TestAParkedTargetTakesTheDeadlineOfItsSource(t *testing.T) {
+	k := awaitingCarrier(t, conv.Status_RESOLVED)
+	k.do(event.System, k.carrierReply(carrier))
+	r, _ := k.reserve()
+	k.do(fromAgent, offer(r, ana, k.s.View().N))
+	k.do(event.Agent(ana), setStatus(conv.Status_ON_HOLD, ""))
+	due := k.now.Add(time.Hour).UnixMilli()
+	resolution := &conv.Clock{Target: conv.Target_RESOLUTION, NearAt: due - 1, Due: due}
+	k.takesSource(&conv.MergeSource{Unresolved: true, Resolution: resolution})
+	if _, c := conversation.Clocks(k.s.View(), k.cfg, inUTC); c.Due != due {
+		t.Errorf("%v", c)
+	}
+}
