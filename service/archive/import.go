@@ -175,10 +175,11 @@ func (m *conversationImport) check(ctx context.Context) (err *protocol.Error) {
 
 func (m *conversationImport) outcome() string {
 	v, retention := m.view, m.Backend.Config().Inbox(m.names.Find(id.Inbox, m.from.Inbox)).Retention()
+	ended := m.from.EndedAt != 0 && m.from.MergedInto == "" // a source is kept as long as its target
 	switch {
 	case v.GetDeletedAt() != 0, m.from.StartedAt <= m.customer.erasedAt:
 		return protocol.ImportErased
-	case v == nil && retention > 0 && m.from.EndedAt != 0 && m.from.EndedAt < m.Now().Add(-retention).UnixMilli():
+	case v == nil && retention > 0 && ended && m.from.EndedAt < m.Now().Add(-retention).UnixMilli():
 		return protocol.ImportExpired
 	case v == nil:
 		return protocol.ImportCreated

@@ -49,8 +49,14 @@ func (m *conversationImport) importMerges(ctx context.Context) *protocol.Error {
 // exports have no merges of records.
 func (m *conversationImport) link(ctx context.Context, from, into id.ID) *protocol.Error {
 	source, err := service.ViewOf[*conv.View](ctx, m.Backend, id.Ref{Kind: id.Conversation, ID: from})
-	if source.GetCloseReason() != conv.CloseReason_MERGED || len(source.MergedInto) > 0 {
+	if source == nil || len(source.MergedInto) > 0 {
 		return err
+	}
+	if source.CloseReason != conv.CloseReason_MERGED {
+		if from == m.conversation.ID { // otherwise its own import may still come
+			m.leaveOutMerge("an earlier import has already closed the conversation")
+		}
+		return nil
 	}
 	target, err := service.ViewOf[*conv.View](ctx, m.Backend, id.Ref{Kind: id.Conversation, ID: into})
 	if target == nil {
@@ -83,8 +89,8 @@ func (m *conversationImport) writeMerge(
 		if service.Passing(err) != nil {
 			return err
 		}
-		if err != nil && len(merged.Into) > 0 {
-			m.leaveOutMerge("it was refused with " + err.Code)
+		if err != nil {
+			m.leaveOutMerge("it or its undoing was refused with " + err.Code)
 			break
 		}
 	}
