@@ -214,7 +214,23 @@ func admitSender(ctx context.Context, x *service.Exec, records []id.ID) (open id
 			return open, err
 		}
 	}
+	if ended && !open.IsZero() {
+		return unlessTargetClosed(ctx, x, open)
+	}
 	return open, nil
+}
+
+// unlessTargetClosed returns a merged conversation, or zero if its next message begins a follow-up.
+func unlessTargetClosed(ctx context.Context, x *service.Exec, merged id.ID) (id.ID, *protocol.Error) {
+	v, err := service.ViewOf[*conv.View](ctx, x.Backend, id.Ref{Kind: id.Conversation, ID: merged})
+	if v == nil {
+		return id.ID{}, err
+	}
+	chain, err := x.MergeChain(ctx, v)
+	if err != nil || chain[len(chain)-1].Status == conv.Status_CLOSED {
+		return id.ID{}, err
+	}
+	return merged, nil
 }
 
 // storeFiles stores the files of a message with the open conversation, or under an id for a new one if with is zero. If another
