@@ -10,6 +10,11 @@ test('a source shows only the messages that its present target lacks', () => {
     { ev: 'unmerged', body: { conv: 'a', into } },
   ];
   const events = [...during('b', 1), message(2), ...during('c', 3), ...during('b', 4)] as Event[];
-  const shown = withoutCopies(events, { conv: 'a', merged_into: 'b' });
-  expect(shown.filter((e) => e.ev === 'message').map((e) => e.seq)).toEqual([2, 3]);
+  const shown = (loaded: Event[]) =>
+    withoutCopies(loaded, { conv: 'a', merged_into: 'b' })
+      .filter((e) => e.ev === 'message')
+      .map((e) => e.seq);
+  expect(shown(events)).toEqual([2, 3]);
+  expect(shown(events.slice(1))).toEqual([2, 3]);
+  expect(shown(events.slice(-2, -1))).toEqual([]);
 });

@@ -9,9 +9,13 @@ interface Reader {
 
 /** Leaves out what the customer has written during any merge into the present target, which has it too. */
 export function withoutCopies(events: readonly Event[], row: Pick<Row, 'conv' | 'merged_into'>): Event[] {
-  let copied = false;
+  const isOwnMerge = (e: Event): e is Extract<Event, { ev: 'merged' | 'unmerged' }> =>
+    (e.ev === 'merged' || e.ev === 'unmerged') && e.body.conv === row.conv;
+  // The events are the newest ones, so they can begin during a merge.
+  const first = events.find(isOwnMerge);
+  let copied = !first || (first.ev === 'unmerged' && first.body.into === row.merged_into);
   return events.filter((e) => {
-    if ((e.ev === 'merged' || e.ev === 'unmerged') && e.body.conv === row.conv) {
+    if (isOwnMerge(e)) {
       copied = e.ev === 'merged' && e.body.into === row.merged_into;
     }
     return !copied || e.ev !== 'message' || e.body.from.kind !== 'customer';
