@@ -49,3 +49,30 @@ func TestAParkedTargetTakesTheDeadlineOfItsSource(t *testing.T) {
 		t.Errorf("%v", c)
 	}
 }
+
+func TestASourceOnHoldWakesIfItsAnswerIsInAnAbandonedTarget(t *testing.T) {
+	w := newDuplicates(t, 2)
+	w.serve(1)
+	w.do(1, event.Agent(ana), setStatus(conv.Status_ON_HOLD, ""))
+	w.merge(1, 0)
+	w.settle()
+	w.do(0, event.System, &conv.Command{Body: &conv.Command_SideReply{SideReply: &conv.SideReply{
+		Origin:  &conv.SideOrigin{Conversation: w.all[1].Self.ID.Bytes(), Id: 1},
+		Message: &conv.Post{Text: "Found it", People: &conv.MailPeople{From: carrier}},
+	}}})
+	w.do(0, customer, visitorEnds)
+	w.expect(-1, -1)
+	if v := w.view(1); v.Status != conv.Status_NEW || v.UnansweredSince != 0 {
+		t.Error(v)
+	}
+}
+
+func TestAnUndoPlansTheRatingThatTheMergeHasCancelled(t *testing.T) {
+	k := answeredTicket(t, nil)
+	k.do(event.Agent(ana), resolve)
+	k.mergesInto(name("target"), "")
+	k.undoesMerge()
+	k.advance(time.Hour)
+	k.grant(k.claim())
+	k.expectRequests("planned", "cancelled merged", "planned", "checking", "asked")
+}

@@ -181,7 +181,7 @@ func (d *draft) unmergeVerdict(a *entity.Answered, asked *conv.MergeSource) {
 	noted := &agt.AuditAction{Body: &agt.AuditAction_Unmerged{Unmerged: action}}
 	d.noteAuditAction(idOf(asked.By), id.ID{}, noted)
 	d.actor = d.env.Config.Author(idOf(asked.By))
-	d.resume(0)
+	d.resume(nil)
 }
 
 // releasedByTarget handles a target that has ended without serving this conversation. That news
@@ -191,17 +191,18 @@ func (d *draft) releasedByTarget(c *conv.MergeSource) {
 	switch {
 	case idOf(d.merging.GetInto()) != d.in.By.ID || d.merging.GetAttempt() != c.Attempt:
 	case d.isMerged():
-		d.resume(waitingSince(c))
+		d.resume(c)
 	default:
 		d.failMerge()
 	}
 }
 
 // resume undoes the merge. The conversation is resolved or parked again, or returns to its last
-// agent or to its place in the queue. unansweredSince is not 0 if the target has left the customer
-// without a reply.
-func (d *draft) resume(unansweredSince int64) {
+// agent or to its place in the queue. left is what a target that has ended leaves undone, or nil.
+func (d *draft) resume(left *conv.MergeSource) {
 	resolved, parked := d.merging.GetResolved(), d.merging.GetParked()
+	unansweredSince := waitingSince(left)
+	needsAgent := unansweredSince != 0 || left.GetSideAnswered()
 	hadBot := d.endedWithBot()
 	d.emit(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: &conv.Merged{
 		Conversation: d.env.Self.ID.Bytes(), Number: d.number,
@@ -212,7 +213,7 @@ func (d *draft) resume(unansweredSince int64) {
 	}
 	resumed := &ctc.Command_Resumed{Resumed: &ctc.Resumed{Conversation: d.env.Self.ID.Bytes()}}
 	d.send(id.Contact, d.contact, &ctc.Command{Body: resumed})
-	if resolved != nil && unansweredSince == 0 {
+	if resolved != nil && !needsAgent {
 		d.restoreResolution(resolved)
 		d.awaitSessions()
 		return
@@ -225,7 +226,7 @@ func (d *draft) resume(unansweredSince int64) {
 		d.leaveBot(conv.Handover_HANDOVER_AGENT, event.Author{})
 	}
 	d.awaitSessions()
-	if parked != nil && unansweredSince == 0 && d.mayReturn() {
+	if parked != nil && !needsAgent && d.mayReturn() {
 		d.park(event.Clone(parked)) // a snooze that is over ends at the next wake-up
 		// As in leaveWith, a public event tells the customer's page that it is in no queue.
 		assigned := &conv.Assigned{Agent: d.lastAgent.Bytes(), How: conv.How_RETURNED}
@@ -241,6 +242,7 @@ func (d *draft) restoreResolution(was *conv.Resolved) {
 	again := event.Clone(was)
 	again.Unmerged, again.CloseAt = true, d.endedAt+d.resolvedFor(was.By).Milliseconds()
 	d.emitAs(&conv.Event{Body: &conv.Event_Resolved{Resolved: again}}, event.System, id.ID{})
+	d.finished = d.ticket() && d.ratingState.GetAskedAt() == 0 // plans a rating that the merge has cancelled
 }
 
 // awaitSessions gives the customer of a chat time to connect again. Closing has ended the sessions.

@@ -139,7 +139,7 @@ func (d *draft) updateSource(c *conv.MergeSource) {
 	d.actor = event.System
 	d.wakeFor(c)
 	taken := d.withOwnValues(c)
-	taken.RelayedSince = known.RelayedSince
+	taken.RelayedSince, taken.SideAnswered = known.RelayedSince, known.SideAnswered
 	d.emit(&conv.Event{Body: &conv.Event_SourceUpdated{SourceUpdated: taken}})
 	d.changePriority(d.priorityWithout(known))
 	d.takeOverFrom(taken)
@@ -174,12 +174,14 @@ func (d *draft) removeSource(c *conv.MergeSource) error {
 
 // waitingSince returns since when the customer of a source waits for a reply of the target, or 0.
 func waitingSince(s *conv.MergeSource) int64 {
-	return earlierTime(s.UnansweredSince, s.RelayedSince)
+	return earlierTime(s.GetUnansweredSince(), s.GetRelayedSince())
 }
 
 func isUnanswered(s *conv.MergeSource) bool { return waitingSince(s) != 0 }
 
-func isUnfinished(s *conv.MergeSource) bool { return s.Unresolved || isUnanswered(s) }
+func isUnfinished(s *conv.MergeSource) bool {
+	return s.Unresolved || s.SideAnswered || isUnanswered(s)
+}
 
 // releaseSources undoes merges before this conversation ends without an agent's decision. Otherwise
 // an e-mail would be lost with the chat that its sender has left.

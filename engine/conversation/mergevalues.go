@@ -130,18 +130,32 @@ func (c *core) changeSource(s *conv.MergeSource, change func(*conv.MergeSource))
 	c.merged[slices.Index(c.merged, s)] = changed
 }
 
+// noteSideAnswer records an answer in a side conversation that has begun in a source.
+func (c *core) noteSideAnswer(origin *conv.SideOrigin, byCustomer bool, at int64) {
+	s := c.source(idOf(origin.GetConversation()))
+	if s == nil {
+		return
+	}
+	c.changeSource(s, func(s *conv.MergeSource) {
+		s.SideAnswered = true
+		if byCustomer {
+			s.RelayedSince = cmp.Or(s.RelayedSince, at)
+		}
+	})
+}
+
 // settleSources forgets the needs of sources that a reply or the resolution has met.
 func (c *core) settleSources(resolved bool) {
 	answered := c.unansweredSince == 0 || resolved
 	for _, s := range c.merged {
-		stops := answered && isUnanswered(s) || resolved && (s.Unresolved || s.Resolution != nil)
+		stops := answered && isUnanswered(s) || resolved && (isUnfinished(s) || s.Resolution != nil)
 		if !stops {
 			continue
 		}
 		c.changeSource(s, func(s *conv.MergeSource) {
 			s.UnansweredSince, s.OwnUnansweredSince, s.RelayedSince, s.Reply = 0, 0, 0, nil
 			if resolved {
-				s.Unresolved, s.Resolution = false, nil
+				s.Unresolved, s.SideAnswered, s.Resolution = false, false, nil
 			}
 		})
 	}

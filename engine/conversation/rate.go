@@ -121,8 +121,7 @@ func (d *draft) rateByProgram(who *centre.Agent, c *conv.Rate) error {
 
 // unratable reports whether the conversation is an internal ticket, or was ended by a merge or a ban.
 func (c *core) unratable() bool {
-	internal := c.ticket() && c.messages == 0
-	return internal || c.reason == conv.CloseReason_MERGED || c.reason == conv.CloseReason_BANNED
+	return c.internal() || c.reason == conv.CloseReason_MERGED || c.reason == conv.CloseReason_BANNED
 }
 
 func (c *core) hasRating(r *conv.Rate) bool {

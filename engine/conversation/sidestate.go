@@ -70,6 +70,7 @@ func (c *core) applySide(p *conv.Posted, e *event.Event, at int64) {
 		return
 	}
 	t.At = at
+	c.noteSideAnswer(t.Origin, p.Awaits, at)
 	switch {
 	case p.Awaits:
 		c.applyIncoming(p, at)

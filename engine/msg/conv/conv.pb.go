@@ -3934,6 +3934,7 @@ type MergeSource struct {
 	OwnUnansweredSince int64                  `protobuf:"varint,11,opt,name=own_unanswered_since,json=ownUnansweredSince,proto3" json:"own_unanswered_since,omitempty"`
 	Unresolved         bool                   `protobuf:"varint,12,opt,name=unresolved,proto3" json:"unresolved,omitempty"`                         // until the target is resolved
 	RelayedSince       int64                  `protobuf:"varint,13,opt,name=relayed_since,json=relayedSince,proto3" json:"relayed_since,omitempty"` // of the state: its first later message that the target has not answered
+	SideAnswered       bool                   `protobuf:"varint,14,opt,name=side_answered,json=sideAnswered,proto3" json:"side_answered,omitempty"` // of the state, until the target is resolved: a third party has answered it there
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -4057,6 +4058,13 @@ func (x *MergeSource) GetRelayedSince() int64 {
 		return x.RelayedSince
 	}
 	return 0
+}
+
+func (x *MergeSource) GetSideAnswered() bool {
+	if x != nil {
+		return x.SideAnswered
+	}
+	return false
 }
 
 // Merged is a merge or its undoing, in the logs of both conversations.
@@ -14966,7 +14974,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\achannel\x18\x03 \x01(\fR\achannel\"p\n" +
 	"\tAddSource\x120\n" +
 	"\x06source\x18\x01 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\x121\n" +
-	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\"\xc2\x03\n" +
+	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\"\xe7\x03\n" +
 	"\vMergeSource\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -14985,7 +14993,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"unresolved\x18\f \x01(\bR\n" +
 	"unresolved\x12#\n" +
-	"\rrelayed_since\x18\r \x01(\x03R\frelayedSince\"\xab\x01\n" +
+	"\rrelayed_since\x18\r \x01(\x03R\frelayedSince\x12#\n" +
+	"\rside_answered\x18\x0e \x01(\bR\fsideAnswered\"\xab\x01\n" +
 	"\x06Merged\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x12\n" +

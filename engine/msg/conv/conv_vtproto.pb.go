@@ -3397,6 +3397,16 @@ func (m *MergeSource) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.SideAnswered {
+		i--
+		if m.SideAnswered {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x70
+	}
 	if m.RelayedSince != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.RelayedSince))
 		i--
@@ -16491,6 +16501,9 @@ func (m *MergeSource) SizeVT() (n int) {
 	if m.RelayedSince != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.RelayedSince))
 	}
+	if m.SideAnswered {
+		n += 2
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -28285,6 +28298,26 @@ func (m *MergeSource) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 14:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field SideAnswered", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.SideAnswered = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
