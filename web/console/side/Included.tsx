@@ -19,6 +19,11 @@ interface Props {
 export function Included({ title, history, selection, change, open }: Props) {
   const { messages, files } = selected(selection, history.list);
   const seqs = seqsOf(selection);
+  // The files of a sent e-mail are no secret of the team. They are chosen when it is sent again.
+  const hasNote = history.list.some(({ seq, body: { note, side } }) => {
+    const chosen = side && !side.incoming ? selection.messages : seqs;
+    return note && chosen.includes(seq);
+  });
   return (
     <>
       <details open={open}>
@@ -27,7 +32,7 @@ export function Included({ title, history, selection, change, open }: Props) {
         </summary>
         <MessagePicker history={history} selection={selection} change={change} />
       </details>
-      {history.list.some(({ seq, body }) => body.note && seqs.includes(seq)) && (
+      {hasNote && (
         <p className="bar warn" role="status">
           <Icon name="warn" className="sm" />
           {t('sideNoteChosen')}
