@@ -57,12 +57,12 @@ func (x *Eraser) redactEvents(ctx context.Context, source id.Ref, _ uint64, e en
 		return nil, fmt.Errorf("erase the text of %s: %w", source, err)
 	}
 	if !r.wrote { // an earlier attempt has written the tombstones, maybe before the last effect was answered
-		if err := x.node.Purge(ctx, source); err != nil {
+		if err := x.node.Purge(ctx, source, r.erasesUploads()); err != nil {
 			return nil, err
 		}
 	}
 	for ref := range r.passed {
-		if err := x.node.Purge(ctx, ref); err != nil {
+		if err := x.node.Purge(ctx, ref, r.erasesUploads()); err != nil {
 			return nil, fmt.Errorf("erase the text of %s from the files of %s: %w", source, ref, err)
 		}
 	}
@@ -157,14 +157,22 @@ func (r *redaction) begin() (unanswered bool, err error) {
 		}
 	}
 	r.batch.Finished, unanswered = r.stored.Pending(state.Effects)
-	if unanswered {
-		return true, nil // they may still copy an upload, so the next attempt removes it
+	if unanswered || !r.erasesUploads() { // an effect may still copy an upload, so the next attempt removes it
+		return unanswered, nil
 	}
-	uploads, err := r.stored.ExpireUploads()
+	uploads, err := r.stored.ExpireUploads(state)
 	if uploads {
 		r.batch.Files = append(r.batch.Files, journal.UploadsGone)
 	}
 	return false, err
+}
+
+// erasesUploads reports whether the files that no message references go too: those of the source, and
+// of the closed conversations that have passed messages on to it. Somebody may be about to send one
+// of the latter, so retention leaves them to the sweep, which has long removed any that it concerns.
+func (r *redaction) erasesUploads() bool {
+	whole := r.source.Kind == id.Conversation && r.order.Upto > 0
+	return whole && r.order.Reason != conversation.ErasedByRetention
 }
 
 func (r *redaction) events() error {

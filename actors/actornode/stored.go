@@ -88,16 +88,20 @@ func (s *Stored) Pending(effects []journal.Effect) (outside []journal.EffectRef,
 // ExpireUploads reports whether the entity is a closed conversation. If so, it gives up the files
 // that no message references, and the caller erases them with journal.UploadsGone. They are uploads
 // that were never sent, and files that the conversation has passed on to another one.
+// state is the result of Load.
 //
-// Errors: those of the journal.
-func (s *Stored) ExpireUploads() (bool, error) {
-	if s.ref.Kind != id.Conversation {
+// Errors: those of the journal, and of restoring the state.
+func (s *Stored) ExpireUploads(state journal.Loaded) (bool, error) {
+	if s.ref.Kind != id.Conversation || state.Version == 0 {
 		return false, nil
 	}
-	view, err := s.node.LocalView(s.ref)
-	v, _ := view.(*conv.View)
-	if err != nil || v.GetStatus() != conv.Status_CLOSED {
+	machine, err := entityactor.Restore(state, s.Type)
+	if err != nil {
 		return false, err
+	}
+	v, _ := s.Type.View(machine, s.ref.ID, s.node.Config()).(*conv.View)
+	if v.GetStatus() != conv.Status_CLOSED {
+		return false, nil
 	}
 	return true, s.node.journal.ExpireUploads(s.shard.Lease.Shard, s.ref.ID)
 }
@@ -120,22 +124,29 @@ func (s *Stored) Commit(ctx context.Context, b *journal.Batch) error {
 	}
 }
 
+// withUploads is the body of a Purge request that includes the files of Stored.ExpireUploads.
+const withUploads = "uploads"
+
 // Purge has every replica of the entity's shard remove from its files what was deleted in the entity before,
-// and the files of Stored.ExpireUploads. It blocks.
+// and with uploads the files of Stored.ExpireUploads. It blocks.
 //
 // Errors: ErrBusy while the entity has effects that are not answered, the other sentinels of actors, and those of ctx.
-func (n *Node) Purge(ctx context.Context, r id.Ref) error {
+func (n *Node) Purge(ctx context.Context, r id.Ref, uploads bool) error {
 	shard, known := n.shardOf(r)
 	if !known {
 		return n.notHereError(r)
 	}
 	l := n.shards[shard].Load()
 	if l == nil {
-		_, err := n.wait(ctx, actors.Request{Kind: actors.Purge, Shard: shard, Target: r, Inner: true})
+		request := actors.Request{Kind: actors.Purge, Shard: shard, Target: r, Inner: true}
+		if uploads {
+			request.Body = []byte(withUploads)
+		}
+		_, err := n.wait(ctx, request)
 		return err
 	}
 	got := make(chan error, 1)
-	n.purgeHere(l, r, func(err error) { got <- err })
+	n.purgeHere(l, r, uploads, func(err error) { got <- err })
 	select {
 	case err := <-got:
 		return err
@@ -145,14 +156,15 @@ func (n *Node) Purge(ctx context.Context, r id.Ref) error {
 }
 
 func (n *Node) servePurge(l *shardactor.Shard, r actors.Request) error {
-	n.purgeHere(l, r.Target, func(err error) { r.Done(actors.Response{Err: err}) })
+	uploads := string(r.Body) == withUploads
+	n.purgeHere(l, r.Target, uploads, func(err error) { r.Done(actors.Response{Err: err}) })
 	return nil
 }
 
 // purgeHere writes a journal.PurgeBatch, unless the entity has effects that are not answered.
-func (n *Node) purgeHere(l *shardactor.Shard, r id.Ref, done func(error)) {
+func (n *Node) purgeHere(l *shardactor.Shard, r id.Ref, uploads bool, done func(error)) {
 	n.loaders.Do(func() {
-		s := &Stored{node: n, shard: l, ref: r}
+		s := &Stored{Type: n.types[r.Kind], node: n, shard: l, ref: r}
 		state, err := s.Load()
 		if err != nil {
 			done(actors.ErrBusy)
@@ -162,7 +174,9 @@ func (n *Node) purgeHere(l *shardactor.Shard, r id.Ref, done func(error)) {
 			done(actors.ErrBusy)
 			return
 		}
-		uploads, err := s.ExpireUploads()
+		if uploads {
+			uploads, err = s.ExpireUploads(state)
+		}
 		if err != nil {
 			done(actors.ErrBusy)
 			return
