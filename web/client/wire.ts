@@ -16,6 +16,7 @@ export type Who = Server['Who'];
 /** A stored file; hash identifies it within its conversation. */
 export type FileRef = Server['File'];
 /** A button below a message. */
+export type MessageLink = Server['MessageLink'];
 export type Choice = Server['Choice'];
 export type LastLine = Server['Line'];
 /** A conversation as its customer sees it. */

@@ -111,6 +111,8 @@ test('ci: an agent forwards a message, answers the carrier, and replies with cop
   assert.deepEqual(await reply('They are packed.'), { cc: ['store@shop.example'] });
   await page.reload();
   await toAll.and(page.locator(':checked')).click();
+  await page.reload();
+  await page.locator('.m', { hasText: 'They are packed.' }).waitFor();
   assert.equal(await reply('Just for you.'), undefined);
   assert.equal(await toAll.isChecked(), false);
   assert.doesNotMatch(JSON.stringify(await anna.call('history', { conv })), /parcel 4711|depot|tomorrow|claims@/);

@@ -1,3 +1,4 @@
+import type { MessageLink } from '@parley/client';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { pathOf } from '../merging/actions';
@@ -9,11 +10,6 @@ import { useMessages } from './useMessages';
 interface Props {
   conv: string;
   seqs: readonly number[];
-}
-
-interface MessageLink {
-  conv: string;
-  seq: number;
 }
 
 /** The messages that an e-mail has included. They are loaded when the reader opens them. */

@@ -8,9 +8,10 @@ export type SideSlot = `side.${string}`;
 /**
  * A draft of a ticket is its form as JSON. `only` is the agent for whom alone the note is, and `actions` are those that
  * are sent with a text, both as JSON. `answer` is the canned response that a text comes from. `original` is what the
- * reply was before it was translated, and `copies` has its fields Cc and Bcc as JSON.
+ * reply was before it was translated, `copies` has its fields Cc and Bcc as JSON, and `toAll` the choice whether it goes
+ * to the people in copy.
  */
-type Kind = Mode | SideSlot | 'copies' | 'ticket' | 'only' | 'original' | `${Mode}.${'actions' | 'answer'}`;
+type Kind = Mode | SideSlot | 'copies' | 'toAll' | 'ticket' | 'only' | 'original' | `${Mode}.${'actions' | 'answer'}`;
 
 /** The fields of an open conversation, whose texts are newer than the stored ones. */
 interface Editor {

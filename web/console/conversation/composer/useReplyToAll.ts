@@ -1,5 +1,5 @@
 import type { Event } from '@parley/client';
-import { useState } from 'react';
+import { useEffect, useReducer } from 'react';
 import { useLive, useLiveState } from '../../session/context';
 
 /** Returns the newest reply of an agent. */
@@ -8,14 +8,33 @@ function lastReply(events: readonly Event[]) {
   return reply?.ev === 'message' ? reply : undefined;
 }
 
-/** Whether a reply goes to the people in copy. It does by default if all of them have got the last reply. */
+/** What the agent has chosen for some people in copy, and the newest reply at that time. */
+interface Choice {
+  people: string;
+  on: boolean;
+  after: number;
+}
+
+/**
+ * Whether a reply goes to the people in copy. It does by default if all of them have got the last reply. A choice is
+ * stored with the draft, so that a private reply stays private after a reload.
+ */
 export function useReplyToAll(conv: string, copies: readonly string[] | undefined) {
   const live = useLive();
+  const [, render] = useReducer((n: number) => n + 1, 0);
   const reply = useLiveState(() => (copies ? lastReply(live.thread(conv).events) : undefined));
-  // A choice holds for these people only: if an e-mail changes them, the agent has to choose again.
-  const people = `${conv} ${copies}`;
-  const [choice, setChoice] = useState<{ people: string; on: boolean; after: number | undefined }>();
-  const chosen = choice?.people === people && (choice.on || choice.after === reply?.seq);
-  const kept = copies?.every((address) => reply?.body.people?.cc?.includes(address)) ?? false;
-  return [chosen ? choice.on : kept, (on: boolean) => setChoice({ people, on, after: reply?.seq })] as const;
+  const byDefault = copies?.every((address) => reply?.body.people?.cc?.includes(address)) ?? false;
+  const choice = JSON.parse((copies && live.drafts.get(conv, 'toAll')) || 'null') as Choice | null;
+  // If an e-mail changes the people, the agent has to choose again before they get anything.
+  const people = String(copies);
+  const on = choice ? choice.on && choice.people === people : byDefault;
+  const followed = choice?.on === byDefault && (reply?.seq ?? 0) > choice.after;
+  useEffect(() => {
+    if (followed) live.drafts.set(conv, 'toAll', '');
+  }, [live, conv, followed]);
+  const choose = (chosen: boolean) => {
+    live.drafts.set(conv, 'toAll', JSON.stringify({ people, on: chosen, after: reply?.seq ?? 0 }));
+    render();
+  };
+  return [on, choose] as const;
 }
