@@ -1,8 +1,8 @@
 package webpush
 
 import (
-	"fmt"
 	"cmp"
+	"fmt"
 	"slices"
 	"sync"
 	"time"
