@@ -109,7 +109,7 @@ func (n *ArchiveNames) Read(a *protocol.ArchivedConversation, customer id.ID, ca
 	c := &conv.Import{Started: s, StartedAt: a.StartedAt}
 	for i := range a.Events {
 		e := &a.Events[i]
-		if r.leavesOutRatingRequest(e) {
+		if r.leavesOutRatingRequest(e) || e.Type == "relayed" && !r.supportsMerges() {
 			continue
 		}
 		c.Events = append(c.Events, &conv.PastEvent{At: e.At, Position: e.Position(), By: r.author(e), Event: r.event(e, s)})

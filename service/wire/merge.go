@@ -31,7 +31,7 @@ func mergedFrom(e *event.Event, p *conv.Posted) string {
 // relayed returns the event by which an erasure or an export finds a customer's notes in a target.
 func (r *archiveReader) relayed(e *protocol.ArchivedEvent) *conv.Event {
 	target, err := id.Parse(id.Conversation, e.Value)
-	if err != nil || !r.supportsMerges() {
+	if err != nil {
 		r.fail("value", e.Value)
 	}
 	relayed := &conv.Relayed{Note: &conv.MessageCopy{Conversation: target.Bytes()}}
