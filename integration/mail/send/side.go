@@ -1,7 +1,6 @@
 package send
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -141,7 +140,10 @@ func (s *Sender) threadOf(ctx context.Context, c id.ID) (string, error) {
 	}
 	answered, err := s.answered(ctx, c, nil, v.Pub)
 	from := s.Backend.Config().Mailboxes[id.FromBytes(v.Inbox)].GetSmtp().GetFrom()
-	return cmp.Or(answered, s.derive().MessageID(from, c, 0)), err
+	if answered != "" || from == "" { // the account may have been removed meanwhile
+		return answered, err
+	}
+	return s.derive().MessageID(from, c, 0), err
 }
 
 func postedIn(e *event.Event) *conv.Posted {
