@@ -58,6 +58,7 @@ func TestASourceOnHoldWakesIfItsAnswerIsInAnAbandonedTarget(t *testing.T) {
 	w.settle()
 	w.do(0, event.System, &conv.Command{Body: &conv.Command_SideReply{SideReply: &conv.SideReply{
 		Origin:  &conv.SideOrigin{Conversation: w.all[1].Self.ID.Bytes(), Id: 1},
+		Source:  w.all[1].Self.ID.Bytes(),
 		Message: &conv.Post{Text: "Found it", People: &conv.MailPeople{From: carrier}},
 	}}})
 	w.do(0, customer, visitorEnds)
@@ -75,4 +76,17 @@ func TestAnUndoPlansTheRatingThatTheMergeHasCancelled(t *testing.T) {
 	k.advance(time.Hour)
 	k.grant(k.claim())
 	k.expectRequests("planned", "cancelled merged", "planned", "checking", "asked")
+}
+
+func TestARestoredResolutionStartsNoRule(t *testing.T) {
+	k := answeredTicket(t, nil)
+	k.do(event.Agent(ana), resolve)
+	k.rules(later(time.Minute, on(rules.Trigger_STATUS, when("status is resolved"), reply("Good bye"))))
+	messages := k.s.View().Messages
+	k.mergesInto(name("target"), "")
+	k.undoesMerge()
+	k.advance(2 * time.Minute)
+	if k.s.View().Messages != messages {
+		t.Error("the rule has written to the customer")
+	}
 }

@@ -220,6 +220,7 @@ func (d *draft) resume(left *conv.MergeSource) {
 	}
 	reopened := &conv.Reopened{
 		Unmerged: true, Resolved: resolved != nil, UnansweredSince: unansweredSince,
+		SideReply: needsAgent && unansweredSince == 0,
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: reopened}})
 	if hadBot { // it was told that the conversation is over
@@ -242,7 +243,9 @@ func (d *draft) restoreResolution(was *conv.Resolved) {
 	again := event.Clone(was)
 	again.Unmerged, again.CloseAt = true, d.endedAt+d.resolvedFor(was.By).Milliseconds()
 	d.emitAs(&conv.Event{Body: &conv.Event_Resolved{Resolved: again}}, event.System, id.ID{})
-	d.finished = d.ticket() && d.ratingState.GetAskedAt() == 0 // plans a rating that the merge has cancelled
+	// The rules have seen this resolution. A rating that the merge has cancelled is planned again.
+	d.examinedStatus = d.status
+	d.finished = d.ticket() && d.ratingState.GetAskedAt() == 0
 }
 
 // awaitSessions gives the customer of a chat time to connect again. Closing has ended the sessions.

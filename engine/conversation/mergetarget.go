@@ -195,8 +195,9 @@ func (d *draft) releaseSources(hasWork func(*conv.MergeSource) bool) {
 
 func (d *draft) releaseSource(s *conv.MergeSource) {
 	d.emitAs(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: d.mergeOf(s)}}, event.System, id.ID{})
-	if d.status != conv.Status_CLOSED {
-		d.changePriority(d.priorityWithout(s))
+	own := d.priorityWithout(s)
+	if own != d.rank.Priority && d.status != conv.Status_CLOSED { // it is about to leave its queue
+		d.emit(&conv.Event{Body: &conv.Event_PrioritySet{PrioritySet: &conv.PrioritySet{Priority: own}}})
 	}
 	release := &conv.Command_ReleaseSource{ReleaseSource: s}
 	d.send(id.Conversation, idOf(s.Conversation), &conv.Command{Body: release})

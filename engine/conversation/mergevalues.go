@@ -130,9 +130,9 @@ func (c *core) changeSource(s *conv.MergeSource, change func(*conv.MergeSource))
 	c.merged[slices.Index(c.merged, s)] = changed
 }
 
-// noteSideAnswer records an answer in a side conversation that has begun in a source.
-func (c *core) noteSideAnswer(origin *conv.SideOrigin, byCustomer bool, at int64) {
-	s := c.source(idOf(origin.GetConversation()))
+// noteSideAnswer records an answer of a side conversation that has come by way of a source.
+func (c *core) noteSideAnswer(source id.ID, byCustomer bool, at int64) {
+	s := c.source(source)
 	if s == nil {
 		return
 	}

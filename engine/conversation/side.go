@@ -184,7 +184,7 @@ func (d *draft) incomingSide(c *conv.SideReply) (*conv.Side, error) {
 	everybody := slices.Concat([]string{people.From}, people.To, people.Cc)
 	isCustomer := func(address string) bool { return d.isCustomerOf(c, address) }
 	side := &conv.Side{
-		Incoming: true, Automatic: c.Automatic,
+		Incoming: true, Automatic: c.Automatic, Source: c.Source,
 		CustomerInCopy: slices.ContainsFunc(everybody, isCustomer),
 	}
 	began := idOf(c.Origin.GetConversation())

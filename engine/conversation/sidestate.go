@@ -1,8 +1,9 @@
 package conversation
 
 import (
-	"bytes"
 	"slices"
+
+	"google.golang.org/protobuf/proto"
 
 	"parley/engine/centre"
 	"parley/engine/event"
@@ -24,8 +25,7 @@ func SideByID(sides []*conv.SideThread, side uint32) *conv.SideThread {
 // sideFrom returns the side conversation that continues one of another conversation, or nil.
 func sideFrom(sides []*conv.SideThread, origin *conv.SideOrigin) *conv.SideThread {
 	for _, t := range sides {
-		o := t.Origin
-		if o != nil && o.Id == origin.GetId() && bytes.Equal(o.Conversation, origin.GetConversation()) {
+		if t.Origin != nil && proto.Equal(t.Origin, origin) {
 			return t
 		}
 	}
@@ -70,7 +70,7 @@ func (c *core) applySide(p *conv.Posted, e *event.Event, at int64) {
 		return
 	}
 	t.At = at
-	c.noteSideAnswer(t.Origin, p.Awaits, at)
+	c.noteSideAnswer(idOf(p.Side.Source), p.Awaits, at)
 	switch {
 	case p.Awaits:
 		c.applyIncoming(p, at)

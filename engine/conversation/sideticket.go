@@ -31,11 +31,9 @@ func (d *draft) requestSideTicket(c *conv.SideTicket) error {
 	}
 	created := &conv.Creation{
 		ForSide: true, Queue: d.home().Bytes(), CardAccess: conv.CardAccess_CARD_ACCESS_NONE,
-		Origin: &conv.Link{
-			Conversation: d.env.Self.ID.Bytes(), Number: d.number, Kind: d.kind, Status: d.status,
-			ForSide: true,
-		},
+		Origin: d.asLink(),
 	}
+	created.Origin.ForSide = true
 	if d.mayReturn() {
 		created.Assignee = d.lastAgent.Bytes()
 	}

@@ -1,12 +1,15 @@
 package integrations
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"slices"
 
 	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/engine/spelling"
 	"parley/gateway/protocol"
 	"parley/service"
 )
@@ -26,6 +29,8 @@ type SideTarget struct {
 
 	origin           *conv.SideOrigin
 	askedIn          id.ID
+	source           []byte   // the conversation that is merged into View, if the answer comes by it
+	blindCopied      []string // of the conversation that the e-mail names, for conversation.BlindCopySide
 	automatic        bool
 	customer, copied []string // addresses, of all conversations on the way
 }
@@ -43,6 +48,25 @@ func (t *SideTarget) addPeople(v *conv.View) {
 		}
 	}
 	t.copied = append(t.copied, v.GetCopied()...)
+}
+
+func (t *SideTarget) moveTo(next *conv.View) {
+	t.source = nil
+	if bytes.Equal(t.View.MergedInto, next.Id) {
+		t.source = t.View.Id
+	}
+	t.View = next
+	t.addPeople(next)
+}
+
+// originOf returns the side conversation of a sender. Each recipient of a blind copy gets their
+// own, because they do not know of each other.
+func (t *SideTarget) originOf(sender string) *conv.SideOrigin {
+	i := slices.IndexFunc(t.blindCopied, func(a string) bool { return spelling.SameMailbox(a, sender) })
+	if i < 0 {
+		return t.origin
+	}
+	return &conv.SideOrigin{Conversation: t.origin.Conversation, BlindCopy: uint32(i + 1)}
 }
 
 // LocateSide returns the conversation that takes an answer to a side conversation. That of a merged
@@ -65,6 +89,9 @@ func (svc *Service) LocateSide(
 		View: v, Thread: thread, askedIn: c, automatic: automatic,
 		origin: cmp.Or(thread.Origin, &conv.SideOrigin{Conversation: c.Bytes(), Id: side}),
 	}
+	if side == conversation.BlindCopySide {
+		target.blindCopied = v.BlindCopied
+	}
 	first, err := svc.undeleted(ctx, thread.Origin.GetConversation())
 	if err != nil {
 		return nil, err
@@ -77,11 +104,11 @@ func (svc *Service) LocateSide(
 		case err != nil:
 			return nil, err
 		case next != nil:
-			target.View = next
-			target.addPeople(next)
+			target.moveTo(next)
 		case automatic:
 			return target, nil
 		default:
+			target.source = nil
 			target.View, err = svc.beginSideTicket(ctx, target.View)
 			return target, err
 		}
@@ -133,9 +160,10 @@ func (svc *Service) AddSideReply(
 ) *protocol.Error {
 	ref := id.Ref{Kind: id.Conversation, ID: id.FromBytes(to.View.Id)}
 	reply := &conv.SideReply{
-		Origin: to.origin, Thread: to.Thread, Customer: to.customer, Copied: to.copied,
+		Origin: to.originOf(p.GetPeople().GetFrom()), Thread: to.Thread,
+		Customer: to.customer, Copied: to.copied,
 		Subject: to.Subject, Message: p, Automatic: to.automatic, Further: to.Further,
-		AskedIn: to.askedIn.Bytes(),
+		AskedIn: to.askedIn.Bytes(), Source: to.source,
 	}
 	_, err := svc.AskAsSystem(ctx, ref, key, &conv.Command{Body: &conv.Command_SideReply{SideReply: reply}})
 	return err

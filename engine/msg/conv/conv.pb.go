@@ -5689,6 +5689,7 @@ type Side struct {
 	Origin         *SideOrigin            `protobuf:"bytes,7,opt,name=origin,proto3" json:"origin,omitempty"`
 	MergedMessages []*MessageCopy         `protobuf:"bytes,2410,rep,name=merged_messages,json=mergedMessages,proto3" json:"merged_messages,omitempty"` // of an outgoing one: the quoted messages of merged conversations
 	Question       *MessageCopy           `protobuf:"bytes,2411,opt,name=question,proto3" json:"question,omitempty"`                                   // of an incoming one: the e-mail that it answers, if another conversation has that
+	Source         []byte                 `protobuf:"bytes,2412,opt,name=source,proto3" json:"source,omitempty"`                                       // of an incoming one: the last merged conversation on its way, if that is merged into this one
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -5786,11 +5787,19 @@ func (x *Side) GetQuestion() *MessageCopy {
 	return nil
 }
 
+func (x *Side) GetSource() []byte {
+	if x != nil {
+		return x.Source
+	}
+	return nil
+}
+
 // SideOrigin is where a side conversation began, if it continues in a ticket or in the target of a merge.
 type SideOrigin struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
-	Id            uint32                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"` // 0 = it began with the answer to a blind copy of a reply
+	Id            uint32                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`                                // 0 = it began with the answer to a blind copy of a reply
+	BlindCopy     uint32                 `protobuf:"varint,3,opt,name=blind_copy,json=blindCopy,proto3" json:"blind_copy,omitempty"` // without id: its sender's place in blind_copied, from 1
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5835,6 +5844,13 @@ func (x *SideOrigin) GetConversation() []byte {
 func (x *SideOrigin) GetId() uint32 {
 	if x != nil {
 		return x.Id
+	}
+	return 0
+}
+
+func (x *SideOrigin) GetBlindCopy() uint32 {
+	if x != nil {
+		return x.BlindCopy
 	}
 	return 0
 }
@@ -6037,6 +6053,7 @@ type SideReply struct {
 	Copied        []string               `protobuf:"bytes,7,rep,name=copied,proto3" json:"copied,omitempty"`                     // the people in copy of those conversations
 	Further       bool                   `protobuf:"varint,8,opt,name=further,proto3" json:"further,omitempty"`                  // it is not the first message of its e-mail
 	AskedIn       []byte                 `protobuf:"bytes,2410,opt,name=asked_in,json=askedIn,proto3" json:"asked_in,omitempty"` // the conversation that the e-mail names
+	Source        []byte                 `protobuf:"bytes,2411,opt,name=source,proto3" json:"source,omitempty"`                  // as in Side
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6130,6 +6147,13 @@ func (x *SideReply) GetFurther() bool {
 func (x *SideReply) GetAskedIn() []byte {
 	if x != nil {
 		return x.AskedIn
+	}
+	return nil
+}
+
+func (x *SideReply) GetSource() []byte {
+	if x != nil {
+		return x.Source
 	}
 	return nil
 }
@@ -15154,7 +15178,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02cc\x18\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x02cc\x12\x1f\n" +
 	"\breply_to\x18\x06 \x01(\tB\x04\x80\xb5\x18\x03R\areplyTo\x12\x1c\n" +
 	"\x06copies\x18\a \x03(\tB\x04\x80\xb5\x18\x03R\x06copies\x12\x17\n" +
-	"\x03bcc\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\x03bcc\"\xe2\x02\n" +
+	"\x03bcc\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\x03bcc\"\xfb\x02\n" +
 	"\x04Side\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\rR\x02id\x12\x1e\n" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12\x1a\n" +
@@ -15164,11 +15188,14 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bmessages\x18\x06 \x03(\x04R\bmessages\x12/\n" +
 	"\x06origin\x18\a \x01(\v2\x17.parley.conv.SideOriginR\x06origin\x12B\n" +
 	"\x0fmerged_messages\x18\xea\x12 \x03(\v2\x18.parley.conv.MessageCopyR\x0emergedMessages\x125\n" +
-	"\bquestion\x18\xeb\x12 \x01(\v2\x18.parley.conv.MessageCopyR\bquestion\"@\n" +
+	"\bquestion\x18\xeb\x12 \x01(\v2\x18.parley.conv.MessageCopyR\bquestion\x12\x17\n" +
+	"\x06source\x18\xec\x12 \x01(\fR\x06source\"_\n" +
 	"\n" +
 	"SideOrigin\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
-	"\x02id\x18\x02 \x01(\rR\x02id\"\xba\x02\n" +
+	"\x02id\x18\x02 \x01(\rR\x02id\x12\x1d\n" +
+	"\n" +
+	"blind_copy\x18\x03 \x01(\rR\tblindCopy\"\xba\x02\n" +
 	"\n" +
 	"SideThread\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\rR\x02id\x12\x1e\n" +
@@ -15190,7 +15217,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12+\n" +
 	"\amessage\x18\x03 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x1a\n" +
 	"\bmessages\x18\x04 \x03(\x04R\bmessages\x12B\n" +
-	"\x0fmerged_messages\x18\xea\x12 \x03(\v2\x18.parley.conv.MessageCopyR\x0emergedMessages\"\xce\x02\n" +
+	"\x0fmerged_messages\x18\xea\x12 \x03(\v2\x18.parley.conv.MessageCopyR\x0emergedMessages\"\xe7\x02\n" +
 	"\tSideReply\x12/\n" +
 	"\x06origin\x18\x01 \x01(\v2\x17.parley.conv.SideOriginR\x06origin\x12\x1e\n" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12+\n" +
@@ -15200,7 +15227,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bcustomer\x18\x06 \x03(\tB\x04\x80\xb5\x18\x03R\bcustomer\x12\x1c\n" +
 	"\x06copied\x18\a \x03(\tB\x04\x80\xb5\x18\x03R\x06copied\x12\x18\n" +
 	"\afurther\x18\b \x01(\bR\afurther\x12\x1a\n" +
-	"\basked_in\x18\xea\x12 \x01(\fR\aaskedIn\"&\n" +
+	"\basked_in\x18\xea\x12 \x01(\fR\aaskedIn\x12\x17\n" +
+	"\x06source\x18\xeb\x12 \x01(\fR\x06source\"&\n" +
 	"\n" +
 	"SideTicket\x12\x18\n" +
 	"\adeleted\x18\x01 \x01(\fR\adeleted\"9\n" +

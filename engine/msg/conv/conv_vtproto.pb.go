@@ -5141,6 +5141,17 @@ func (m *Side) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.Source) > 0 {
+		i -= len(m.Source)
+		copy(dAtA[i:], m.Source)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Source)))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0xe2
+	}
 	if m.Question != nil {
 		size, err := m.Question.MarshalToSizedBufferVT(dAtA[:i])
 		if err != nil {
@@ -5275,6 +5286,11 @@ func (m *SideOrigin) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.BlindCopy != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.BlindCopy))
+		i--
+		dAtA[i] = 0x18
 	}
 	if m.Id != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Id))
@@ -5506,6 +5522,17 @@ func (m *SideReply) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if len(m.Source) > 0 {
+		i -= len(m.Source)
+		copy(dAtA[i:], m.Source)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Source)))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0xda
 	}
 	if len(m.AskedIn) > 0 {
 		i -= len(m.AskedIn)
@@ -17190,6 +17217,10 @@ func (m *Side) SizeVT() (n int) {
 		l = m.Question.SizeVT()
 		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	l = len(m.Source)
+	if l > 0 {
+		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -17206,6 +17237,9 @@ func (m *SideOrigin) SizeVT() (n int) {
 	}
 	if m.Id != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.Id))
+	}
+	if m.BlindCopy != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.BlindCopy))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -17332,6 +17366,10 @@ func (m *SideReply) SizeVT() (n int) {
 		n += 2
 	}
 	l = len(m.AskedIn)
+	if l > 0 {
+		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	l = len(m.Source)
 	if l > 0 {
 		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
@@ -32852,6 +32890,40 @@ func (m *Side) UnmarshalVT(dAtA []byte) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 2412:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Source", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Source = append(m.Source[:0], dAtA[iNdEx:postIndex]...)
+			if m.Source == nil {
+				m.Source = []byte{}
+			}
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -32952,6 +33024,25 @@ func (m *SideOrigin) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.Id |= uint32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 3:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field BlindCopy", wireType)
+			}
+			m.BlindCopy = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.BlindCopy |= uint32(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}
@@ -33824,6 +33915,40 @@ func (m *SideReply) UnmarshalVT(dAtA []byte) error {
 			m.AskedIn = append(m.AskedIn[:0], dAtA[iNdEx:postIndex]...)
 			if m.AskedIn == nil {
 				m.AskedIn = []byte{}
+			}
+			iNdEx = postIndex
+		case 2411:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Source", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Source = append(m.Source[:0], dAtA[iNdEx:postIndex]...)
+			if m.Source == nil {
+				m.Source = []byte{}
 			}
 			iNdEx = postIndex
 		default:

@@ -295,6 +295,7 @@ func TestAnAnswerFromBCCIsANote(t *testing.T) {
 }
 
 func TestALateAnswerFromBCCStaysWithTheCustomer(t *testing.T) {
+	const insurer = "claims@insurer.example"
 	with(t, gatewaytest.Options{Lists: true}, func(t *testing.T, r *rig) {
 		r.changeInbox(func(i *centre.Inbox) {
 			i.Style, i.CloseAfterMs = centre.Style_MESSAGING, time.Hour.Milliseconds()
@@ -302,7 +303,7 @@ func TestALateAnswerFromBCCStaysWithTheCustomer(t *testing.T) {
 		c, address := r.begin()
 		r.node.Connect(gatewaytest.Ana)
 		r.node.Assign(id.FromBytes(c.Id), gatewaytest.Ana)
-		reply := map[string]any{"conv": convID(c), "text": "Sorry.", "bcc": []string{auditor}}
+		reply := map[string]any{"conv": convID(c), "text": "Sorry.", "bcc": []string{auditor, insurer}}
 		sent, err := r.runAs(&service.Caller{Role: service.Agent, ID: gatewaytest.Ana}, "send", reply)
 		if err != nil {
 			t.Fatal(err)
@@ -326,6 +327,10 @@ func TestALateAnswerFromBCCStaysWithTheCustomer(t *testing.T) {
 		}
 		if ticket.Messages != 0 || len(ticket.Sides) != 1 || !slices.Equal(ticket.Sides[0].To, []string{auditor}) {
 			t.Errorf("%v", ticket)
+		}
+		r.take(r.mail(insurer, address, "We pay."), "")
+		if sides := r.reread(ticket).Sides; len(sides) != 2 || !slices.Equal(sides[0].To, []string{auditor}) {
+			t.Errorf("two people in BCC share a side conversation: %v", sides)
 		}
 		must[any](r, "erase", protocol.Erase{Contact: id.Format(id.Contact, id.FromBytes(c.Contact))})
 		time.Sleep(time.Minute)
