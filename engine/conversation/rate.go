@@ -63,7 +63,7 @@ func (d *draft) rateByLink(c *conv.Rate) error {
 //
 // Errors: ErrScore, ErrNotAsked, ErrRatingOver.
 func (d *draft) rateOnRequest(c *conv.Rate) error {
-	if c.ByLink && c.Comment == "" { // the page does not show an earlier comment
+	if c.ByLink && c.Comment == "" && c.Score == d.score { // the page does not show an earlier comment
 		c = &conv.Rate{Score: c.Score, Comment: d.comment}
 	}
 	if err := d.checkRatingRequest(); err != nil {

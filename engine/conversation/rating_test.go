@@ -171,7 +171,7 @@ func TestF39AFollowUpCancelsTheRequest(t *testing.T) {
 	k.expectRequests("planned", "cancelled reopened")
 }
 
-func TestF39ASecondLinkKeepsTheComment(t *testing.T) {
+func TestF39ACommentStaysOnlyWithItsScore(t *testing.T) {
 	k := answeredTicket(t, nil)
 	k.do(event.Agent(ana), resolve)
 	k.advance(time.Hour)
@@ -180,9 +180,12 @@ func TestF39ASecondLinkKeepsTheComment(t *testing.T) {
 	first.GetRate().ByLink = true
 	first.GetRate().Comment = "Slow"
 	k.do(event.System, first)
-	k.rateByLink(2, nil)
-	if v := k.s.View(); v.Score != 2 || v.Comment != "Slow" {
-		t.Fatalf("score %d with %q", v.Score, v.Comment)
+	for i, want := range []string{"Slow", ""} {
+		score := int32(i + 1)
+		k.rateByLink(score, nil)
+		if v := k.s.View(); v.Score != score || v.Comment != want {
+			t.Fatalf("score %d with %q", v.Score, v.Comment)
+		}
 	}
 }
 
