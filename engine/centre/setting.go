@@ -5,6 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
 	"parley/engine/id"
 )
 
@@ -101,6 +104,18 @@ const released = 2
 // Optional reports whether a command without the field leaves its value unchanged. Otherwise programs that were written before
 // the field existed would reset it. A field of the first release that is omitted is set to its default.
 func (s *Setting) Optional() bool { return s.Since > released }
+
+// NewerSetting returns the name of a setting that has a value in m and needs a later cluster version, or "".
+func (o *Object) NewerSetting(m proto.Message, version uint32) string {
+	values := m.ProtoReflect()
+	for i := range o.Settings {
+		s := &o.Settings[i]
+		if s.Since > version && values.Has(values.Descriptor().Fields().ByName(protoreflect.Name(s.Name))) {
+			return s.Name
+		}
+	}
+	return ""
+}
 
 // Within reports whether a number or a length is allowed.
 func (s *Setting) Within(n int64) bool {

@@ -218,14 +218,8 @@ func (m *Machine) complete(c *change, given []string) {
 
 // writable refuses objects, fields and variables that are unknown to nodes of the cluster's version. Errors: entity.ErrClusterVersion.
 func (c *change) writable(version uint32) error {
-	if c.settings.Since > version {
+	if c.settings.Since > version || c.settings.NewerSetting(c.object, version) != "" {
 		return entity.ErrClusterVersion
-	}
-	for i := range c.settings.Settings {
-		s := &c.settings.Settings[i]
-		if s.Since > version && c.object.ProtoReflect().Has(c.field(s)) {
-			return entity.ErrClusterVersion
-		}
 	}
 	if i, _ := c.object.(*centre.Integration); i.GetBot().GetAssistant().Since() > version {
 		return entity.ErrClusterVersion

@@ -26,7 +26,7 @@ func TestClusterVersion5RefusesSidesMergesAndRatingRequests(t *testing.T) {
 		r.expectCode(r.ana.Call("forward", r.body(nil)), refused)
 		r.expectCode(r.ana.Call("send", reply), refused)
 		r.expectCode(r.As(service.Supervisor).Call("merge_conversations", merge), refused)
-		r.expectCode(r.admin.Call("put_inbox", inbox), refused)
+		r.expectText(r.admin.Call("put_inbox", inbox), refused, "rating_by_email")
 
 		reply.Bcc = nil
 		Do[any](r.ana, "send", reply)

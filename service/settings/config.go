@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"parley/engine/centre"
+	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
@@ -29,6 +30,11 @@ func put(x *service.Exec, settings *centre.Object, name *string, body any, expec
 	given, bad := wire.ReadObject(settings, body, object)
 	if bad != "" {
 		return service.Plan{}, service.Invalid(bad)
+	}
+	// The leader checks this too, but one of an older release would store a field that it does not know.
+	newer := settings.NewerSetting(object, x.Backend.ClusterVersion())
+	if newer != "" {
+		return service.Plan{}, service.Fault(entity.ErrClusterVersion).With("field", newer)
 	}
 	c.Expect, c.Given = expect, given
 	return service.Plan{Target: id.Ref{Kind: id.Org}, Body: c, OK: func(reply event.Message) any {
