@@ -34,6 +34,7 @@ func (r *redaction) maskMessage(seq uint64) error {
 	}
 	body, _ := e.Body.(*conv.Event)
 	r.batch = &journal.Batch{Version: state.Version}
+	r.wholeNote = body.GetMessageRedacted().GetWhole()
 	if err := r.maskEvents(body.GetMessageRedacted(), seq); err != nil {
 		return err
 	}

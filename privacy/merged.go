@@ -61,7 +61,15 @@ func (r *redaction) noteRelay(e *event.Event) {
 // eraseRelayed erases the notes that the conversation has left in others, which may belong to
 // another customer by now.
 func (r *redaction) eraseRelayed() error {
+	searched := map[id.ID]bool{} // targets of imported notes
 	for _, relayed := range r.relayed {
+		target := id.FromBytes(relayed.Note.Conversation)
+		if relayed.Note.Seq == 0 {
+			if searched[target] {
+				continue
+			}
+			searched[target] = true
+		}
 		err := ignoreUnknown(r.eraser.eraseNote(r.ctx, r.source.ID, relayed))
 		if err != nil {
 			return fmt.Errorf("erase a message in its target: %v", err) // a refusal would end the effect
@@ -118,6 +126,8 @@ func (x *Eraser) eraseStoredNote(ctx context.Context, target id.Ref, note *event
 	erase := conversation.EraseRelayed(&conv.Relayed{
 		Note: &conv.MessageCopy{Seq: note.Seq}, At: note.At.UnixMilli(),
 	})
+	body, _ := note.Body.(*conv.Event)
+	erase.GetRedactMessage().Message.Side = body.GetPosted().GetSide().GetId() // with its subject
 	if conversation.Redacted(note, erase.GetRedactMessage()) == nil {
 		return nil
 	}

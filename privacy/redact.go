@@ -62,7 +62,7 @@ func (x *Eraser) redactEvents(ctx context.Context, source id.Ref, _ uint64, e en
 		}
 	}
 	for ref := range r.passed {
-		if err := x.node.Purge(ctx, ref, r.erasesUploads()); err != nil {
+		if err := x.node.Purge(ctx, ref, r.erasesUploads() || r.wholeNote); err != nil {
 			return nil, fmt.Errorf("erase the text of %s from the files of %s: %w", source, ref, err)
 		}
 	}
@@ -133,7 +133,8 @@ type redaction struct {
 	wrote  bool
 	passed map[id.Ref]bool // other entities whose effects may contain the text, and the files of their shards with them
 
-	relayed []*conv.Relayed // messages that are notes in the targets of its merges
+	relayed   []*conv.Relayed // messages that are notes in the targets of its merges
+	wholeNote bool            // the source is such a target, and erases one of those notes
 }
 
 // The most that one batch erases, and that is read at once. Tombstones are small.

@@ -211,7 +211,7 @@ func (d *draft) effect(cmd *conv.Command) error {
 	case *conv.Command_Ticket:
 		return d.becomeTicket(c.Ticket)
 	case *conv.Command_AddSource, *conv.Command_UpdateSource, *conv.Command_RemoveSource,
-		*conv.Command_ReleaseSource, *conv.Command_Relay:
+		*conv.Command_ReleaseSource, *conv.Command_Relay, *conv.Command_Relayed:
 		return d.mergeCommand(cmd)
 	case *conv.Command_DeleteMessage:
 		return d.deleteMessage(c.DeleteMessage)

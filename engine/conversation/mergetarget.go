@@ -27,6 +27,8 @@ func (d *draft) mergeCommand(cmd *conv.Command) error {
 		return d.removeSource(c.RemoveSource)
 	case *conv.Command_Relay:
 		return d.takeRelayed(c.Relay)
+	case *conv.Command_Relayed:
+		d.keepRelayed(c.Relayed)
 	case *conv.Command_UpdateSource:
 		d.updateSource(c.UpdateSource)
 	case *conv.Command_ReleaseSource:

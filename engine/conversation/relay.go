@@ -147,14 +147,29 @@ func (d *draft) relayVerdict(a *entity.Answered, c *conv.Relay) {
 // recordRelayed keeps what an undo, an erasure and an export need to know of a relayed message.
 func (d *draft) recordRelayed(p *conv.Post, stored *conv.Reply) {
 	r := &conv.Relayed{At: stored.At}
-	if stored.Seq != 0 && !stored.Moved && !stored.Shared {
+	if stored.Seq != 0 && (p.Note || !stored.Moved && !stored.Shared) {
 		r.Note = &conv.MessageCopy{Conversation: stored.Conversation, Seq: stored.Seq}
 	}
 	if p.From != nil && !p.BeginsNothing() {
 		r.WroteAt = earlierTime(stored.At, max(p.SentAt, 0))
 	}
+	d.keepRelayed(r)
+}
+
+// reportSideMessage tells the merged conversation in which a side conversation has begun of the
+// message that was just added to it.
+func (d *draft) reportSideMessage(side *conv.Side) {
+	if len(side.MergedFrom) == 0 {
+		return
+	}
+	note := &conv.MessageCopy{Conversation: d.env.Self.ID.Bytes(), Seq: d.seq}
+	relayed := &conv.Command_Relayed{Relayed: &conv.Relayed{Note: note, At: d.now()}}
+	d.send(id.Conversation, idOf(side.MergedFrom), &conv.Command{Body: relayed})
+}
+
+func (d *draft) keepRelayed(r *conv.Relayed) {
 	switch {
-	case d.erasedAt != 0 && r.Note != nil: // the erasure has overtaken the verdict
+	case d.erasedAt != 0 && r.Note != nil: // the erasure has overtaken the news
 		d.send(id.Conversation, idOf(r.Note.Conversation), EraseRelayed(r))
 	case r.Note != nil || r.WroteAt != 0:
 		d.emitAs(&conv.Event{Body: &conv.Event_Relayed{Relayed: r}}, event.System, id.ID{})

@@ -66,6 +66,7 @@ func (d *draft) sidePost(who *centre.Agent, c *conv.SidePost) error {
 		Text: c.Message.Text, Attachments: c.Message.Attachments, Note: true, People: people, Side: side,
 	}}})
 	d.out.Reply = &conv.Reply{Side: side.Id, Seq: d.seq, At: d.now()}
+	d.reportSideMessage(side)
 
 	// The effect has its own subject, so that a slow server delays no e-mail to the customer.
 	mail := &conv.Mail{Kind: conv.MailKind_SIDE, Side: side.Id, Seq: d.seq, To: all[0], At: d.now()}
@@ -94,7 +95,7 @@ func (d *draft) outgoingSide(c *conv.SidePost) (*conv.Side, error) {
 	}
 	return &conv.Side{
 		Id: cmp.Or(c.Side, d.nextSide()), Subject: subject,
-		Messages: c.Messages, MergedMessages: c.MergedMessages,
+		Messages: c.Messages, MergedMessages: c.MergedMessages, MergedFrom: thread.GetMergedFrom(),
 	}, nil
 }
 
@@ -133,6 +134,7 @@ func (d *draft) sideReply(c *conv.SideReply) error {
 	}
 	d.emitAs(&conv.Event{Body: &conv.Event_Posted{Posted: answer}}, event.System, d.in.Key)
 	d.out.Reply = &conv.Reply{Side: side.Id, Seq: d.seq, At: d.now()}
+	d.reportSideMessage(side)
 	if c.Automatic {
 		return nil
 	}
@@ -195,13 +197,13 @@ func (d *draft) incomingSide(c *conv.SideReply) (*conv.Side, error) {
 	}
 	switch {
 	case thread != nil:
-		side.Id = thread.Id
+		side.Id, side.MergedFrom = thread.Id, thread.MergedFrom
 	case own || began.IsZero():
 		return nil, entity.Invalid("side")
 	case len(d.sides) >= MaxSides:
 		return nil, ErrTooManySides
 	default:
-		side.Id, side.Origin = d.nextSide(), c.Origin
+		side.Id, side.Origin, side.MergedFrom = d.nextSide(), c.Origin, c.MergedFrom
 	}
 	side.Subject = clip(cmp.Or(c.Subject, thread.GetSubject(), c.Thread.GetSubject()), MaxSideSubject)
 	if idOf(c.AskedIn) != d.env.Self.ID && c.Thread.GetSent() != 0 && !c.Further {

@@ -54,6 +54,7 @@ func (c *core) applySide(p *conv.Posted, e *event.Event, at int64) {
 	t := SideByID(c.sides, p.Side.Id)
 	if t == nil {
 		t = &conv.SideThread{Id: p.Side.Id, Subject: p.Side.Subject, Origin: p.Side.Origin, At: at}
+		t.MergedFrom = p.Side.MergedFrom
 		c.sides = append(slices.Clip(c.sides), t)
 	}
 	t = c.editSide(t)

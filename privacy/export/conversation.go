@@ -74,8 +74,9 @@ func (c *collector) addEvent(out *protocol.DataConversation, scope *wire.Scope, 
 		// A note of the customer is a message that they have sent to a merged conversation.
 		p := e.Body.(*conv.Event).GetPosted()
 		own := c.isRelayedFromOwn(p)
-		ofAnother := len(p.MergedFrom.GetPath()) > 0 && !own
-		if !b.Note || c.Notes && !ofAnother || own && !p.People.GetInCopy() {
+		ofAnother := !relayedFrom(p).IsZero() && !own
+		byCustomer := own && p.Side == nil && !p.People.GetInCopy()
+		if !b.Note || c.Notes && !ofAnother || byCustomer {
 			out.Messages = append(out.Messages, c.message(&b, at))
 		}
 	case protocol.PublicRated:

@@ -13,11 +13,17 @@ import (
 	"parley/service/wire"
 )
 
-// isRelayedFromOwn reports whether a message was sent to a merged conversation of this customer.
-func (c *collector) isRelayedFromOwn(p *conv.Posted) bool {
+// relayedFrom returns the merged conversation to which a message belongs, or zero.
+func relayedFrom(p *conv.Posted) id.ID {
 	path := p.GetMergedFrom().GetPath()
-	return len(path) > 0 && c.begun[id.FromBytes(path[0])]
+	if len(path) > 0 {
+		return id.FromBytes(path[0])
+	}
+	return id.FromBytes(p.GetSide().GetMergedFrom())
 }
+
+// isRelayedFromOwn reports whether a message belongs to a merged conversation of this customer.
+func (c *collector) isRelayedFromOwn(p *conv.Posted) bool { return c.begun[relayedFrom(p)] }
 
 // noteTarget remembers the conversation of another customer to which a message has gone.
 func (c *collector) noteTarget(e *event.Event) {

@@ -29,7 +29,7 @@ type SideTarget struct {
 
 	origin           *conv.SideOrigin
 	askedIn          id.ID
-	source           []byte   // the conversation that is merged into View, if the answer comes by it
+	merged           [][]byte // the chain of merged conversations by which the answer comes to View
 	blindCopied      []string // of the conversation that the e-mail names, for conversation.BlindCopySide
 	automatic        bool
 	customer, copied []string // addresses, of all conversations on the way
@@ -51,9 +51,10 @@ func (t *SideTarget) addPeople(v *conv.View) {
 }
 
 func (t *SideTarget) moveTo(next *conv.View) {
-	t.source = nil
 	if bytes.Equal(t.View.MergedInto, next.Id) {
-		t.source = t.View.Id
+		t.merged = append(t.merged, t.View.Id)
+	} else {
+		t.merged = nil
 	}
 	t.View = next
 	t.addPeople(next)
@@ -108,7 +109,7 @@ func (svc *Service) LocateSide(
 		case automatic:
 			return target, nil
 		default:
-			target.source = nil
+			target.merged = nil
 			target.View, err = svc.beginSideTicket(ctx, target.View)
 			return target, err
 		}
@@ -163,7 +164,10 @@ func (svc *Service) AddSideReply(
 		Origin: to.originOf(p.GetPeople().GetFrom()), Thread: to.Thread,
 		Customer: to.customer, Copied: to.copied,
 		Subject: to.Subject, Message: p, Automatic: to.automatic, Further: to.Further,
-		AskedIn: to.askedIn.Bytes(), Source: to.source,
+		AskedIn: to.askedIn.Bytes(),
+	}
+	if len(to.merged) > 0 {
+		reply.MergedFrom, reply.Source = to.merged[0], to.merged[len(to.merged)-1]
 	}
 	_, err := svc.AskAsSystem(ctx, ref, key, &conv.Command{Body: &conv.Command_SideReply{SideReply: reply}})
 	return err

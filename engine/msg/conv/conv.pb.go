@@ -1732,6 +1732,7 @@ type Command struct {
 	//	*Command_RemoveSource
 	//	*Command_ReleaseSource
 	//	*Command_Relay
+	//	*Command_Relayed
 	//	*Command_Erase
 	//	*Command_CustomerAttributes
 	Body          isCommand_Body `protobuf_oneof:"body"`
@@ -2308,6 +2309,15 @@ func (x *Command) GetRelay() *Relay {
 	return nil
 }
 
+func (x *Command) GetRelayed() *Relayed {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Relayed); ok {
+			return x.Relayed
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetErase() *Erase {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Erase); ok {
@@ -2573,6 +2583,10 @@ type Command_Relay struct {
 	Relay *Relay `protobuf:"bytes,2506,opt,name=relay,proto3,oneof"` // from a merged conversation, or back to it
 }
 
+type Command_Relayed struct {
+	Relayed *Relayed `protobuf:"bytes,2507,opt,name=relayed,proto3,oneof"` // from a target, which has a message of this conversation's side conversation
+}
+
 type Command_Erase struct {
 	Erase *Erase `protobuf:"bytes,380,opt,name=erase,proto3,oneof"` // supervisor, contact or the cluster
 }
@@ -2698,6 +2712,8 @@ func (*Command_RemoveSource) isCommand_Body() {}
 func (*Command_ReleaseSource) isCommand_Body() {}
 
 func (*Command_Relay) isCommand_Body() {}
+
+func (*Command_Relayed) isCommand_Body() {}
 
 func (*Command_Erase) isCommand_Body() {}
 
@@ -4282,7 +4298,7 @@ func (x *MergedFrom) GetContact() []byte {
 	return nil
 }
 
-// Relayed records in a merged conversation where a message of its customer has gone.
+// Relayed records in a merged conversation where a message of its customer or of a side conversation has gone.
 type Relayed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Note          *MessageCopy           `protobuf:"bytes,1,opt,name=note,proto3" json:"note,omitempty"`                       // none = the customer can read it there. An imported one has no seq
@@ -5690,6 +5706,7 @@ type Side struct {
 	MergedMessages []*MessageCopy         `protobuf:"bytes,2410,rep,name=merged_messages,json=mergedMessages,proto3" json:"merged_messages,omitempty"` // of an outgoing one: the quoted messages of merged conversations
 	Question       *MessageCopy           `protobuf:"bytes,2411,opt,name=question,proto3" json:"question,omitempty"`                                   // of an incoming one: the e-mail that it answers, if another conversation has that
 	Source         []byte                 `protobuf:"bytes,2412,opt,name=source,proto3" json:"source,omitempty"`                                       // of an incoming one: the last merged conversation on its way, if that is merged into this one
+	MergedFrom     []byte                 `protobuf:"bytes,2413,opt,name=merged_from,json=mergedFrom,proto3" json:"merged_from,omitempty"`             // the merged conversation that had the side conversation first, and whose erasure covers the message
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -5794,6 +5811,13 @@ func (x *Side) GetSource() []byte {
 	return nil
 }
 
+func (x *Side) GetMergedFrom() []byte {
+	if x != nil {
+		return x.MergedFrom
+	}
+	return nil
+}
+
 // SideOrigin is where a side conversation began, if it continues in a ticket or in the target of a merge.
 type SideOrigin struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -5866,7 +5890,8 @@ type SideThread struct {
 	At            int64                  `protobuf:"varint,6,opt,name=at,proto3" json:"at,omitempty"`     // of the last message that is not automatic
 	Sent          uint64                 `protobuf:"varint,7,opt,name=sent,proto3" json:"sent,omitempty"` // seq of the last outgoing message
 	Origin        *SideOrigin            `protobuf:"bytes,8,opt,name=origin,proto3" json:"origin,omitempty"`
-	Author        []byte                 `protobuf:"bytes,9,opt,name=author,proto3" json:"author,omitempty"` // of the last outgoing message
+	Author        []byte                 `protobuf:"bytes,9,opt,name=author,proto3" json:"author,omitempty"`                            // of the last outgoing message
+	MergedFrom    []byte                 `protobuf:"bytes,10,opt,name=merged_from,json=mergedFrom,proto3" json:"merged_from,omitempty"` // as in Side
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5964,6 +5989,13 @@ func (x *SideThread) GetAuthor() []byte {
 	return nil
 }
 
+func (x *SideThread) GetMergedFrom() []byte {
+	if x != nil {
+		return x.MergedFrom
+	}
+	return nil
+}
+
 // SidePost sends an e-mail to a third party.
 type SidePost struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -6053,7 +6085,8 @@ type SideReply struct {
 	Copied        []string               `protobuf:"bytes,7,rep,name=copied,proto3" json:"copied,omitempty"`                     // the people in copy of those conversations
 	Further       bool                   `protobuf:"varint,8,opt,name=further,proto3" json:"further,omitempty"`                  // it is not the first message of its e-mail
 	AskedIn       []byte                 `protobuf:"bytes,2410,opt,name=asked_in,json=askedIn,proto3" json:"asked_in,omitempty"` // the conversation that the e-mail names
-	Source        []byte                 `protobuf:"bytes,2411,opt,name=source,proto3" json:"source,omitempty"`                  // as in Side
+	Source        []byte                 `protobuf:"bytes,2411,opt,name=source,proto3" json:"source,omitempty"`                  // as in Side, like the next one
+	MergedFrom    []byte                 `protobuf:"bytes,2412,opt,name=merged_from,json=mergedFrom,proto3" json:"merged_from,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6154,6 +6187,13 @@ func (x *SideReply) GetAskedIn() []byte {
 func (x *SideReply) GetSource() []byte {
 	if x != nil {
 		return x.Source
+	}
+	return nil
+}
+
+func (x *SideReply) GetMergedFrom() []byte {
+	if x != nil {
+		return x.MergedFrom
 	}
 	return nil
 }
@@ -14813,7 +14853,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"last_agent\x18\x05 \x01(\fR\tlastAgent\x12(\n" +
 	"\x10last_agent_until\x18\x06 \x01(\x03R\x0elastAgentUntil\x12\x1d\n" +
 	"\n" +
-	"rank_until\x18\a \x01(\x03R\trankUntil\"\xbe\x1a\n" +
+	"rank_until\x18\a \x01(\x03R\trankUntil\"\xf1\x1a\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12.\n" +
 	"\x06import\x18\x8e\f \x01(\v2\x13.parley.conv.ImportH\x00R\x06import\x12'\n" +
@@ -14885,7 +14925,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rupdate_source\x18\xc7\x13 \x01(\v2\x18.parley.conv.MergeSourceH\x00R\fupdateSource\x12@\n" +
 	"\rremove_source\x18\xc8\x13 \x01(\v2\x18.parley.conv.MergeSourceH\x00R\fremoveSource\x12B\n" +
 	"\x0erelease_source\x18\xc9\x13 \x01(\v2\x18.parley.conv.MergeSourceH\x00R\rreleaseSource\x12+\n" +
-	"\x05relay\x18\xca\x13 \x01(\v2\x12.parley.conv.RelayH\x00R\x05relay\x12+\n" +
+	"\x05relay\x18\xca\x13 \x01(\v2\x12.parley.conv.RelayH\x00R\x05relay\x121\n" +
+	"\arelayed\x18\xcb\x13 \x01(\v2\x14.parley.conv.RelayedH\x00R\arelayed\x12+\n" +
 	"\x05erase\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x05erase\x12S\n" +
 	"\x13customer_attributes\x18\xf0\x06 \x01(\v2\x1f.parley.conv.CustomerAttributesH\x00R\x12customerAttributes\x12<\n" +
 	"\fexpect_owner\x18\xd8\x04 \x01(\v2\x18.parley.conv.ExpectOwnerR\vexpectOwnerB\x06\n" +
@@ -15178,7 +15219,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02cc\x18\x05 \x03(\tB\x04\x80\xb5\x18\x03R\x02cc\x12\x1f\n" +
 	"\breply_to\x18\x06 \x01(\tB\x04\x80\xb5\x18\x03R\areplyTo\x12\x1c\n" +
 	"\x06copies\x18\a \x03(\tB\x04\x80\xb5\x18\x03R\x06copies\x12\x17\n" +
-	"\x03bcc\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\x03bcc\"\xfb\x02\n" +
+	"\x03bcc\x18\xe0\x12 \x03(\tB\x04\x80\xb5\x18\x03R\x03bcc\"\x9d\x03\n" +
 	"\x04Side\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\rR\x02id\x12\x1e\n" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12\x1a\n" +
@@ -15189,13 +15230,15 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06origin\x18\a \x01(\v2\x17.parley.conv.SideOriginR\x06origin\x12B\n" +
 	"\x0fmerged_messages\x18\xea\x12 \x03(\v2\x18.parley.conv.MessageCopyR\x0emergedMessages\x125\n" +
 	"\bquestion\x18\xeb\x12 \x01(\v2\x18.parley.conv.MessageCopyR\bquestion\x12\x17\n" +
-	"\x06source\x18\xec\x12 \x01(\fR\x06source\"_\n" +
+	"\x06source\x18\xec\x12 \x01(\fR\x06source\x12 \n" +
+	"\vmerged_from\x18\xed\x12 \x01(\fR\n" +
+	"mergedFrom\"_\n" +
 	"\n" +
 	"SideOrigin\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\rR\x02id\x12\x1d\n" +
 	"\n" +
-	"blind_copy\x18\x03 \x01(\rR\tblindCopy\"\xba\x02\n" +
+	"blind_copy\x18\x03 \x01(\rR\tblindCopy\"\xdb\x02\n" +
 	"\n" +
 	"SideThread\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\rR\x02id\x12\x1e\n" +
@@ -15206,7 +15249,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02at\x18\x06 \x01(\x03R\x02at\x12\x12\n" +
 	"\x04sent\x18\a \x01(\x04R\x04sent\x12/\n" +
 	"\x06origin\x18\b \x01(\v2\x17.parley.conv.SideOriginR\x06origin\x12\x16\n" +
-	"\x06author\x18\t \x01(\fR\x06author\".\n" +
+	"\x06author\x18\t \x01(\fR\x06author\x12\x1f\n" +
+	"\vmerged_from\x18\n" +
+	" \x01(\fR\n" +
+	"mergedFrom\".\n" +
 	"\x05State\x12\v\n" +
 	"\aWAITING\x10\x00\x12\f\n" +
 	"\bANSWERED\x10\x01\x12\n" +
@@ -15217,7 +15263,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12+\n" +
 	"\amessage\x18\x03 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x1a\n" +
 	"\bmessages\x18\x04 \x03(\x04R\bmessages\x12B\n" +
-	"\x0fmerged_messages\x18\xea\x12 \x03(\v2\x18.parley.conv.MessageCopyR\x0emergedMessages\"\xe7\x02\n" +
+	"\x0fmerged_messages\x18\xea\x12 \x03(\v2\x18.parley.conv.MessageCopyR\x0emergedMessages\"\x89\x03\n" +
 	"\tSideReply\x12/\n" +
 	"\x06origin\x18\x01 \x01(\v2\x17.parley.conv.SideOriginR\x06origin\x12\x1e\n" +
 	"\asubject\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12+\n" +
@@ -15228,7 +15274,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06copied\x18\a \x03(\tB\x04\x80\xb5\x18\x03R\x06copied\x12\x18\n" +
 	"\afurther\x18\b \x01(\bR\afurther\x12\x1a\n" +
 	"\basked_in\x18\xea\x12 \x01(\fR\aaskedIn\x12\x17\n" +
-	"\x06source\x18\xeb\x12 \x01(\fR\x06source\"&\n" +
+	"\x06source\x18\xeb\x12 \x01(\fR\x06source\x12 \n" +
+	"\vmerged_from\x18\xec\x12 \x01(\fR\n" +
+	"mergedFrom\"&\n" +
 	"\n" +
 	"SideTicket\x12\x18\n" +
 	"\adeleted\x18\x01 \x01(\fR\adeleted\"9\n" +
@@ -16402,240 +16450,241 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	42,  // 58: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
 	42,  // 59: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
 	44,  // 60: parley.conv.Command.relay:type_name -> parley.conv.Relay
-	84,  // 61: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	33,  // 62: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	31,  // 63: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	115, // 64: parley.conv.Import.started:type_name -> parley.conv.Started
-	28,  // 65: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	29,  // 66: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	43,  // 67: parley.conv.Import.merged:type_name -> parley.conv.Merged
-	166, // 68: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	105, // 69: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	167, // 70: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	135, // 71: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	163, // 72: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	168, // 73: parley.conv.Start.style:type_name -> parley.centre.Style
-	52,  // 74: parley.conv.Start.message:type_name -> parley.conv.Post
-	167, // 75: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 76: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	35,  // 77: parley.conv.Start.created:type_name -> parley.conv.Creation
-	167, // 78: parley.conv.Start.form:type_name -> parley.centre.Value
-	167, // 79: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	167, // 80: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
-	8,   // 81: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	36,  // 82: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	8,   // 83: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
-	4,   // 84: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 85: parley.conv.Link.status:type_name -> parley.conv.Status
-	142, // 86: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
-	128, // 87: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
-	42,  // 88: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
-	40,  // 89: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	112, // 90: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	112, // 91: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
-	42,  // 92: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
-	52,  // 93: parley.conv.Relay.message:type_name -> parley.conv.Post
-	45,  // 94: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
-	40,  // 95: parley.conv.Relay.audience:type_name -> parley.conv.Audience
-	47,  // 96: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
-	52,  // 97: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	167, // 98: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	167, // 99: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	51,  // 100: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	22,  // 101: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	54,  // 102: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	55,  // 103: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
-	45,  // 104: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
-	56,  // 105: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	62,  // 106: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	69,  // 107: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	53,  // 108: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	18,  // 109: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	52,  // 110: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 111: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	58,  // 112: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	56,  // 113: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	58,  // 114: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	64,  // 115: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
-	47,  // 116: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
-	47,  // 117: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
-	19,  // 118: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
-	64,  // 119: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
-	52,  // 120: parley.conv.SidePost.message:type_name -> parley.conv.Post
-	47,  // 121: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
-	64,  // 122: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
-	52,  // 123: parley.conv.SideReply.message:type_name -> parley.conv.Post
-	65,  // 124: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
-	52,  // 125: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	169, // 126: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	144, // 127: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 128: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 129: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	163, // 130: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 131: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 132: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	169, // 133: parley.conv.Reply.action:type_name -> parley.act.Action
-	115, // 134: parley.conv.Event.started:type_name -> parley.conv.Started
-	120, // 135: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	121, // 136: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	123, // 137: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	124, // 138: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	125, // 139: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	126, // 140: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	127, // 141: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	128, // 142: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	129, // 143: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	130, // 144: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	131, // 145: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	132, // 146: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	133, // 147: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	134, // 148: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	135, // 149: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	136, // 150: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	138, // 151: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	139, // 152: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	149, // 153: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	140, // 154: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	141, // 155: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	164, // 156: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	165, // 157: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	142, // 158: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	143, // 159: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	144, // 160: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	93,  // 161: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	145, // 162: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	150, // 163: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	151, // 164: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	153, // 165: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	154, // 166: parley.conv.Event.left:type_name -> parley.conv.Left
-	106, // 167: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	107, // 168: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	155, // 169: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	50,  // 170: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	146, // 171: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	147, // 172: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	100, // 173: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	116, // 174: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	152, // 175: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	99,  // 176: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	58,  // 177: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	23,  // 178: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	36,  // 179: parley.conv.Event.linked:type_name -> parley.conv.Link
-	117, // 180: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	119, // 181: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	118, // 182: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	39,  // 183: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	39,  // 184: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	43,  // 185: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	43,  // 186: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	42,  // 187: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	46,  // 188: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	82,  // 189: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	83,  // 190: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	84,  // 191: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	33,  // 192: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	109, // 193: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	110, // 194: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	114, // 195: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 196: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 197: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	109, // 198: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	167, // 199: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	14,  // 200: parley.conv.Clock.target:type_name -> parley.conv.Target
-	15,  // 201: parley.conv.Clock.result:type_name -> parley.conv.Result
-	112, // 202: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	112, // 203: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	113, // 204: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	112, // 205: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	168, // 206: parley.conv.Started.style:type_name -> parley.centre.Style
-	137, // 207: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 208: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	36,  // 209: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 210: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	16,  // 211: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 212: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	168, // 213: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	22,  // 214: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	54,  // 215: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	55,  // 216: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	45,  // 217: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	47,  // 218: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	56,  // 219: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	62,  // 220: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	63,  // 221: parley.conv.Posted.side:type_name -> parley.conv.Side
-	53,  // 222: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	24,  // 223: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	122, // 224: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 225: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 226: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 227: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 228: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 229: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 230: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	20,  // 231: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	136, // 232: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 233: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	169, // 234: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	146, // 235: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	148, // 236: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	21,  // 237: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 238: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 239: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	162, // 240: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	168, // 241: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 242: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 243: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 244: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 245: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	42,  // 246: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	39,  // 247: parley.conv.View.merging:type_name -> parley.conv.Merging
-	30,  // 248: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	120, // 249: parley.conv.View.last:type_name -> parley.conv.Posted
-	137, // 250: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 251: parley.conv.View.kind:type_name -> parley.conv.Kind
-	36,  // 252: parley.conv.View.links:type_name -> parley.conv.Link
-	24,  // 253: parley.conv.View.rank:type_name -> parley.conv.Rank
-	156, // 254: parley.conv.View.marks:type_name -> parley.conv.Marks
-	167, // 255: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 256: parley.conv.View.channel:type_name -> parley.conv.Channel
-	61,  // 257: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	108, // 258: parley.conv.View.bot:type_name -> parley.conv.BotState
-	150, // 259: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	51,  // 260: parley.conv.View.record:type_name -> parley.conv.Record
-	65,  // 261: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	113, // 262: parley.conv.View.targets:type_name -> parley.conv.Targets
-	168, // 263: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 264: parley.conv.State.kind:type_name -> parley.conv.Kind
-	36,  // 265: parley.conv.State.links:type_name -> parley.conv.Link
-	42,  // 266: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	39,  // 267: parley.conv.State.merging:type_name -> parley.conv.Merging
-	30,  // 268: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 269: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 270: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 271: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 272: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	24,  // 273: parley.conv.State.rank:type_name -> parley.conv.Rank
-	126, // 274: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	137, // 275: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	120, // 276: parley.conv.State.last:type_name -> parley.conv.Posted
-	167, // 277: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 278: parley.conv.State.channel:type_name -> parley.conv.Channel
-	61,  // 279: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	108, // 280: parley.conv.State.bot:type_name -> parley.conv.BotState
-	150, // 281: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	51,  // 282: parley.conv.State.record:type_name -> parley.conv.Record
-	160, // 283: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	65,  // 284: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	17,  // 285: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	113, // 286: parley.conv.State.targets:type_name -> parley.conv.Targets
-	111, // 287: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	161, // 288: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	157, // 289: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	290, // [290:290] is the sub-list for method output_type
-	290, // [290:290] is the sub-list for method input_type
-	290, // [290:290] is the sub-list for extension type_name
-	290, // [290:290] is the sub-list for extension extendee
-	0,   // [0:290] is the sub-list for field type_name
+	46,  // 61: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
+	84,  // 62: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	33,  // 63: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	31,  // 64: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	115, // 65: parley.conv.Import.started:type_name -> parley.conv.Started
+	28,  // 66: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	29,  // 67: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	43,  // 68: parley.conv.Import.merged:type_name -> parley.conv.Merged
+	166, // 69: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	105, // 70: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	167, // 71: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	135, // 72: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	163, // 73: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	168, // 74: parley.conv.Start.style:type_name -> parley.centre.Style
+	52,  // 75: parley.conv.Start.message:type_name -> parley.conv.Post
+	167, // 76: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 77: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	35,  // 78: parley.conv.Start.created:type_name -> parley.conv.Creation
+	167, // 79: parley.conv.Start.form:type_name -> parley.centre.Value
+	167, // 80: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	167, // 81: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	8,   // 82: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
+	36,  // 83: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	8,   // 84: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
+	4,   // 85: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 86: parley.conv.Link.status:type_name -> parley.conv.Status
+	142, // 87: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
+	128, // 88: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
+	42,  // 89: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
+	40,  // 90: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
+	112, // 91: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	112, // 92: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	42,  // 93: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
+	52,  // 94: parley.conv.Relay.message:type_name -> parley.conv.Post
+	45,  // 95: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
+	40,  // 96: parley.conv.Relay.audience:type_name -> parley.conv.Audience
+	47,  // 97: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
+	52,  // 98: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	167, // 99: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	167, // 100: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	51,  // 101: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	22,  // 102: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	54,  // 103: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	55,  // 104: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	45,  // 105: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
+	56,  // 106: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	62,  // 107: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	69,  // 108: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	53,  // 109: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	18,  // 110: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	52,  // 111: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 112: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	58,  // 113: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	56,  // 114: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	58,  // 115: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	64,  // 116: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
+	47,  // 117: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
+	47,  // 118: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
+	19,  // 119: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	64,  // 120: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	52,  // 121: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	47,  // 122: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
+	64,  // 123: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	52,  // 124: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	65,  // 125: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
+	52,  // 126: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	169, // 127: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	144, // 128: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 129: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 130: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	163, // 131: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 132: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 133: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	169, // 134: parley.conv.Reply.action:type_name -> parley.act.Action
+	115, // 135: parley.conv.Event.started:type_name -> parley.conv.Started
+	120, // 136: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	121, // 137: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	123, // 138: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	124, // 139: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	125, // 140: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	126, // 141: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	127, // 142: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	128, // 143: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	129, // 144: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	130, // 145: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	131, // 146: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	132, // 147: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	133, // 148: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	134, // 149: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	135, // 150: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	136, // 151: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	138, // 152: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	139, // 153: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	149, // 154: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	140, // 155: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	141, // 156: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	164, // 157: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	165, // 158: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	142, // 159: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	143, // 160: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	144, // 161: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	93,  // 162: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	145, // 163: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	150, // 164: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	151, // 165: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	153, // 166: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	154, // 167: parley.conv.Event.left:type_name -> parley.conv.Left
+	106, // 168: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	107, // 169: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	155, // 170: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	50,  // 171: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	146, // 172: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	147, // 173: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	100, // 174: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	116, // 175: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	152, // 176: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	99,  // 177: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	58,  // 178: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	23,  // 179: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	36,  // 180: parley.conv.Event.linked:type_name -> parley.conv.Link
+	117, // 181: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	119, // 182: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	118, // 183: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	39,  // 184: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	39,  // 185: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	43,  // 186: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	43,  // 187: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	42,  // 188: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	46,  // 189: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	82,  // 190: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	83,  // 191: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	84,  // 192: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	33,  // 193: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	109, // 194: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	110, // 195: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	114, // 196: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 197: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 198: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	109, // 199: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	167, // 200: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	14,  // 201: parley.conv.Clock.target:type_name -> parley.conv.Target
+	15,  // 202: parley.conv.Clock.result:type_name -> parley.conv.Result
+	112, // 203: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	112, // 204: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	113, // 205: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	112, // 206: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	168, // 207: parley.conv.Started.style:type_name -> parley.centre.Style
+	137, // 208: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 209: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	36,  // 210: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 211: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	16,  // 212: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 213: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	168, // 214: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	22,  // 215: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	54,  // 216: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	55,  // 217: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	45,  // 218: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	47,  // 219: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	56,  // 220: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	62,  // 221: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	63,  // 222: parley.conv.Posted.side:type_name -> parley.conv.Side
+	53,  // 223: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	24,  // 224: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	122, // 225: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 226: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 227: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 228: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 229: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 230: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 231: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	20,  // 232: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	136, // 233: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 234: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	169, // 235: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	146, // 236: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	148, // 237: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	21,  // 238: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 239: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 240: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	162, // 241: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	168, // 242: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 243: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 244: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 245: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 246: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	42,  // 247: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	39,  // 248: parley.conv.View.merging:type_name -> parley.conv.Merging
+	30,  // 249: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	120, // 250: parley.conv.View.last:type_name -> parley.conv.Posted
+	137, // 251: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 252: parley.conv.View.kind:type_name -> parley.conv.Kind
+	36,  // 253: parley.conv.View.links:type_name -> parley.conv.Link
+	24,  // 254: parley.conv.View.rank:type_name -> parley.conv.Rank
+	156, // 255: parley.conv.View.marks:type_name -> parley.conv.Marks
+	167, // 256: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 257: parley.conv.View.channel:type_name -> parley.conv.Channel
+	61,  // 258: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	108, // 259: parley.conv.View.bot:type_name -> parley.conv.BotState
+	150, // 260: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	51,  // 261: parley.conv.View.record:type_name -> parley.conv.Record
+	65,  // 262: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	113, // 263: parley.conv.View.targets:type_name -> parley.conv.Targets
+	168, // 264: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 265: parley.conv.State.kind:type_name -> parley.conv.Kind
+	36,  // 266: parley.conv.State.links:type_name -> parley.conv.Link
+	42,  // 267: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	39,  // 268: parley.conv.State.merging:type_name -> parley.conv.Merging
+	30,  // 269: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 270: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 271: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 272: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 273: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	24,  // 274: parley.conv.State.rank:type_name -> parley.conv.Rank
+	126, // 275: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	137, // 276: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	120, // 277: parley.conv.State.last:type_name -> parley.conv.Posted
+	167, // 278: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 279: parley.conv.State.channel:type_name -> parley.conv.Channel
+	61,  // 280: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	108, // 281: parley.conv.State.bot:type_name -> parley.conv.BotState
+	150, // 282: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	51,  // 283: parley.conv.State.record:type_name -> parley.conv.Record
+	160, // 284: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	65,  // 285: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	17,  // 286: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	113, // 287: parley.conv.State.targets:type_name -> parley.conv.Targets
+	111, // 288: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	161, // 289: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	157, // 290: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	291, // [291:291] is the sub-list for method output_type
+	291, // [291:291] is the sub-list for method input_type
+	291, // [291:291] is the sub-list for extension type_name
+	291, // [291:291] is the sub-list for extension extendee
+	0,   // [0:291] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -16703,6 +16752,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_RemoveSource)(nil),
 		(*Command_ReleaseSource)(nil),
 		(*Command_Relay)(nil),
+		(*Command_Relayed)(nil),
 		(*Command_Erase)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}

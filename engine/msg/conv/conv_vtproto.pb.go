@@ -2106,6 +2106,37 @@ func (m *Command_Relay) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	}
 	return len(dAtA) - i, nil
 }
+func (m *Command_Relayed) MarshalToVT(dAtA []byte) (int, error) {
+	size := m.SizeVT()
+	return m.MarshalToSizedBufferVT(dAtA[:size])
+}
+
+func (m *Command_Relayed) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
+	i := len(dAtA)
+	if m.Relayed != nil {
+		size, err := m.Relayed.MarshalToSizedBufferVT(dAtA[:i])
+		if err != nil {
+			return 0, err
+		}
+		i -= size
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x9c
+		i--
+		dAtA[i] = 0xda
+	} else {
+		i = protohelpers.EncodeVarint(dAtA, i, 0)
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x9c
+		i--
+		dAtA[i] = 0xda
+	}
+	return len(dAtA) - i, nil
+}
 func (m *Import) MarshalVT() (dAtA []byte, err error) {
 	if m == nil {
 		return nil, nil
@@ -5141,6 +5172,17 @@ func (m *Side) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.MergedFrom) > 0 {
+		i -= len(m.MergedFrom)
+		copy(dAtA[i:], m.MergedFrom)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.MergedFrom)))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0xea
+	}
 	if len(m.Source) > 0 {
 		i -= len(m.Source)
 		copy(dAtA[i:], m.Source)
@@ -5337,6 +5379,13 @@ func (m *SideThread) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.MergedFrom) > 0 {
+		i -= len(m.MergedFrom)
+		copy(dAtA[i:], m.MergedFrom)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.MergedFrom)))
+		i--
+		dAtA[i] = 0x52
+	}
 	if len(m.Author) > 0 {
 		i -= len(m.Author)
 		copy(dAtA[i:], m.Author)
@@ -5522,6 +5571,17 @@ func (m *SideReply) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if len(m.MergedFrom) > 0 {
+		i -= len(m.MergedFrom)
+		copy(dAtA[i:], m.MergedFrom)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.MergedFrom)))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x96
+		i--
+		dAtA[i] = 0xe2
 	}
 	if len(m.Source) > 0 {
 		i -= len(m.Source)
@@ -15962,6 +16022,20 @@ func (m *Command_Relay) SizeVT() (n int) {
 	}
 	return n
 }
+func (m *Command_Relayed) SizeVT() (n int) {
+	if m == nil {
+		return 0
+	}
+	var l int
+	_ = l
+	if m.Relayed != nil {
+		l = m.Relayed.SizeVT()
+		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+	} else {
+		n += 3
+	}
+	return n
+}
 func (m *Import) SizeVT() (n int) {
 	if m == nil {
 		return 0
@@ -17221,6 +17295,10 @@ func (m *Side) SizeVT() (n int) {
 	if l > 0 {
 		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	l = len(m.MergedFrom)
+	if l > 0 {
+		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -17284,6 +17362,10 @@ func (m *SideThread) SizeVT() (n int) {
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
 	l = len(m.Author)
+	if l > 0 {
+		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	l = len(m.MergedFrom)
 	if l > 0 {
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
@@ -17370,6 +17452,10 @@ func (m *SideReply) SizeVT() (n int) {
 		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
 	l = len(m.Source)
+	if l > 0 {
+		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	l = len(m.MergedFrom)
 	if l > 0 {
 		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
@@ -24730,6 +24816,47 @@ func (m *Command) UnmarshalVT(dAtA []byte) error {
 					return err
 				}
 				m.Body = &Command_Relay{Relay: v}
+			}
+			iNdEx = postIndex
+		case 2507:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Relayed", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			if oneof, ok := m.Body.(*Command_Relayed); ok {
+				if err := oneof.Relayed.UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+					return err
+				}
+			} else {
+				v := &Relayed{}
+				if err := v.UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+					return err
+				}
+				m.Body = &Command_Relayed{Relayed: v}
 			}
 			iNdEx = postIndex
 		default:
@@ -32924,6 +33051,40 @@ func (m *Side) UnmarshalVT(dAtA []byte) error {
 				m.Source = []byte{}
 			}
 			iNdEx = postIndex
+		case 2413:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field MergedFrom", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.MergedFrom = append(m.MergedFrom[:0], dAtA[iNdEx:postIndex]...)
+			if m.MergedFrom == nil {
+				m.MergedFrom = []byte{}
+			}
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -33338,6 +33499,40 @@ func (m *SideThread) UnmarshalVT(dAtA []byte) error {
 			m.Author = append(m.Author[:0], dAtA[iNdEx:postIndex]...)
 			if m.Author == nil {
 				m.Author = []byte{}
+			}
+			iNdEx = postIndex
+		case 10:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field MergedFrom", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.MergedFrom = append(m.MergedFrom[:0], dAtA[iNdEx:postIndex]...)
+			if m.MergedFrom == nil {
+				m.MergedFrom = []byte{}
 			}
 			iNdEx = postIndex
 		default:
@@ -33949,6 +34144,40 @@ func (m *SideReply) UnmarshalVT(dAtA []byte) error {
 			m.Source = append(m.Source[:0], dAtA[iNdEx:postIndex]...)
 			if m.Source == nil {
 				m.Source = []byte{}
+			}
+			iNdEx = postIndex
+		case 2412:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field MergedFrom", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.MergedFrom = append(m.MergedFrom[:0], dAtA[iNdEx:postIndex]...)
+			if m.MergedFrom == nil {
+				m.MergedFrom = []byte{}
 			}
 			iNdEx = postIndex
 		default:

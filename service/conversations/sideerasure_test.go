@@ -1,0 +1,53 @@
+package conversations_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"parley/engine/id"
+	"parley/gateway/protocol"
+	. "parley/service/internal/servicetest"
+)
+
+// The target belongs to another customer, once the mistaken merge is undone.
+func TestASideConversationInATargetIsExportedAndErasedWithItsSource(t *testing.T) {
+	withSides(t, func(t *testing.T, r *sideRig) {
+		other := protocol.Ticket{Email: "di@example.org", Subject: "Tent", Text: "Hello?"}
+		target := Do[protocol.StartOK](r.Visitor(2), "ticket", other).Conv
+		cy, di := r.admin.Row(r.conv).Contact, r.admin.Row(target).Contact
+		Do[any](r.ana, "forward", r.body(nil))
+		Do[any](r.admin, "merge_contacts", protocol.MergeContacts{Contact: di, With: cy})
+		Do[any](r.admin, "merge_conversations", protocol.MergeConversations{Conv: r.conv, Into: target})
+		r.answer("Signed by Cy", false)
+		Do[any](r.admin, "forward", protocol.Forward{Conv: target, Side: 1, Text: "Cy has not signed"})
+		Do[any](r.admin, "unmerge_conversation", protocol.OfConv{Conv: r.conv})
+		Do[any](r.admin, "separate_contacts", protocol.SeparateContacts{Contact: di, From: cy})
+		r.Pass(time.Second)
+
+		texts := []string{"Signed by Cy", "Cy has not signed"}
+		for request, want := range map[protocol.ExportContact]bool{
+			{Contact: cy, Notes: true}: true, {Contact: cy}: false, {Contact: di, Notes: true}: false,
+		} {
+			data := r.admin.Call("export_contact", request).String()
+			for _, text := range texts {
+				if strings.Contains(data, text) != want {
+					t.Errorf("%+v has %q: %v", request, text, !want)
+				}
+			}
+		}
+
+		Do[any](r.admin, "erase", protocol.Erase{Contact: cy})
+		r.Pass(time.Minute)
+		kept, _ := id.Parse(id.Conversation, target)
+		ref := id.Ref{Kind: id.Conversation, ID: kept}
+		for _, text := range append(texts, "Parcel 7") {
+			if r.Node.Keeps(ref, text) {
+				t.Errorf("the target keeps %q", text)
+			}
+		}
+		if !r.Node.Keeps(ref, "Hello?") {
+			t.Error("the target was erased")
+		}
+	})
+}
