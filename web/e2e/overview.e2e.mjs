@@ -74,6 +74,7 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
   await page.getByLabel('Group by').selectOption({ label: 'Rule' });
   await page.getByRole('link', { name: 'Overview' }).click();
   await agents.getByRole('table').waitFor();
+  await ratings.getByRole('table').waitFor();
   const size = page.viewportSize();
   await page.setViewportSize({ width: 360, height: 740 });
   await narrow(ines, 'the overview');

@@ -71,7 +71,7 @@ async function setScheme({ page }, colorScheme) {
   await page.waitForFunction((scheme) => (document.documentElement.dataset.theme ?? scheme) === scheme, colorScheme);
 }
 
-/** The page and every frame in it are no wider than the window. */
+/** The page and every frame in it are no wider than the window, and nothing is below the console. */
 export async function narrow({ page }, what) {
   for (const frame of page.frames()) {
     if (!frame.url().startsWith('http')) continue;
@@ -80,4 +80,9 @@ export async function narrow({ page }, what) {
       .catch((error) => (frame !== page.mainFrame() && frame.isDetached() ? [0, 0] : Promise.reject(error)));
     assert.ok(wide <= window, `${what}: ${wide} px in a window of ${window}`);
   }
+  const below = await page.evaluate(() => {
+    const app = document.querySelector('.app:has(> main.sheet)');
+    return app ? document.documentElement.scrollHeight - app.offsetHeight : 0;
+  });
+  assert.ok(below <= 1, `${what}: the page scrolls ${below} px past the console`);
 }
