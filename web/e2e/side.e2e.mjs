@@ -64,7 +64,7 @@ test('ci: an agent forwards a message, answers the carrier, and replies with cop
   await page.reload();
   await marta.box.waitFor();
   await page.keyboard.press('Shift+F');
-  await dialog.getByText('Messages: 1, files: 1').waitFor();
+  await dialog.getByText('Selected messages: 1, files: 1').waitFor();
   await message.press('Control+Enter');
   const question = await mail('Where is parcel 4711?');
   for (const part of ['depot@carrier.example', 'parcel 1 of 2', 'tent.png', 'claim.txt'])
@@ -144,7 +144,7 @@ test('ci: an agent forwards from a merged ticket, and passes a late answer on to
   await dialog.getByRole('textbox', { name: 'Message to the third party' }).fill('Where is parcel 4711?');
   await dialog.getByText(`merged conversation #${source.number}`).click();
   await dialog.getByRole('checkbox', { name: 'Here is my receipt.' }).press('Space');
-  await dialog.getByText('Messages: 1, files: 1').waitFor();
+  await dialog.getByText('Selected messages: 1, files: 1').waitFor();
   await accessibleInBothSchemes(marta, 'the form with a merged conversation');
   await dialog.getByLabel('on hold').check();
   await page.keyboard.press('Control+Enter');

@@ -2,7 +2,7 @@ import type { Row } from '@parley/client';
 import { useSource } from '../merging/useSource';
 import { Icon } from '../ui/Icon';
 import { Problem } from './Field';
-import { type ForwardForm, NOTHING, type Selection, selected, seqsOf } from './forwardForm';
+import { type ForwardForm, isInternal, NOTHING, type Selection, selected, seqsOf } from './forwardForm';
 import { t } from './locales';
 import { MessagePicker } from './MessagePicker';
 import { useMessages } from './useMessages';
@@ -18,17 +18,19 @@ interface Props {
 /** The choice of messages and files of a conversation. Its numbers and its warning stay in sight while it is folded. */
 export function Included({ title, history, selection, change, open }: Props) {
   const { messages, files } = selected(selection, history.list);
+  const counts = { messages: messages.length, files: files.length };
   const seqs = seqsOf(selection);
   // The files of a sent e-mail are no secret of the team. They are chosen when it is sent again.
-  const hasNote = history.list.some(({ seq, body: { note, side } }) => {
+  const hasNote = history.list.some((message) => {
+    const { side } = message.body;
     const chosen = side && !side.incoming ? selection.messages : seqs;
-    return note && chosen.includes(seq);
+    return isInternal(message) && chosen.includes(message.seq);
   });
   return (
     <>
       <details open={open}>
         <summary>
-          {title} <span className="meta">{t('sideSelected', { messages: messages.length, files: files.length })}</span>
+          {title} {counts.messages + counts.files > 0 && <span className="meta">{t('sideSelected', counts)}</span>}
         </summary>
         <MessagePicker history={history} selection={selection} change={change} />
       </details>
@@ -65,7 +67,7 @@ function Source({ conv, ...props }: SourceProps & { conv: string }) {
 
 function ReadableSource({ row, selections, change }: SourceProps & { row: Row }) {
   const selection = selections[row.conv] ?? NOTHING;
-  const history = useMessages(row.conv, seqsOf(selection));
+  const history = useMessages(row.conv, seqsOf(selection), row);
   return (
     <>
       <Included

@@ -42,9 +42,16 @@ export const seqsOf = ({ messages, files }: Selection) => [...messages, ...files
 
 export const filesOf = ({ seq, body }: Message) => (body.files ?? []).map(({ hash }) => ({ seq, hash }));
 
-/** Adds messages and their files to a selection. Notes and side messages can only be ticked one by one. */
+/** Whether a message is internal. What a customer has written in a merged conversation is not, even as a note. */
+export function isInternal({ body }: Message): boolean {
+  const relayed = body.merged_from_conv !== undefined && body.from.kind === 'customer';
+  const maybeOtherSender = body.side || body.people?.in_copy || body.doubt;
+  return Boolean(body.note && (!relayed || maybeOtherSender));
+}
+
+/** Adds messages and their files to a selection. Internal ones can only be ticked one by one. */
 export function withMessages({ messages, files }: Selection, more: readonly Message[]): Selection {
-  const added = more.filter(({ body }) => !body.note);
+  const added = more.filter((message) => !isInternal(message));
   const withText = added.filter(({ body }) => body.text !== '');
   return {
     messages: [...new Set([...messages, ...withText.map(({ seq }) => seq)])],

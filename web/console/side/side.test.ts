@@ -4,7 +4,7 @@ import { transcript } from '../conversation/transcript';
 import { loadNamespace } from '../i18n';
 import { parseAddresses, readRecipients } from './addresses';
 import { deliveryOf } from './delivery';
-import { errorsOf, initialForm, readForm, withMessages } from './forwardForm';
+import { errorsOf, initialForm, NOTHING, readForm, withMessages } from './forwardForm';
 import { threadWithNews } from './threads';
 
 await loadNamespace('side');
@@ -61,6 +61,19 @@ test('notes and side messages are never selected for the agent, and are in no tr
   expect(form).toMatchObject({ messages: [], files: [] });
   expect(withMessages(form, events)).toEqual({ messages: [1], files: [{ seq: 1, hash: 'photo' }] });
   expect(transcript('', row, events).match(/text \d/g)).toEqual(['text 1']);
+});
+
+test('of the notes that a merge has relayed, only those of the customer are selected', () => {
+  const relayed = { note: true, merged_from_conv: 'source', from: { kind: 'customer' } };
+  const notes = [
+    message(1, relayed),
+    message(2, { ...relayed, side: { id: 1, incoming: true } }),
+    message(3, { ...relayed, people: { from: 'bcc@x.example', in_copy: true } }),
+    message(4, { ...relayed, doubt: 'forged' }),
+    message(5, { ...relayed, from: { kind: 'agent' } }),
+    message(6, { ...relayed, merged_from_conv: undefined }),
+  ];
+  expect(withMessages(NOTHING, notes).messages).toEqual([1]);
 });
 
 test('a failed e-mail is offered again as it was', () => {

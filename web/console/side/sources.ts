@@ -5,10 +5,10 @@ import { type ForwardForm, NOTHING, type SourceChoice, selected, seqsOf } from '
 import { forwardable } from './useMessages';
 
 /** Returns the merged conversations that the form shows, also those that are merged into them. */
-function sourcesOf(live: Live, row: Row): string[] {
+function sourcesOf(live: Live, row: Row): Row[] {
   return (row.merged ?? []).flatMap(({ conv }) => {
     const source = live.store.state.rows.get(conv);
-    return source && !source.deleted_at ? [conv, ...sourcesOf(live, source)] : [];
+    return source && !source.deleted_at ? [source, ...sourcesOf(live, source)] : [];
   });
 }
 
@@ -16,11 +16,12 @@ function sourcesOf(live: Live, row: Row): string[] {
 export function readSources(live: Live, row: Row, form: ForwardForm) {
   const choices: SourceChoice[] = [];
   let complete = true;
-  for (const conv of sourcesOf(live, row)) {
+  for (const source of sourcesOf(live, row)) {
+    const { conv } = source;
     const selection = form.sources[conv] ?? NOTHING;
     const thread = live.thread(conv);
     complete &&= seqsOf(selection).every((seq) => thread.reaches(seq));
-    choices.push({ conv, ...selected(selection, forwardable(thread.events)) });
+    choices.push({ conv, ...selected(selection, forwardable(thread.events, source)) });
   }
   return { choices, complete };
 }

@@ -1,16 +1,21 @@
-import type { Event, EventOf } from '@parley/client';
+import type { Event, EventOf, Row } from '@parley/client';
 import { useEffect, useMemo, useState } from 'react';
 import { messages } from '../../kit/files';
+import { withoutCopies } from '../merging/sourceItems';
 import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
 
 export type Message = EventOf<'message'>;
 
-/** Leaves out a note for one agent, which would become readable to the team through the answer that quotes it. */
-export const forwardable = (events: readonly Event[]) => messages(events).filter(({ body }) => !body.to);
+/**
+ * Leaves out a note for one agent, which would become readable to the team through the answer that quotes it.
+ * If the events are those of a merged `source`, it also leaves out the messages that its target offers.
+ */
+export const forwardable = (events: readonly Event[], source?: Row) =>
+  messages(source ? withoutCopies(events, source) : events).filter(({ body }) => !body.to);
 
 /** Returns the loaded messages that can be forwarded, and loads earlier ones until `needed` are among them. */
-export function useMessages(conv: string, needed: readonly number[]) {
+export function useMessages(conv: string, needed: readonly number[], source?: Row) {
   const live = useLive();
   useLiveState((s) => s.lines.get(conv));
   const online = useLiveState((s) => s.net.kind === 'online');
@@ -28,6 +33,6 @@ export function useMessages(conv: string, needed: readonly number[]) {
     setProblem('');
     live.older(conv).catch((error: unknown) => setProblem(errorText(error)));
   };
-  const list = useMemo(() => forwardable(events), [events]);
+  const list = useMemo(() => forwardable(events, source), [events, source]);
   return { list, complete, problem, loadEarlier: thread.more ? loadEarlier : undefined };
 }

@@ -9,7 +9,7 @@ export const words = {
   sideText: 'الرسالة إلى الطرف الثالث',
   sideDomains: 'النطاقات المسموح بها: {domains}',
   sideInclude: 'تضمين من هذه المحادثة',
-  sideSelected: 'الرسائل: {messages}، الملفات: {files}',
+  sideSelected: 'الرسائل المحددة: {messages}، الملفات: {files}',
   sideSelectAll: 'تحديد المعروض عدا الداخلي',
   sideSelectNone: 'مسح التحديد',
   sideIncludeMerged: 'تضمين من المحادثة المدمجة #{number}',

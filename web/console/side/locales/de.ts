@@ -9,7 +9,7 @@ export const words = {
   sideText: 'Nachricht an Dritte',
   sideDomains: 'Erlaubte Domains: {domains}',
   sideInclude: 'Aus diesem Gespräch mitsenden',
-  sideSelected: 'Nachrichten: {messages}, Dateien: {files}',
+  sideSelected: 'Ausgewählte Nachrichten: {messages}, Dateien: {files}',
   sideSelectAll: 'Alle angezeigten außer internen auswählen',
   sideSelectNone: 'Auswahl aufheben',
   sideIncludeMerged: 'Aus dem zusammengeführten Gespräch #{number} mitsenden',

@@ -10,7 +10,7 @@ export const words = {
   sideText: 'Message to the third party',
   sideDomains: 'Allowed domains: {domains}',
   sideInclude: 'Include from this conversation',
-  sideSelected: 'Messages: {messages}, files: {files}',
+  sideSelected: 'Selected messages: {messages}, files: {files}',
   sideSelectAll: 'Select all shown, except internal ones',
   sideSelectNone: 'Clear selection',
   sideIncludeMerged: 'Include from the merged conversation #{number}',

@@ -9,7 +9,7 @@ export const words = {
   sideText: 'Mensaje para el tercero',
   sideDomains: 'Dominios permitidos: {domains}',
   sideInclude: 'Incluir de esta conversación',
-  sideSelected: 'Mensajes: {messages}, archivos: {files}',
+  sideSelected: 'Mensajes seleccionados: {messages}, archivos: {files}',
   sideSelectAll: 'Seleccionar los mostrados, salvo los internos',
   sideSelectNone: 'Borrar la selección',
   sideIncludeMerged: 'Incluir de la conversación combinada #{number}',

@@ -9,7 +9,7 @@ export const words = {
   sideText: 'Message au tiers',
   sideDomains: 'Domaines autorisés : {domains}',
   sideInclude: 'Joindre depuis cette conversation',
-  sideSelected: 'Messages : {messages}, fichiers : {files}',
+  sideSelected: 'Messages sélectionnés : {messages}, fichiers : {files}',
   sideSelectAll: 'Sélectionner ceux affichés, sauf les internes',
   sideSelectNone: 'Effacer la sélection',
   sideIncludeMerged: 'Joindre depuis la conversation fusionnée #{number}',

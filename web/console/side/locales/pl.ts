@@ -9,7 +9,7 @@ export const words = {
   sideText: 'Wiadomość do osoby trzeciej',
   sideDomains: 'Dozwolone domeny: {domains}',
   sideInclude: 'Dołącz z tej rozmowy',
-  sideSelected: 'Wiadomości: {messages}, pliki: {files}',
+  sideSelected: 'Wybrane wiadomości: {messages}, pliki: {files}',
   sideSelectAll: 'Zaznacz widoczne oprócz wewnętrznych',
   sideSelectNone: 'Wyczyść zaznaczenie',
   sideIncludeMerged: 'Dołącz ze scalonej rozmowy #{number}',
