@@ -3,6 +3,7 @@ import { t } from '../i18n';
 import { UNDO_MS } from '../keyboard/commands';
 import { CommandKeys, useCommand } from '../keyboard/KeyListener';
 import { useLive, useLiveState } from '../session/context';
+import { restoreFocus } from '../ui/focus';
 import { Icon } from '../ui/Icon';
 
 /**
@@ -25,13 +26,16 @@ export function Toast() {
     );
     return () => clearInterval(timer);
   }, [toast, live]);
-  const act = () => {
+  const close = () => {
+    if (document.activeElement?.closest('.toast')) restoreFocus();
     live.store.set({ toast: null });
+  };
+  const act = () => {
+    close();
     toast?.action?.run();
   };
   useCommand('reopen', toast?.action?.command === 'reopen' ? act : null, true);
   if (!toast) return <div role="status" className="vh" />;
-  const close = () => live.store.set({ toast: null });
   return (
     <div
       data-pane

@@ -1,4 +1,4 @@
-/** The elements outside of dialogs and menus that had the focus last, the newest first, each with its pane. */
+/** The elements outside of dialogs, menus and toasts that had the focus last, the newest first, each with its pane. */
 let recent: { control: HTMLElement; pane: HTMLElement | null }[] = [];
 
 const PANE = '[data-pane], main';
@@ -6,7 +6,7 @@ const PANE = '[data-pane], main';
 /** Remembers where the focus was, and restores it if Escape removes its element. */
 export function trackFocus(): void {
   document.addEventListener('focusin', ({ target: control }) => {
-    if (control instanceof HTMLElement && !control.closest('dialog, .popover, input.ahead'))
+    if (control instanceof HTMLElement && !control.closest('dialog, .popover, .toast, input.ahead'))
       recent = [{ control, pane: control.closest<HTMLElement>(PANE) }, ...recent.slice(0, 1)];
   });
   document.addEventListener('keydown', (e) => e.key === 'Escape' && restoreFocus(), true);
