@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { centre } from './lib/centre.mjs';
+import { look } from './lib/look.mjs';
 import { png } from './lib/picture.mjs';
 import { administrator, replyAsProgram } from './lib/rest.mjs';
 import { ANNA } from './lib/visitor.mjs';
@@ -40,9 +41,15 @@ after(() => place.close());
 test('ci: a merge keeps what agent and customer are typing', async () => {
   await marta.box.fill('It arrives tomorrow.');
   await phone.box.fill('The order is 4711');
+  await button('Merge conversations…').waitFor();
+  const dot = await marta.page.locator('.card-button').evaluate((e) => getComputedStyle(e, '::after').content);
+  assert.equal(dot, '""', 'the button of the card marks the duplicate');
+  await look(marta, 'duplicate');
   await button('Merge conversations…').click();
   await dialog().getByText(`Replies go to the chat of #${second.number}.`).waitFor();
+  await dialog().locator('.merge-consequences:focus').waitFor();
   await button('Swap').click();
+  await dialog().getByText('Required to merge.').waitFor();
   await dialog().getByLabel('This is the same person').check();
   await button(`Merge #${second.number} into #${first.number}`).click();
   await frameOf(second).getByText('Me again, from the phone').waitFor();
@@ -137,4 +144,56 @@ test('ci: an erasure names the sources, and a deleted source leaves the timeline
   await admin.call('delete', { conv: second.conv });
   await frameOf(second).getByText('You have no access').waitFor();
   assert.equal(await marta.line('Me again, from the phone').count(), 0);
+});
+
+test('ci: the dialog says that the target reopens, and the focus survives the Undo of the confirmation', async () => {
+  const [, target] = await chat('Bo Lund', 'My stove leaks');
+  await button('Resolve').click();
+  await marta.page.locator('.toast').waitFor();
+  const [, source] = await chat('Bo L.', 'The stove again');
+  await button('More').click();
+  await marta.page.getByRole('menuitem', { name: 'Merge conversations…' }).click();
+  await button('Choose another').or(button('Find')).waitFor();
+  if (await button('Choose another').count()) await button('Choose another').click();
+  await dialog().getByLabel('Conversation number').fill(String(target.number));
+  await marta.page.keyboard.press('Enter');
+  await dialog().locator('.merge-consequences:focus').waitFor();
+  assert.equal(await dialog().getByText('reopens').count(), 0);
+  await button('Swap').click();
+  await dialog().getByText(`#${target.number} reopens`).waitFor();
+  await dialog().getByLabel('This is the same person').check();
+  await look(marta, 'merge-reopens');
+  await button(`Merge #${source.number} into #${target.number}`).click();
+  await frameOf(source).waitFor();
+  await button('Undo', marta.page.locator('.toast')).press('Enter');
+  await frameOf(source).waitFor({ state: 'detached' });
+  await marta.page.waitForFunction(() => document.activeElement.closest('main'));
+});
+
+test('ci: Forward offers a later message of the source once, and selects it with the others', async () => {
+  await place.close();
+  place = await centre({ mail: true });
+  admin = await administrator(place.demo);
+  marta = await place.agent(0);
+  await marta.presence('Online');
+  const [, target] = await chat('Bo Lund', 'Hello,\n\nmy stove leaks.');
+  const [visitor, source] = await chat('Bo L.', 'The stove again');
+  await admin.call('merge_contacts', { contact: target.contact, with: source.contact });
+  await admin.call('merge_conversations', { conv: source.conv, into: target.conv });
+  await visitor.frame.getByRole('log').getByText('and will answer there').waitFor();
+  await visitor.say('The order is 4711');
+  await button(`Open #${target.number}`).click();
+  await marta.page.getByText(`Written in #${source.number}`).waitFor();
+
+  const form = marta.page.getByRole('dialog');
+  await button('More').click();
+  await marta.page.getByRole('menuitem', { name: 'Forward' }).click();
+  await form.getByText(`merged conversation #${source.number}`).click();
+  await form.getByText('The stove again').waitFor();
+  const own = form.locator('details').first();
+  await look(marta, 'forward-merged');
+  await own.getByRole('button', { name: 'Select all shown' }).click();
+  await form.getByRole('checkbox', { name: 'The order is 4711', checked: true }).waitFor();
+  assert.equal(await form.getByText('The order is 4711').count(), 1);
+  assert.equal(await form.getByText('something internal').count(), 0);
 });

@@ -192,8 +192,9 @@ export function Header({
       </div>
       <button
         type="button"
-        className="ib narrow-only"
+        className="ib narrow-only card-button"
         aria-label={t('customerCard')}
+        aria-describedby="duplicate"
         title={tip('card', t('customerCard'))}
         onClick={toggleCard}
       >

@@ -1,7 +1,8 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import { moment } from '../format/clock';
 import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
-import { type Direction, inChat, lostCopies } from './direction';
+import { type Direction, inChat, inheritedDue, lostCopies, reopensTarget } from './direction';
 import { type Key, t } from './locales';
 
 interface Props extends Direction {
@@ -31,15 +32,25 @@ function warnings({ source, target, severalRecords }: Props): Key[] {
   return keys;
 }
 
-/** Says where replies go after a merge, and who may not get them. */
+/**
+ * Says where replies go after a merge, who may not get them, and what changes in the target.
+ * The focus starts here, so that a hasty Enter neither merges nor swaps.
+ */
 export function Consequences(props: Props) {
   const { source, target } = props;
   const numbers = { number: source.number, into: target.number };
+  const replyDue = inheritedDue(props, 'reply_due');
+  const resolveDue = inheritedDue(props, 'resolve_due');
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => box.current?.focus(), []);
   return (
-    <div className="merge-consequences" aria-live="polite">
+    <div ref={box} className="merge-consequences" aria-live="polite" tabIndex={-1} data-first>
       <p>
         <b>{replyDestination(props)}</b> {t('mergeExplained', numbers)}
       </p>
+      {reopensTarget(props) && <p>{t('mergeReopens', numbers)}</p>}
+      {replyDue && <p>{t('mergeReplyDue', { into: target.number, time: moment(replyDue) })}</p>}
+      {resolveDue && <p>{t('mergeResolveDue', { into: target.number, time: moment(resolveDue) })}</p>}
       {warnings(props).map((key) => (
         <p key={key} className="bar warn">
           <Icon name="warn" className="sm" />

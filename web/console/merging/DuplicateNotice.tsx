@@ -19,7 +19,7 @@ export function DuplicateNotice({ row, card }: { row: Row; card: CardOK | null }
     <>
       {numbers && mergeable(row) && allowsCommand('merge') && (
         <div className="bar info" style={{ flexWrap: 'wrap', marginTop: 12, paddingBlock: 8 }}>
-          <span>{t('alsoOpen', { numbers })}</span>
+          <span id="duplicate">{t('alsoOpen', { numbers })}</span>
           <button type="button" className="btn sm" onClick={() => setMerging(true)}>
             {t('cmdMerge')}
           </button>

@@ -59,13 +59,7 @@ export function MergeForm({ row, card, chosen, back, close }: Props) {
   return (
     <>
       <Side label={t('mergeSource')} row={source} />
-      <button
-        type="button"
-        className="btn sm merge-swap"
-        autoFocus
-        disabled={busy}
-        onClick={() => setKeepsOwn(!keepsOwn)}
-      >
+      <button type="button" className="btn sm merge-swap" disabled={busy} onClick={() => setKeepsOwn(!keepsOwn)}>
         <Icon name="swap" className="sm" />
         {t('mergeSwap')}
       </button>
@@ -79,8 +73,10 @@ export function MergeForm({ row, card, chosen, back, close }: Props) {
       {twoRecords &&
         (allows('contact.edit') ? (
           <label className="row">
-            <input type="checkbox" checked={samePerson} onChange={(e) => setSamePerson(e.target.checked)} />
-            {t('mergeSamePerson')}
+            <input type="checkbox" required checked={samePerson} onChange={(e) => setSamePerson(e.target.checked)} />
+            <span>
+              {t('mergeSamePerson')} <span className="meta">{t('mergeRequired')}</span>
+            </span>
           </label>
         ) : (
           <p className="t-bad">{t('mergeRecordsForbidden')}</p>

@@ -1,6 +1,6 @@
 import type { Row } from '@parley/client';
 import { expect, test } from 'vitest';
-import { defaultDirection } from './direction';
+import { defaultDirection, type Direction, inheritedDue, reopensTarget } from './direction';
 
 const NOW = 1_000;
 const owner = { id: 'marta', name: 'Marta', role: 'agent' };
@@ -27,4 +27,24 @@ test.each([
   const source = { ...chat, started_at: 1, ...merged } as Row;
   expect(defaultDirection(source, target, owner, NOW)).toEqual({ source, target });
   expect(defaultDirection(target, source, owner, NOW)).toEqual({ source, target });
+});
+
+test.each([
+  [{ status: 'open' }, 'resolved', true],
+  [{ status: 'resolved' }, 'resolved', false],
+  [{ status: 'open', unanswered_since: 1 }, 'on_hold', true],
+  [{ status: 'open' }, 'pending', false],
+  [{ status: 'open', unanswered_since: 1 }, 'open', false],
+])('the source %j reopens a target that is %s: %s', (source, status, want) => {
+  expect(reopensTarget({ source, target: { status } } as Direction)).toBe(want);
+});
+
+test.each([
+  [1, 2, 1],
+  [1, undefined, 1],
+  [2, 2, undefined],
+  [undefined, 2, undefined],
+])('of the deadlines %s and %s, the target takes over %s', (ofSource, ofTarget, want) => {
+  const direction = { source: { resolve_due: ofSource }, target: { resolve_due: ofTarget } } as Direction;
+  expect(inheritedDue(direction, 'resolve_due')).toBe(want);
 });

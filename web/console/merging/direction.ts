@@ -1,5 +1,6 @@
 import { ended, type Row } from '@parley/client';
 import type { CardOK } from '../contacts/useCard';
+import { parked } from '../lists/groups';
 
 interface Agent {
   id: string;
@@ -46,6 +47,18 @@ function hasThread(row: Row, now: number): boolean {
 /** The people in copy of a source who get no replies of its target. */
 export const lostCopies = ({ source, target }: Direction): string[] =>
   (source.copies ?? []).filter((address) => !target.copies?.includes(address));
+
+/** Whether a merge reopens its target. An undo does not reverse that. */
+export function reopensTarget({ source, target }: Direction): boolean {
+  if (ended(source)) return false;
+  return ended(target) || (parked(target) && Boolean(source.unanswered_since));
+}
+
+/** Returns a deadline of the source if the target has no earlier one, and so takes it over. */
+export function inheritedDue({ source, target }: Direction, field: 'reply_due' | 'resolve_due'): number | undefined {
+  const due = source[field];
+  return due && due < (target[field] ?? Infinity) ? due : undefined;
+}
 
 /** Proposes which of two conversations continues. The first difference decides, and else the age. */
 export function defaultDirection(a: Row, b: Row, agent: Agent, now: number): Direction {

@@ -21,6 +21,9 @@ export const words = {
   mergeRepliesNowhere: 'Antworten in #{number} erreichen den Kunden nicht.',
   mergeExplained:
     'Ihr Team sieht die Nachrichten von #{number} in #{into}. Sie können das rückgängig machen, bis #{into} geschlossen ist.',
+  mergeReopens: '#{into} wird wieder geöffnet und bleibt auch nach dem Rückgängigmachen offen.',
+  mergeReplyDue: '#{into} übernimmt eine Frist: Antwort bis {time}.',
+  mergeResolveDue: '#{into} übernimmt eine Frist: Lösung bis {time}.',
   mergeEndsChat: 'Der Kunde hat den Chat von #{number} geöffnet und sieht Ihre Antworten dort nicht.',
   mergeUnverified:
     'Die Person in #{into} ist nicht verifiziert. Prüfen Sie, wer es ist, bevor Sie Details aus #{number} nennen.',
@@ -28,6 +31,7 @@ export const words = {
     'Verlässt der Kunde den Chat, kommen Antworten möglicherweise nicht an. Ein Chat hat kein Cc und sendet keine Bewertungs-E-Mail. Mit „Tauschen“ bleibt das Ticket erhalten.',
   mergeDropsCopies: 'Die Personen in Kopie von #{number} werden nicht in #{into} übernommen.',
   mergeSamePerson: 'Das ist dieselbe Person. Auch die beiden Kundeneinträge zusammenführen.',
+  mergeRequired: 'Zum Zusammenführen erforderlich.',
   mergeRecordsForbidden:
     'Zuerst müssen die beiden Kundeneinträge zusammengeführt werden. Ihre Rolle erlaubt das nicht.',
   mergeSubmit: '#{number} in #{into} zusammenführen',

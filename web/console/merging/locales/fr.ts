@@ -21,6 +21,9 @@ export const words = {
   mergeRepliesNowhere: 'Les réponses dans #{number} ne parviennent pas au client.',
   mergeExplained:
     'Votre équipe voit les messages de #{number} dans #{into}. Vous pouvez annuler jusqu’à la fermeture de #{into}.',
+  mergeReopens: '#{into} est rouverte, et le reste si vous annulez la fusion.',
+  mergeReplyDue: '#{into} reprend une échéance. Répondre avant : {time}.',
+  mergeResolveDue: '#{into} reprend une échéance. Résoudre avant : {time}.',
   mergeEndsChat: 'Le client a le chat de #{number} ouvert et n’y verra pas vos réponses.',
   mergeUnverified:
     'Le visiteur de #{into} n’est pas vérifié. Confirmez son identité avant de donner des détails de #{number}.',
@@ -28,6 +31,7 @@ export const words = {
     'Si le client quitte le chat, il risque de ne pas recevoir les réponses. Un chat n’a pas de Cc et n’envoie pas d’e-mail d’évaluation. Pour garder le ticket, choisissez Inverser.',
   mergeDropsCopies: 'Les personnes en copie de #{number} ne sont pas ajoutées à #{into}.',
   mergeSamePerson: 'C’est la même personne. Fusionner aussi les deux fiches client.',
+  mergeRequired: 'Obligatoire pour fusionner.',
   mergeRecordsForbidden: 'Il faut d’abord fusionner les deux fiches client, ce que votre rôle ne permet pas.',
   mergeSubmit: 'Fusionner #{number} dans #{into}',
   mergeChooseOther: 'En choisir une autre',
