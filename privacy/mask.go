@@ -13,6 +13,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/erasures"
 	"parley/engine/event"
+	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/era"
 )
@@ -34,7 +35,6 @@ func (r *redaction) maskMessage(seq uint64) error {
 	}
 	body, _ := e.Body.(*conv.Event)
 	r.batch = &journal.Batch{Version: state.Version}
-	r.wholeNote = body.GetMessageRedacted().GetWhole()
 	if err := r.maskEvents(body.GetMessageRedacted(), seq); err != nil {
 		return err
 	}
@@ -67,6 +67,10 @@ func (r *redaction) maskEvents(parts *conv.Redaction, before uint64) error {
 				return err
 			}
 			r.passedBy(e.Cause.Ref)
+			if parts.Whole && e.Seq == parts.Message.Seq {
+				note, _ := e.Body.(*conv.Event)
+				r.notePath = id.ListFromBytes(note.GetPosted().GetMergedFrom().GetPath())
+			}
 			body := conversation.Redacted(&e, parts)
 			if body == nil {
 				continue

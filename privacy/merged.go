@@ -70,7 +70,7 @@ func (r *redaction) eraseRelayed() error {
 			}
 			searched[target] = true
 		}
-		err := ignoreUnknown(r.eraser.eraseNote(r.ctx, r.source.ID, relayed))
+		err := ignoreUnknown(r.eraseNote(relayed))
 		if err != nil {
 			return fmt.Errorf("erase a message in its target: %v", err) // a refusal would end the effect
 		}
@@ -78,7 +78,8 @@ func (r *redaction) eraseRelayed() error {
 	return nil
 }
 
-func (x *Eraser) eraseNote(ctx context.Context, source id.ID, relayed *conv.Relayed) error {
+func (r *redaction) eraseNote(relayed *conv.Relayed) error {
+	x, ctx := r.eraser, r.ctx
 	target := id.Ref{Kind: id.Conversation, ID: id.FromBytes(relayed.Note.Conversation)}
 	view, err := x.node.View(ctx, target)
 	// The erasure of the target may be waiting for this one.
@@ -89,13 +90,17 @@ func (x *Eraser) eraseNote(ctx context.Context, source id.ID, relayed *conv.Rela
 		return err
 	}
 	if relayed.Note.Seq == 0 {
-		return x.eraseImportedNotes(ctx, source, target)
+		return x.eraseImportedNotes(ctx, r.source.ID, target)
 	}
 	note := actors.History{Target: target, Before: relayed.Note.Seq + 1, Limit: 1}
 	events, err := x.node.History(ctx, note)
 	// After a restore another message may have the seq.
 	if err != nil || len(events) == 0 || events[0].At.UnixMilli() != relayed.At {
 		return err
+	}
+	body, _ := events[0].Body.(*conv.Event)
+	if r.order.Reason == conversation.ErasedByRetention && body.GetPosted().GetSide() != nil {
+		return nil // the side conversation may go on there, and ends with the target's own period
 	}
 	return x.eraseStoredNote(ctx, target, &events[0])
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"parley/actors"
@@ -62,7 +63,8 @@ func (x *Eraser) redactEvents(ctx context.Context, source id.Ref, _ uint64, e en
 		}
 	}
 	for ref := range r.passed {
-		if err := x.node.Purge(ctx, ref, r.erasesUploads() || r.wholeNote); err != nil {
+		uploads := r.erasesUploads() || slices.Contains(r.notePath, ref.ID)
+		if err := x.node.Purge(ctx, ref, uploads); err != nil {
 			return nil, fmt.Errorf("erase the text of %s from the files of %s: %w", source, ref, err)
 		}
 	}
@@ -133,8 +135,8 @@ type redaction struct {
 	wrote  bool
 	passed map[id.Ref]bool // other entities whose effects may contain the text, and the files of their shards with them
 
-	relayed   []*conv.Relayed // messages that are notes in the targets of its merges
-	wholeNote bool            // the source is such a target, and erases one of those notes
+	relayed  []*conv.Relayed // messages that are notes in the targets of its merges
+	notePath []id.ID         // if it erases such a note: the conversations that have passed it on, with its files
 }
 
 // The most that one batch erases, and that is read at once. Tombstones are small.

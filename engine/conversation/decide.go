@@ -226,10 +226,7 @@ func (d *draft) effect(cmd *conv.Command) error {
 	case *conv.Command_Erase:
 		return d.eraseFor(c.Erase.Why)
 	case *conv.Command_RedactMessage:
-		if by := c.RedactMessage.AskedBy; len(by) > 0 {
-			d.registerRedaction(by, c.RedactMessage)
-		}
-		return d.redactMessage(c.RedactMessage)
+		return d.redactForCluster(c.RedactMessage)
 	case *conv.Command_Announce:
 		return d.announce(c.Announce)
 	case *conv.Command_Receive:

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"parley/engine/conversation"
+	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/msg/conv"
 	"parley/engine/rules"
@@ -88,5 +89,15 @@ func TestARestoredResolutionStartsNoRule(t *testing.T) {
 	k.advance(2 * time.Minute)
 	if k.s.View().Messages != messages {
 		t.Error("the rule has written to the customer")
+	}
+}
+
+// The effect of the redaction waits until the source has no unanswered effect.
+func TestATargetAnswersTheErasureOfANoteAtOnce(t *testing.T) {
+	k := askedCarrier(t)
+	note := &conv.Relayed{Note: &conv.MessageCopy{Seq: k.s.View().Seq}, At: k.now.UnixMilli()}
+	out, err := k.step(entity.Input{By: event.Entity(duplicate), Body: conversation.EraseRelayed(note)})
+	if err != nil || out.Await != 0 || len(out.Effects) == 0 {
+		t.Errorf("%+v, %v", out, err)
 	}
 }

@@ -28,7 +28,7 @@ func (d *draft) mergeCommand(cmd *conv.Command) error {
 	case *conv.Command_Relay:
 		return d.takeRelayed(c.Relay)
 	case *conv.Command_Relayed:
-		d.keepRelayed(c.Relayed)
+		d.noteSideMessage(c.Relayed)
 	case *conv.Command_UpdateSource:
 		d.updateSource(c.UpdateSource)
 	case *conv.Command_ReleaseSource:

@@ -42,6 +42,20 @@ func (d *draft) redactByHand(who *centre.Agent, r *conv.Redaction) error {
 	return d.redactMessage(r)
 }
 
+// redactForCluster masks or erases a message for the service, an eraser or a merged conversation.
+//
+// Errors: those of redactMessage.
+func (d *draft) redactForCluster(r *conv.Redaction) error {
+	if len(r.AskedBy) > 0 {
+		d.registerRedaction(r.AskedBy, r)
+	}
+	err := d.redactMessage(r)
+	if d.in.By.Kind == event.Actor_ENTITY {
+		d.out.Await = 0 // the effect waits until that conversation has its answers
+	}
+	return err
+}
+
 func (d *draft) registerRedaction(by []byte, r *conv.Redaction) {
 	d.out.Effects = append(d.out.Effects, erasures.Record(&era.Erasure{
 		Conversation: d.env.Self.ID.Bytes(), Number: d.number, At: d.now(), By: by,

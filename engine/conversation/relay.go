@@ -167,6 +167,14 @@ func (d *draft) reportSideMessage(side *conv.Side) {
 	d.send(id.Conversation, idOf(side.MergedFrom), &conv.Command{Body: relayed})
 }
 
+// noteSideMessage handles the news of reportSideMessage. What was written after the erasure of this
+// conversation belongs to the target alone.
+func (d *draft) noteSideMessage(r *conv.Relayed) {
+	if d.erasedAt == 0 || r.At <= d.erasedAt {
+		d.keepRelayed(r)
+	}
+}
+
 func (d *draft) keepRelayed(r *conv.Relayed) {
 	switch {
 	case d.erasedAt != 0 && r.Note != nil: // the erasure has overtaken the news

@@ -49,5 +49,11 @@ func TestASideConversationInATargetIsExportedAndErasedWithItsSource(t *testing.T
 		if !r.Node.Keeps(ref, "Hello?") {
 			t.Error("the target was erased")
 		}
+
+		Do[any](r.admin, "forward", protocol.Forward{Conv: target, Side: 1, Subject: "Tent", Text: "And for Di?"})
+		r.Pass(time.Minute)
+		if !r.Node.Keeps(ref, "And for Di?") {
+			t.Error("a message from after the erasure is erased")
+		}
 	})
 }
