@@ -5,6 +5,7 @@ import { loadNamespace } from '../i18n';
 import { parseAddresses, readRecipients } from './addresses';
 import { deliveryOf } from './delivery';
 import { errorsOf, initialForm, NOTHING, readForm, withMessages } from './forwardForm';
+import { forwardable } from './useMessages';
 import { threadWithNews } from './threads';
 
 await loadNamespace('side');
@@ -74,6 +75,8 @@ test('of the notes that a merge has relayed, only those of the customer are sele
     message(6, { ...relayed, merged_from_conv: undefined }),
   ];
   expect(withMessages(NOTHING, notes).messages).toEqual([1]);
+  const undo = { ev: 'unmerged', seq: 7, body: { conv: 'source' } } as EventOf<'unmerged'>;
+  expect(withMessages(NOTHING, forwardable([...notes, undo])).messages).toEqual([]);
 });
 
 test('a failed e-mail is offered again as it was', () => {

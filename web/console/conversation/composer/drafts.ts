@@ -143,6 +143,9 @@ export class Drafts {
 
   /** Moves what is being written to another conversation, unless it has drafts of its own. */
   move(from: string, to: string): void {
+    // A choice for other people is no consent for those in copy there, so it leaves *Reply to all* off.
+    if (this.get(from, 'reply') !== '' && this.get(from, 'toAll') !== '')
+      this.set(to, 'toAll', JSON.stringify({ people: '', on: false, after: 0 }));
     for (const kind of ['only', 'reply', 'note'] as const) {
       const text = this.get(from, kind);
       if (text !== '' && this.get(to, kind) === '') {
