@@ -1,1 +1,0 @@
-import{Ei as e,Ti as t,f as n,h as r}from"./first-C0WIS-vg.js";import{n as i}from"./locales-D5am1Am2.js";function a(){let a=t();r();let o=e(e=>e.queues!==null&&e.queues.length<n(e).length),s=a.session.customRole?.scope;return s===`own`?i(`youSeeOwn`):s===`team`?i(`youSeeTeam`):o?i(`whichYouSee`):null}export{a as t};

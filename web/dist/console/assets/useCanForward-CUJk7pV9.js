@@ -1,1 +1,0 @@
-import{Cr as e,Ei as t,Sr as n,Ti as r,vi as i}from"./first-C0WIS-vg.js";function a(a){let{id:o,role:s}=r().session.agent;return t(({current:t,rows:r,queues:c})=>{let l=r.get(a);return!l||l.deleted_at||t!==a||!i(`conversation.forward`)?!1:s!==`agent`||l.owner?.id===o||e(l,o)||n(c,l)})}export{a as t};

@@ -1,0 +1,1 @@
+import{Oi as e}from"./first-C_-0P74U.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};

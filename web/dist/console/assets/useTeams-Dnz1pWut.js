@@ -1,1 +1,0 @@
-import{Ei as e}from"./first-C0WIS-vg.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
