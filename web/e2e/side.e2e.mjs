@@ -152,11 +152,12 @@ test('ci: an agent forwards from a merged ticket, and passes a late answer on to
   for (const part of ['Here is my receipt.', 'receipt.txt', btoa('Paid in full'), 'Marta'])
     assert.ok(question.includes(part), part);
   assert.doesNotMatch(question, /I forgot/);
-  await page.getByText('Included messages: 1').click();
+  // The timeline still moves when the hold and the delivery arrive, so a click could miss.
+  await page.locator('.thead').getByText('On hold').waitFor();
+  await page.getByText('Included messages: 1').press('Enter');
   await page.locator('.side-quote').getByText('Here is my receipt.').waitFor();
 
   // The empty reply field keeps the focus when the answer wakes the conversation.
-  await page.locator('.thead').getByText('On hold').waitFor();
   await marta.box.focus();
   await answer(question, 'We are looking for it.');
   await page.locator('.thead').getByText('On hold').waitFor({ state: 'detached' });
