@@ -68,6 +68,13 @@ test('a customer rates with a button, and is not asked twice', async (t) => {
   await page.getByText('No rating was requested: the customer was asked recently.').waitFor();
   await receive(buttons[2].label, buttons[2].value);
   await page.getByText('Rated good').first().waitFor();
-  await call('rate', { conv, score: 'fine', comment: 'A bit slow' });
+  await assert.rejects(call('rate', { conv, score: 'fine' }), /rating_over/);
+
+  // A program rates only what the customer has not rated.
+  const other = await call('receive', { inbox, id: 'other', from: { id: '4918', name: 'Ole' }, text: 'Hello?' });
+  await call('resolve', { conv: other.conv });
+  await call('rate', { conv: other.conv, score: 'fine', comment: 'A bit slow' });
+  const unrated = await admin.call('view', { conv: other.conv });
+  await page.goto(`${one.url}/c/${unrated.row.number}?id=${other.conv}`);
   await inspect(one, 'rating-timeline', page.getByText('Submitted by Survey'));
 });
