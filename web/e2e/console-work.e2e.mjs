@@ -178,7 +178,7 @@ test('the palette: the selection first, places, conversations, people; it rememb
       .evaluateAll((all) => all.map((o) => o.querySelector('.grow').textContent));
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: /^Find a command/ }).waitFor();
-  assert.match((await found()).slice(0, 3).join(), /Reply,Note for the team,Resolve/);
+  assert.match((await found()).slice(0, 4).join(), /Reply,Note for the team,Forward…,Resolve/);
   await page.keyboard.type('jurgen');
   await until(async () => (await found())[0]?.includes('Jürgen'), 'without the dots');
   await page.keyboard.press('Enter');

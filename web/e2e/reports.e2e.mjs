@@ -150,7 +150,7 @@ test('the conversations behind a figure come in pages, and Back returns to them'
   await page.getByText('A solved question begins no conversation').waitFor();
   assert.doesNotMatch(page.url(), /open=|pages=/);
   await page.getByRole('link', { name: 'See which articles solved questions' }).click();
-  await page.getByRole('heading', { name: 'Articles' }).waitFor();
+  await page.getByRole('heading', { name: 'Articles', level: 1 }).waitFor();
   await one.leave();
 });
 
