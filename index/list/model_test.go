@@ -121,7 +121,10 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 		viewer := id.FromBytes(q.Viewer)
 		sees := slices.ContainsFunc(q.Queues, func(x []byte) bool { return bytes.Equal(x, v.Queue) })
 		if q.Readable {
-			place := &conv.View{Queue: v.Queue, Inbox: v.Inbox, Status: v.Status, Topic: v.Topic, QueueByRule: v.QueueByRule}
+			place := &conv.View{
+				Queue: v.Queue, Inbox: v.Inbox, Status: v.Status, Topic: v.Topic,
+				QueueByRule: v.QueueByRule, CloseReason: v.CloseReason,
+			}
 			if v.DeletedAt == 0 || !bytes.Equal(v.LastAgent, q.Viewer) { // of a deleted conversation only the queue counts
 				place.LastAgent = v.LastAgent
 			}
