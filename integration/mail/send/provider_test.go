@@ -151,6 +151,12 @@ func (p *provider) count() counts {
 	return counts{len(p.signIns), p.open, p.mostOpen, p.refusals}
 }
 
+func (p *provider) countAccepted() int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return len(p.accepted)
+}
+
 // mails returns the accepted e-mails, and fails the test if a recipient has got two.
 func (p *provider) mails() []acceptedMail {
 	p.t.Helper()

@@ -2,6 +2,7 @@ package send
 
 import (
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -29,12 +30,12 @@ func TestRatingMailThatWaits(t *testing.T) {
 		}, 1},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
-			attempts := 0
+			var attempts atomic.Int32
 			greylist := func(_ *client, verb string) string {
 				if verb != "RCPT" {
 					return ""
 				}
-				attempts++
+				attempts.Add(1)
 				if time.Now().UTC().Hour() == 1 && time.Now().UTC().Minute() < 5 { // bubbles begin at midnight
 					return "450 4.2.0 greylisted"
 				}
@@ -45,13 +46,13 @@ func TestRatingMailThatWaits(t *testing.T) {
 				ticket := r.ticket(gatewaytest.Inbox)
 				r.node.PlanRating(ticket)
 				pass(time.Hour)
-				if attempts < 2 || len(r.accepted) != 1 {
-					t.Fatalf("%d attempts, %d e-mails", attempts, len(r.accepted))
+				if attempts.Load() < 2 || r.countAccepted() != 1 {
+					t.Fatalf("%d attempts, %d e-mails", attempts.Load(), r.countAccepted())
 				}
 				tt.meanwhile(r, ticket)
 				pass(30 * time.Minute)
-				if len(r.accepted) != tt.want || r.sender.RatingStatus() != "" {
-					t.Errorf("%d e-mails, status %q", len(r.accepted), r.sender.RatingStatus())
+				if r.countAccepted() != tt.want || r.sender.RatingStatus() != "" {
+					t.Errorf("%d e-mails, status %q", r.countAccepted(), r.sender.RatingStatus())
 				}
 			})
 		})
@@ -72,8 +73,8 @@ func TestRatingMailNeedsAPublicURL(t *testing.T) {
 		for _, e := range events {
 			why += e.Body.(*conv.Event).GetMail().GetWhy()
 		}
-		if why != conversation.MailNoURL || len(r.accepted) != 1 {
-			t.Errorf("%d e-mails, failures %q, %v", len(r.accepted), why, err)
+		if why != conversation.MailNoURL || r.countAccepted() != 1 {
+			t.Errorf("%d e-mails, failures %q, %v", r.countAccepted(), why, err)
 		}
 	})
 }
