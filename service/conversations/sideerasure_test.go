@@ -5,7 +5,11 @@ import (
 	"testing"
 	"time"
 
+	"parley/engine/centre"
+	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/cfg"
+	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	. "parley/service/internal/servicetest"
 )
@@ -54,6 +58,38 @@ func TestASideConversationInATargetIsExportedAndErasedWithItsSource(t *testing.T
 		r.Pass(time.Minute)
 		if !r.Node.Keeps(ref, "And for Di?") {
 			t.Error("a message from after the erasure is erased")
+		}
+	})
+}
+
+func TestASideConversationInALinkedTicketIsErasedWithItsSource(t *testing.T) {
+	withSides(t, func(t *testing.T, r *sideRig) {
+		other := protocol.Ticket{Email: "di@example.org", Subject: "Tent", Text: "Hello?"}
+		target := Do[protocol.StartOK](r.Visitor(2), "ticket", other).Conv
+		cy, di := r.admin.Row(r.conv).Contact, r.admin.Row(target).Contact
+		Do[any](r.ana, "forward", r.body(nil))
+		Do[any](r.admin, "merge_contacts", protocol.MergeContacts{Contact: di, With: cy})
+		Do[any](r.admin, "merge_conversations", protocol.MergeConversations{Conv: r.conv, Into: target})
+		r.answer("Signed by Cy", false)
+		Do[any](r.admin, "unmerge_conversation", protocol.OfConv{Conv: r.conv})
+		Do[any](r.admin, "separate_contacts", protocol.SeparateContacts{Contact: di, From: cy})
+		inbox := event.Clone(r.Node.Config().Inbox(gatewaytest.Inbox))
+		inbox.Style, inbox.CloseAfterMs = centre.Style_MESSAGING, time.Minute.Milliseconds()
+		r.Configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: inbox}})
+		Do[any](r.admin, "resolve", protocol.Resolve{Conv: target})
+		r.Pass(2 * time.Minute)
+
+		r.id, _ = id.Parse(id.Conversation, target) // the carrier answers an e-mail of the target
+		ticket, _ := id.Parse(id.Conversation, r.answer("Cy has moved", false))
+		ref := id.Ref{Kind: id.Conversation, ID: ticket}
+		if ticket == r.id || !r.Node.Keeps(ref, "Cy has moved") {
+			t.Fatal("no linked ticket has the answer")
+		}
+		r.Pass(time.Second)
+		Do[any](r.admin, "erase", protocol.Erase{Contact: cy})
+		r.Pass(time.Minute)
+		if r.Node.Keeps(ref, "Cy has moved") {
+			t.Error("the ticket keeps the answer")
 		}
 	})
 }

@@ -168,9 +168,9 @@ func (svc *Service) AddSideReply(
 	}
 	if len(to.merged) > 0 {
 		reply.MergedFrom, reply.Source = to.merged[0], to.merged[len(to.merged)-1]
-		if len(to.Thread.MergedFrom) > 0 { // the e-mail names the middle of a chain
-			reply.MergedFrom = to.Thread.MergedFrom
-		}
+	}
+	if len(to.Thread.MergedFrom) > 0 { // the e-mail names a conversation that has got it by a merge
+		reply.MergedFrom = to.Thread.MergedFrom
 	}
 	_, err := svc.AskAsSystem(ctx, ref, key, &conv.Command{Body: &conv.Command_SideReply{SideReply: reply}})
 	return err
