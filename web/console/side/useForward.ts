@@ -9,7 +9,7 @@ import { type Errors, errorsOf, type ForwardForm, initialForm, readForm, seqsOf,
 import { t } from './locales';
 import { copyFiles, readSources } from './sources';
 import type { Forwarding } from './threads';
-import { useMessages } from './useMessages';
+import { forwardable, useMessages } from './useMessages';
 import { useStoredForm } from './useStoredForm';
 
 /** The state of an e-mail to a third party. Each side conversation has a draft and uploads of its own. */
@@ -18,7 +18,7 @@ export function useForward(row: Row, request: Forwarding, close: () => void) {
   const { conv, side, again, quote } = request;
   const slot: SideSlot = `side.${side ?? 0}.${again ?? 0}`;
   // An answer that arrives while the agent writes must not change the recipients.
-  const [initial] = useState(() => initialForm(row, request, live.thread(conv).events));
+  const [initial] = useState(() => initialForm(row, request, forwardable(live.thread(conv).events)));
   const [form, store] = useStoredForm(conv, slot, initial);
   const tray = useTray(conv, slot);
   const history = useMessages(conv, seqsOf(form));

@@ -67,7 +67,6 @@ test('a merge keeps the drafts of both conversations, and a note for one agent w
   drafts.register('source', { save: () => drafts.set('source', 'reply', 'just typed'), load: () => {} });
   drafts.set('source', 'note', 'psst');
   drafts.set('target', 'reply', 'Hello');
-  drafts.set('source', 'toAll', JSON.stringify({ people: 'bo@example.org', on: false, after: 3 }));
   expect(drafts.merge('source', 'target')).toBe(true);
   expect(drafts.get('target', 'reply')).toBe('Hello\n\njust typed');
   expect(JSON.parse(drafts.get('target', 'toAll'))).toMatchObject({ on: false });

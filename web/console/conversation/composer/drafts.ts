@@ -136,16 +136,20 @@ export class Drafts {
       const texts = [this.get(to, mode), this.get(from, mode)];
       if (texts.every(Boolean)) this.set(to, mode, texts.join('\n\n'));
     }
+    if (this.get(from, 'reply') !== '') this.#keepPrivate(to);
     this.move(from, to);
     for (const editor of editors) editor.load();
     return true;
   }
 
+  /** Turns *Reply to all* off for a reply that was written for other readers. */
+  #keepPrivate(conv: string): void {
+    this.set(conv, 'toAll', JSON.stringify({ people: '', on: false, after: 0 }));
+  }
+
   /** Moves what is being written to another conversation, unless it has drafts of its own. */
   move(from: string, to: string): void {
-    // A choice for other people is no consent for those in copy there, so it leaves *Reply to all* off.
-    if (this.get(from, 'reply') !== '' && this.get(from, 'toAll') !== '')
-      this.set(to, 'toAll', JSON.stringify({ people: '', on: false, after: 0 }));
+    if (this.get(from, 'reply') !== '' && this.get(from, 'toAll') !== '') this.#keepPrivate(to);
     for (const kind of ['only', 'reply', 'note'] as const) {
       const text = this.get(from, kind);
       if (text !== '' && this.get(to, kind) === '') {

@@ -28,7 +28,9 @@ export function useReplyToAll(conv: string, copies: readonly string[] | undefine
   // If an e-mail changes the people, the agent has to choose again before they get anything.
   const people = String(copies);
   const on = choice ? choice.on && choice.people === people : byDefault;
-  const followed = choice?.on === byDefault && (reply?.seq ?? 0) > choice.after;
+  // The choice stays with a draft, because a colleague's reply could change the default.
+  const followed =
+    choice?.on === byDefault && (reply?.seq ?? 0) > choice.after && live.drafts.get(conv, 'reply') === '';
   useEffect(() => {
     if (followed) live.drafts.set(conv, 'toAll', '');
   }, [live, conv, followed]);
