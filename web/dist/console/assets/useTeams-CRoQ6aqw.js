@@ -1,1 +1,0 @@
-import{Oi as e}from"./first-C_-0P74U.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
