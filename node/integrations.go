@@ -17,7 +17,7 @@ func (n *Node) handlers() []actors.Handler {
 		withOutgoing(n.hooks.Handler(), outgoingWebhook),
 		n.hooks.ResendHandler(),
 		withOutgoing(n.replies.Handler(), outgoingChannel),
-		(&bot.Bots{Hooks: n.hooks, BuiltIn: n.assistants.Answer}).Handler(),
+		(&bot.Bots{Hooks: n.hooks, Assistants: &n.assistants}).Handler(),
 	}
 	for i := range all {
 		all[i].Paused = n.Paused

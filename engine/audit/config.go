@@ -4,6 +4,7 @@ package audit
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -85,7 +86,7 @@ func onlyChanges(before, after protoreflect.Message) (changed []protoreflect.Nam
 }
 
 // protocolNames converts the path of a stored field to that in the protocol.
-var protocolNames = strings.NewReplacer("token_hash", "token", "bot.assistant.", "model.", ".server.", ".")
+var protocolNames = strings.NewReplacer("token_hash", "token", "bot.assistant.tools", "tools", "bot.assistant.", "model.", ".server.", ".")
 
 // takeSecrets removes the secrets from an object, and returns them by their names in the protocol.
 func takeSecrets(e *cfg.Event) map[string]string {
@@ -97,7 +98,7 @@ func takeSecrets(e *cfg.Event) map[string]string {
 	return all
 }
 
-// replaceSecrets replaces each secret that is set in an object, which may be nil. Lists contain none.
+// replaceSecrets replaces each secret that is set in an object, which may be nil.
 func replaceSecrets(m protoreflect.Message, prefix string, replace func(path, secret string) string) {
 	if m == nil {
 		return
@@ -105,6 +106,10 @@ func replaceSecrets(m protoreflect.Message, prefix string, replace func(path, se
 	for f, v := range m.Range {
 		if inner, ok := v.Interface().(protoreflect.Message); ok {
 			replaceSecrets(inner, prefix+string(f.Name())+".", replace)
+		} else if f.IsList() && f.Message() != nil {
+			for i := range v.List().Len() {
+				replaceSecrets(v.List().Get(i).Message(), fmt.Sprintf("%s%s[%d].", prefix, f.Name(), i), replace)
+			}
 		} else if sensitive.Of(f) == sensitive.Class_SECRET {
 			m.Set(f, protoreflect.ValueOfString(replace(prefix+string(f.Name()), v.String())))
 		}

@@ -40,6 +40,9 @@ func (a *Assistant) AnswerTokens() int { return int(cmp.Or(a.GetMaxTokens(), def
 
 // Since returns the cluster version from which on all nodes know the settings of the assistant, which may be nil.
 func (a *Assistant) Since() uint32 {
+	if len(a.GetTools()) > 0 {
+		return ToolsSince
+	}
 	if a.GetMaxTokens() != 0 || a.GetExtraBody() != "" {
 		return 5
 	}

@@ -388,6 +388,7 @@ type Assistant struct {
 	HelpsAgents   bool                   `protobuf:"varint,7,opt,name=helps_agents,json=helpsAgents,proto3" json:"helps_agents,omitempty"` // set in one assistant at most
 	MaxTokens     int32                  `protobuf:"varint,8,opt,name=max_tokens,json=maxTokens,proto3" json:"max_tokens,omitempty"`       // of one answer, with its reasoning; 0 = default. Since cluster version 5
 	ExtraBody     string                 `protobuf:"bytes,9,opt,name=extra_body,json=extraBody,proto3" json:"extra_body,omitempty"`        // a JSON object with further fields of each request. Since cluster version 5
+	Tools         []*Tool                `protobuf:"bytes,10,rep,name=tools,proto3" json:"tools,omitempty"`                                // since cluster version 6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -485,6 +486,106 @@ func (x *Assistant) GetExtraBody() string {
 	return ""
 }
 
+func (x *Assistant) GetTools() []*Tool {
+	if x != nil {
+		return x.Tools
+	}
+	return nil
+}
+
+// Tool is an endpoint of the company that an assistant can call.
+type Tool struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Description   string                 `protobuf:"bytes,2,opt,name=description,proto3" json:"description,omitempty"` // for the model
+	Url           string                 `protobuf:"bytes,3,opt,name=url,proto3" json:"url,omitempty"`
+	Parameters    string                 `protobuf:"bytes,4,opt,name=parameters,proto3" json:"parameters,omitempty"` // the JSON schema of the arguments
+	Public        bool                   `protobuf:"varint,5,opt,name=public,proto3" json:"public,omitempty"`        // the customer need not be verified
+	Changes       bool                   `protobuf:"varint,6,opt,name=changes,proto3" json:"changes,omitempty"`      // the customer has to confirm each call
+	Approval      bool                   `protobuf:"varint,7,opt,name=approval,proto3" json:"approval,omitempty"`    // with changes: an agent has to approve it too
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Tool) Reset() {
+	*x = Tool{}
+	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Tool) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Tool) ProtoMessage() {}
+
+func (x *Tool) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Tool.ProtoReflect.Descriptor instead.
+func (*Tool) Descriptor() ([]byte, []int) {
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *Tool) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Tool) GetDescription() string {
+	if x != nil {
+		return x.Description
+	}
+	return ""
+}
+
+func (x *Tool) GetUrl() string {
+	if x != nil {
+		return x.Url
+	}
+	return ""
+}
+
+func (x *Tool) GetParameters() string {
+	if x != nil {
+		return x.Parameters
+	}
+	return ""
+}
+
+func (x *Tool) GetPublic() bool {
+	if x != nil {
+		return x.Public
+	}
+	return false
+}
+
+func (x *Tool) GetChanges() bool {
+	if x != nil {
+		return x.Changes
+	}
+	return false
+}
+
+func (x *Tool) GetApproval() bool {
+	if x != nil {
+		return x.Approval
+	}
+	return false
+}
+
 // Embeddings is the server with which articles are found by meaning. Since cluster version 6.
 type Embeddings struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -497,7 +598,7 @@ type Embeddings struct {
 
 func (x *Embeddings) Reset() {
 	*x = Embeddings{}
-	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	mi := &file_engine_centre_integration_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -509,7 +610,7 @@ func (x *Embeddings) String() string {
 func (*Embeddings) ProtoMessage() {}
 
 func (x *Embeddings) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	mi := &file_engine_centre_integration_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -522,7 +623,7 @@ func (x *Embeddings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Embeddings.ProtoReflect.Descriptor instead.
 func (*Embeddings) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{5}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Embeddings) GetUrl() string {
@@ -559,7 +660,7 @@ type Connector struct {
 
 func (x *Connector) Reset() {
 	*x = Connector{}
-	mi := &file_engine_centre_integration_proto_msgTypes[6]
+	mi := &file_engine_centre_integration_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -571,7 +672,7 @@ func (x *Connector) String() string {
 func (*Connector) ProtoMessage() {}
 
 func (x *Connector) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[6]
+	mi := &file_engine_centre_integration_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -584,7 +685,7 @@ func (x *Connector) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connector.ProtoReflect.Descriptor instead.
 func (*Connector) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{6}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Connector) GetInbox() []byte {
@@ -628,7 +729,7 @@ type WhatsApp struct {
 
 func (x *WhatsApp) Reset() {
 	*x = WhatsApp{}
-	mi := &file_engine_centre_integration_proto_msgTypes[7]
+	mi := &file_engine_centre_integration_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -640,7 +741,7 @@ func (x *WhatsApp) String() string {
 func (*WhatsApp) ProtoMessage() {}
 
 func (x *WhatsApp) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[7]
+	mi := &file_engine_centre_integration_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -653,7 +754,7 @@ func (x *WhatsApp) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhatsApp.ProtoReflect.Descriptor instead.
 func (*WhatsApp) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{7}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *WhatsApp) GetAccountId() string {
@@ -697,7 +798,7 @@ type Capabilities struct {
 
 func (x *Capabilities) Reset() {
 	*x = Capabilities{}
-	mi := &file_engine_centre_integration_proto_msgTypes[8]
+	mi := &file_engine_centre_integration_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -709,7 +810,7 @@ func (x *Capabilities) String() string {
 func (*Capabilities) ProtoMessage() {}
 
 func (x *Capabilities) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[8]
+	mi := &file_engine_centre_integration_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -722,7 +823,7 @@ func (x *Capabilities) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Capabilities.ProtoReflect.Descriptor instead.
 func (*Capabilities) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{8}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Capabilities) GetMaxLength() uint32 {
@@ -763,7 +864,7 @@ type Panel struct {
 
 func (x *Panel) Reset() {
 	*x = Panel{}
-	mi := &file_engine_centre_integration_proto_msgTypes[9]
+	mi := &file_engine_centre_integration_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -775,7 +876,7 @@ func (x *Panel) String() string {
 func (*Panel) ProtoMessage() {}
 
 func (x *Panel) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[9]
+	mi := &file_engine_centre_integration_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -788,7 +889,7 @@ func (x *Panel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Panel.ProtoReflect.Descriptor instead.
 func (*Panel) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{9}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Panel) GetInboxes() [][]byte {
@@ -832,7 +933,7 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"\x03Bot\x12\x1d\n" +
 	"\n" +
 	"timeout_ms\x18\x01 \x01(\x03R\ttimeoutMs\x127\n" +
-	"\tassistant\x18\xa4\b \x01(\v2\x18.parley.centre.AssistantR\tassistant\"\xa8\x02\n" +
+	"\tassistant\x18\xa4\b \x01(\v2\x18.parley.centre.AssistantR\tassistant\"\xd3\x02\n" +
 	"\tAssistant\x12\x16\n" +
 	"\x03url\x18\x01 \x01(\tB\x04\x80\xb5\x18\x05R\x03url\x12\x1a\n" +
 	"\x05model\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x05model\x12\x16\n" +
@@ -844,7 +945,19 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"\n" +
 	"max_tokens\x18\b \x01(\x05R\tmaxTokens\x12#\n" +
 	"\n" +
-	"extra_body\x18\t \x01(\tB\x04\x80\xb5\x18\x01R\textraBody\"X\n" +
+	"extra_body\x18\t \x01(\tB\x04\x80\xb5\x18\x01R\textraBody\x12)\n" +
+	"\x05tools\x18\n" +
+	" \x03(\v2\x13.parley.centre.ToolR\x05tools\"\xd4\x01\n" +
+	"\x04Tool\x12\x18\n" +
+	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12&\n" +
+	"\vdescription\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\vdescription\x12\x16\n" +
+	"\x03url\x18\x03 \x01(\tB\x04\x80\xb5\x18\x05R\x03url\x12$\n" +
+	"\n" +
+	"parameters\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\n" +
+	"parameters\x12\x16\n" +
+	"\x06public\x18\x05 \x01(\bR\x06public\x12\x18\n" +
+	"\achanges\x18\x06 \x01(\bR\achanges\x12\x1a\n" +
+	"\bapproval\x18\a \x01(\bR\bapproval\"X\n" +
 	"\n" +
 	"Embeddings\x12\x16\n" +
 	"\x03url\x18\x01 \x01(\tB\x04\x80\xb5\x18\x05R\x03url\x12\x1a\n" +
@@ -887,33 +1000,35 @@ func file_engine_centre_integration_proto_rawDescGZIP() []byte {
 	return file_engine_centre_integration_proto_rawDescData
 }
 
-var file_engine_centre_integration_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_engine_centre_integration_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
 var file_engine_centre_integration_proto_goTypes = []any{
 	(*Integration)(nil),  // 0: parley.centre.Integration
 	(*Salts)(nil),        // 1: parley.centre.Salts
 	(*Webhook)(nil),      // 2: parley.centre.Webhook
 	(*Bot)(nil),          // 3: parley.centre.Bot
 	(*Assistant)(nil),    // 4: parley.centre.Assistant
-	(*Embeddings)(nil),   // 5: parley.centre.Embeddings
-	(*Connector)(nil),    // 6: parley.centre.Connector
-	(*WhatsApp)(nil),     // 7: parley.centre.WhatsApp
-	(*Capabilities)(nil), // 8: parley.centre.Capabilities
-	(*Panel)(nil),        // 9: parley.centre.Panel
+	(*Tool)(nil),         // 5: parley.centre.Tool
+	(*Embeddings)(nil),   // 6: parley.centre.Embeddings
+	(*Connector)(nil),    // 7: parley.centre.Connector
+	(*WhatsApp)(nil),     // 8: parley.centre.WhatsApp
+	(*Capabilities)(nil), // 9: parley.centre.Capabilities
+	(*Panel)(nil),        // 10: parley.centre.Panel
 }
 var file_engine_centre_integration_proto_depIdxs = []int32{
-	1, // 0: parley.centre.Integration.salts:type_name -> parley.centre.Salts
-	2, // 1: parley.centre.Integration.webhook:type_name -> parley.centre.Webhook
-	3, // 2: parley.centre.Integration.bot:type_name -> parley.centre.Bot
-	6, // 3: parley.centre.Integration.connector:type_name -> parley.centre.Connector
-	9, // 4: parley.centre.Integration.panel:type_name -> parley.centre.Panel
-	4, // 5: parley.centre.Bot.assistant:type_name -> parley.centre.Assistant
-	8, // 6: parley.centre.Connector.capabilities:type_name -> parley.centre.Capabilities
-	7, // 7: parley.centre.Connector.whatsapp:type_name -> parley.centre.WhatsApp
-	8, // [8:8] is the sub-list for method output_type
-	8, // [8:8] is the sub-list for method input_type
-	8, // [8:8] is the sub-list for extension type_name
-	8, // [8:8] is the sub-list for extension extendee
-	0, // [0:8] is the sub-list for field type_name
+	1,  // 0: parley.centre.Integration.salts:type_name -> parley.centre.Salts
+	2,  // 1: parley.centre.Integration.webhook:type_name -> parley.centre.Webhook
+	3,  // 2: parley.centre.Integration.bot:type_name -> parley.centre.Bot
+	7,  // 3: parley.centre.Integration.connector:type_name -> parley.centre.Connector
+	10, // 4: parley.centre.Integration.panel:type_name -> parley.centre.Panel
+	4,  // 5: parley.centre.Bot.assistant:type_name -> parley.centre.Assistant
+	5,  // 6: parley.centre.Assistant.tools:type_name -> parley.centre.Tool
+	9,  // 7: parley.centre.Connector.capabilities:type_name -> parley.centre.Capabilities
+	8,  // 8: parley.centre.Connector.whatsapp:type_name -> parley.centre.WhatsApp
+	9,  // [9:9] is the sub-list for method output_type
+	9,  // [9:9] is the sub-list for method input_type
+	9,  // [9:9] is the sub-list for extension type_name
+	9,  // [9:9] is the sub-list for extension extendee
+	0,  // [0:9] is the sub-list for field type_name
 }
 
 func init() { file_engine_centre_integration_proto_init() }
@@ -927,14 +1042,14 @@ func file_engine_centre_integration_proto_init() {
 		(*Integration_Connector)(nil),
 		(*Integration_Panel)(nil),
 	}
-	file_engine_centre_integration_proto_msgTypes[8].OneofWrappers = []any{}
+	file_engine_centre_integration_proto_msgTypes[9].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_centre_integration_proto_rawDesc), len(file_engine_centre_integration_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   10,
+			NumMessages:   11,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

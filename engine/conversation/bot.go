@@ -136,6 +136,10 @@ func (d *draft) botCommand(cmd *conv.Command) error {
 	switch c := cmd.Body.(type) {
 	case *conv.Command_Post:
 		return d.botPost(who, c.Post)
+	case *conv.Command_CallTool:
+		return d.callTool(c.CallTool)
+	case *conv.Command_Verify:
+		return d.verify(c.Verify)
 	case *conv.Command_Label:
 		return d.label(c.Label)
 	case *conv.Command_SetAttributes:
@@ -217,6 +221,10 @@ func (d *draft) botWaitOver() {
 // botVerdict hands the conversation over if its bot has not accepted an event that it needs. A bot that has answered since has got the event,
 // even if the request has failed.
 func (d *draft) botVerdict(a *entity.Answered, sent *hook.Delivery) {
+	if sent.ToolCall != 0 {
+		d.toolVerdict(a, sent)
+		return
+	}
 	if a.Code == "" || !d.withBot() || a.Effect.Target.ID != idOf(d.bot.Id) {
 		return
 	}
@@ -269,6 +277,8 @@ func (c *core) applyBotAssigned(b *conv.BotAssigned, at int64) {
 func (c *core) applyPostedWithBot(b *conv.Posted, e *event.Event, at int64) {
 	c.unansweredSince = 0
 	switch {
+	case b.Note && (b.Tool != nil || b.Verification != nil):
+		c.applyBotStep(e.Seq, at)
 	case b.Note && e.By.IsBot():
 		c.changeBot(func(s *conv.BotState) { s.Summary, s.SummarySeq = clip(b.Text, maxSummary), e.Seq })
 	case e.By.IsBot():

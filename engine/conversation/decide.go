@@ -20,6 +20,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		return entity.Outcome{}, err
 	}
 	d.automate()
+	d.settleToolCall(&s.core)
 	d.settleUnattended(&s.core)
 	d.releaseInvited(s.invitations)
 	d.settleRating()
@@ -142,6 +143,8 @@ func (d *draft) agent(cmd *conv.Command) error {
 		return d.transfer(who, c.Transfer)
 	case *conv.Command_HandOver:
 		return d.handOverByAgent(who, c.HandOver)
+	case *conv.Command_ReviewToolCall:
+		return d.reviewToolCall(who, c.ReviewToolCall)
 	case *conv.Command_Invite:
 		return d.invite(who, c.Invite)
 	case *conv.Command_Leave:

@@ -66,6 +66,8 @@ var (
 	ErrNotFailed    = entity.Refuse("not_failed", "only a reply that has failed, or whose fate is unknown, is sent again")
 	ErrBanned       = entity.Refuse("banned", "the customer was banned")
 
+	ErrNoToolCall = entity.Refuse("no_tool_call", "this call does not wait for approval")
+
 	ErrMailOff            = entity.Refuse(MailOff, "the inbox sends no e-mail")
 	ErrNoAddress          = entity.Refuse("address_missing", "no e-mail address of the recipient is known")
 	ErrAddress            = entity.Refuse("email_invalid", "not an e-mail address")

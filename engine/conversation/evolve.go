@@ -43,6 +43,7 @@ func (c *core) apply(e *event.Event) {
 		return // erased
 	}
 	at, withBot := e.At.UnixMilli(), c.withBot()
+	contact, email := c.contact, c.email
 	if c.ruleState != nil {
 		c.noteCause(body, e.By)
 	}
@@ -102,6 +103,12 @@ func (c *core) apply(e *event.Event) {
 		c.applyMerge(body)
 	}
 	c.applyWaking(body, at)
+	if c.toolCall != nil {
+		c.applyToToolCall(body)
+	}
+	if c.verification != nil {
+		c.voidVerification(contact, email)
+	}
 	if withBot && !c.withBot() {
 		c.changeBot(func(s *conv.BotState) { s.Until = e.Seq })
 	}
@@ -264,6 +271,13 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	if b.Side != nil {
 		c.applySide(b, e, at)
 		return
+	}
+	if b.Tool != nil {
+		c.applyToolStep(b, e, at)
+		return
+	}
+	if b.Verification != nil {
+		c.applyVerificationStep(b.Verification, e.Seq, at)
 	}
 	if b.MergedFrom != nil {
 		c.applyRelayed(b, at)

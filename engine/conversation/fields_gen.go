@@ -64,6 +64,8 @@ type fields struct {
 	snoozeEndedAt    int64
 	messaging        *conv.Messaging
 	bot              *conv.BotState
+	toolCall         *conv.ToolCall
+	verification     *conv.Verification
 	invitations      []*conv.Invitation
 	transfers        []id.ID
 	deleted          []uint64
@@ -176,6 +178,8 @@ func (f *fields) toState() *conv.State {
 		Channel:          f.channel,
 		Messaging:        f.messaging,
 		Bot:              f.bot,
+		ToolCall:         f.toolCall,
+		Verification:     f.verification,
 		Muted:            f.muted,
 		Invitations:      f.invitations,
 		Transfers:        id.ListBytes(f.transfers),
@@ -275,6 +279,8 @@ func (f *fields) fromState(m *conv.State) {
 	f.channel = m.Channel
 	f.messaging = m.Messaging
 	f.bot = m.Bot
+	f.toolCall = m.ToolCall
+	f.verification = m.Verification
 	f.muted = m.Muted
 	f.invitations = m.Invitations
 	f.transfers = id.ListFromBytes(m.Transfers)
@@ -362,6 +368,8 @@ func (f *fields) toView(earlier *conv.View) *conv.View {
 		Channel:          f.channel,
 		Messaging:        f.messaging,
 		Bot:              f.bot,
+		ToolCall:         f.toolCall,
+		Verification:     f.verification,
 		Muted:            f.muted,
 		Invitations:      f.invitations,
 		Transfers:        id.ListBytes(f.transfers),
@@ -440,6 +448,8 @@ func (f *fields) fromView(m *conv.View) {
 	f.channel = m.Channel
 	f.messaging = m.Messaging
 	f.bot = m.Bot
+	f.toolCall = m.ToolCall
+	f.verification = m.Verification
 	f.muted = m.Muted
 	f.invitations = m.Invitations
 	f.transfers = id.ListFromBytes(m.Transfers)

@@ -150,7 +150,7 @@ func (d *draft) mailVerdict(a *entity.Answered, m *conv.Mail) {
 		end.State, end.Why, end.Detail = conv.MailState_MAIL_FAILED, string(a.Code), d.detailOf(a.Detail, maxMailDetail)
 	case sent.UnmarshalVT(a.Reply) == nil && sent.Upto > 0:
 		end.State, end.Upto, end.Messages = sent.State, sent.Upto, sent.Messages
-	case m.Kind == conv.MailKind_SIDE && sent.State == conv.MailState_MAIL_NEEDLESS:
+	case sent.State == conv.MailState_MAIL_NEEDLESS && (m.Kind == conv.MailKind_SIDE || m.Kind == conv.MailKind_CODE):
 		end.State = sent.State
 	}
 	if m.Kind == conv.MailKind_SIDE {
@@ -160,6 +160,9 @@ func (d *draft) mailVerdict(a *entity.Answered, m *conv.Mail) {
 	d.emit(&conv.Event{Body: &conv.Event_Mail{Mail: end}})
 	if m.Kind == conv.MailKind_RATING && end.State != conv.MailState_MAIL_SENT {
 		d.ratingFailed()
+	}
+	if m.Kind == conv.MailKind_CODE && end.State == conv.MailState_MAIL_FAILED {
+		d.codeFailed(m)
 	}
 	if m.Again && end.Upto < m.Upto && !d.mailStopped() { // the replies did not fit into one e-mail
 		d.mailEffect(&conv.Mail{Kind: m.Kind, To: m.To, After: end.Upto, Upto: m.Upto, At: d.now(), Again: true}, d.env.Self.ID)
@@ -274,6 +277,10 @@ func withRange(ranges []*conv.MailRange, after, upto uint64) []*conv.MailRange {
 func (c *core) applyMail(m *conv.Mail, at int64) {
 	if m.Kind == conv.MailKind_SIDE {
 		c.applySideMail(m)
+		return
+	}
+	if m.Kind == conv.MailKind_CODE {
+		c.applyCodeMail(m)
 		return
 	}
 	replies, l := m.Kind == conv.MailKind_UNREAD, &c.mail

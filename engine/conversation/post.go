@@ -48,6 +48,8 @@ func (d *draft) customerPost(p *conv.Post) error {
 		return d.handOverForCustomer(conv.Handover_HANDOVER_LIMIT)
 	case d.withBot() && d.env.Config.ActiveBot(idOf(d.bot.Id)) == nil:
 		d.botFailed(conv.Handover_HANDOVER_DISABLED)
+	case d.toolCall.GetState() == conv.ToolState_TOOL_PROPOSED:
+		d.answerProposal(p)
 	case d.status == conv.Status_RESOLVED || d.parked():
 		d.comeBack(&conv.Reopened{ByCustomer: true})
 	case d.lost:

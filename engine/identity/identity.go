@@ -25,7 +25,8 @@ type State struct {
 	contacts []id.ID // oldest first
 	entered  []id.ID // the newest entered records, oldest first
 	lease    *idn.Lease
-	unknown  []byte // fields of a head row that a newer version wrote
+	codes    []int64 // when the last verification codes were counted, oldest first
+	unknown  []byte  // fields of a head row that a newer version wrote
 }
 
 // New returns a key without contacts.
@@ -44,9 +45,12 @@ func Type() entity.Type {
 		View:      func(m entity.Machine, _ id.ID, _ *centre.Config) event.Message { return m.(*State).View() },
 		Creates: func(cmd event.Message) bool {
 			c, ok := cmd.(*idn.Command)
-			return ok && (c.GetLink() != nil || c.GetClaim() != nil || c.GetLease() != nil || c.GetEnter() != nil)
+			return ok && (c.GetLink() != nil || c.GetClaim() != nil || c.GetLease() != nil || c.GetEnter() != nil ||
+				c.GetCountCode() != nil)
 		},
-		Since: entity.SinceOf(&idn.Event{}, map[protoreflect.Name]uint32{"leased": LeaseSince, "entered": EnteredSince}),
+		Since: entity.SinceOf(&idn.Event{}, map[protoreflect.Name]uint32{
+			"leased": LeaseSince, "entered": EnteredSince, "code_counted": centre.ToolsSince,
+		}),
 	}
 }
 
@@ -67,6 +71,9 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	}
 	if c := cmd.GetEnter(); c != nil {
 		return s.enter(id.FromBytes(c.Contact), in, env)
+	}
+	if cmd.GetCountCode() != nil {
+		return s.countCode(in, env)
 	}
 	if !ok || cmd.GetLink() == nil {
 		return entity.Outcome{}, entity.ErrUnknownCommand
@@ -134,6 +141,9 @@ func (s *State) Evolve(e *event.Event) {
 	if l := body.GetLeased(); l != nil {
 		s.lease = l
 	}
+	if body.GetCodeCounted() != nil {
+		s.applyCodeCounted(e.At)
+	}
 	if l := body.GetEntered(); l != nil {
 		s.applyEntered(id.FromBytes(l.Contact))
 	}
@@ -150,7 +160,7 @@ func (s *State) Dirty() []entity.Row { return nil }
 
 // Head encodes the state.
 func (s *State) Head() []byte {
-	m := &idn.State{Contacts: s.others(id.ID{}), Lease: s.lease, Entered: id.ListBytes(s.entered)}
+	m := &idn.State{Contacts: s.others(id.ID{}), Lease: s.lease, Entered: id.ListBytes(s.entered), Codes: s.codes}
 	m.ProtoReflect().SetUnknown(s.unknown)
 	b, err := m.MarshalVT()
 	if err != nil {
@@ -166,7 +176,7 @@ func (s *State) LoadHead(head []byte) error {
 		return fmt.Errorf("identity: head row: %w", err)
 	}
 	s.contacts, s.entered = id.ListFromBytes(m.Contacts), id.ListFromBytes(m.Entered)
-	s.lease = m.Lease
+	s.lease, s.codes = m.Lease, m.Codes
 	s.unknown = m.ProtoReflect().GetUnknown()
 	return nil
 }

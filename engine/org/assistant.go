@@ -39,7 +39,7 @@ func validAssistant(a *centre.Assistant) error {
 	case a.DailyTokens < 0 || a.DailyTokens > centre.MaxDailyTokens:
 		return entity.Invalid("daily_tokens")
 	}
-	return nil
+	return validTools(a)
 }
 
 // validModelKey reports whether a key can be sent in a header.

@@ -66,9 +66,10 @@ func Email(s string) string {
 
 // SameMailbox reports whether two addresses differ at most in a tag, as anna@example.org and
 // anna+shop@example.org do. Both have the form that Email returns. An empty one equals none.
-func SameMailbox(a, b string) bool { return a != "" && withoutTag(a) == withoutTag(b) }
+func SameMailbox(a, b string) bool { return a != "" && WithoutTag(a) == WithoutTag(b) }
 
-func withoutTag(address string) string {
+// WithoutTag returns an address without the part that begins with a plus sign.
+func WithoutTag(address string) string {
 	plus, at := strings.IndexByte(address, '+'), strings.LastIndexByte(address, '@')
 	if plus <= 0 || plus > at {
 		return address

@@ -18,6 +18,8 @@ type AssistantSettings struct {
 	MaxTurns     int32  `json:"max_turns,omitempty" doc:"of an assistant: its answers in a conversation before it hands over; default 10, at most 50"`
 	DailyTokens  int64  `json:"daily_tokens,omitempty" doc:"of an assistant: the tokens of a day, for all its uses; default 1,000,000"`
 	HelpsAgents  bool   `json:"helps_agents,omitempty" doc:"of an assistant: it drafts, summarizes and translates for agents, in place of the one that did so before"`
+
+	Tools *[]Tool `json:"tools,omitempty" doc:"of an assistant: at most 20. Without the field they stay as they are"`
 }
 
 // Source is an article that the model has got.
@@ -70,14 +72,18 @@ type TestAssistant struct {
 	ID    string `json:"id" doc:"bot_…"`
 	Inbox string `json:"inbox" doc:"whose articles it uses"`
 	Text  string `json:"text"`
+
+	Email  string `json:"email,omitempty" doc:"the verified address of the sample customer, which tools get; default customer@example.org"`
+	SiteID string `json:"site_id,omitempty" doc:"with it the sample customer is signed in"`
 }
 
 // TestAssistantOK is what an assistant would do.
 type TestAssistantOK struct {
-	Outcome string   `json:"outcome" enum:"answer,handover,failed"`
-	Text    string   `json:"text" doc:"the answer, the summary of a handover, or why the model has failed"`
-	Sources []Source `json:"sources"`
-	Tokens  int      `json:"tokens"`
+	Outcome string           `json:"outcome" enum:"answer,handover,failed,confirm" doc:"confirm: the customer would be asked to confirm a change"`
+	Text    string           `json:"text" doc:"the answer, the summary of a handover, why the model has failed, or the description of the change"`
+	Sources []Source         `json:"sources"`
+	Calls   []TestedToolCall `json:"calls,omitempty" doc:"of tools, in their order. Those that change something are not sent"`
+	Tokens  int              `json:"tokens"`
 }
 
 // AssistantUsageOK is how much an assistant has used its model.

@@ -249,6 +249,7 @@ var Codes = []Code{
 	{"too_many_rules", http.StatusConflict, Stop, "A centre can have 1,000 rules and policies, 100 of them with a delay. Delete one first."},
 	{"no_bot", http.StatusConflict, Stop, "No bot can take this conversation. Its inbox has no active bot, or it is a ticket."},
 	{"not_with_bot", http.StatusConflict, Stop, "The bot no longer has this conversation. It was handed over or has ended."},
+	{"no_tool_call", http.StatusConflict, Stop, "This call of a tool does not wait for approval any more."},
 	{"overtaken", http.StatusConflict, Stop, "The conversation has a newer message than the one that this answers."},
 	{"too_many_bot_messages", http.StatusTooManyRequests, Stop, "A bot can send 20 messages until the customer writes again."},
 	{"too_many_replies", http.StatusConflict, Stop, "Rules have replied too often since an agent last wrote."},

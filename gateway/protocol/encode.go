@@ -152,6 +152,9 @@ func (w *writer) body(body any, set []byte) {
 		if m.Side != nil {
 			w.value(`,"side":`, m.Side)
 		}
+		if m.Tool != nil {
+			w.value(`,"tool":`, m.Tool)
+		}
 		w.optional(`,"original_text":`, m.OriginalText)
 		if m.MergedFrom != 0 {
 			w.uint(`,"merged_from":`, m.MergedFrom)

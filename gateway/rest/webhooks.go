@@ -41,6 +41,10 @@ func (a *API) describeWebhooks() {
 		a.webhook(name, does, a.envelope(reflect.TypeFor[protocol.PanelRequest](), name, a.schema(reflect.TypeFor[protocol.PanelRequestData]())),
 			map[string]*huma.Response{"2XX": {Description: "The content as JSON, which the manual's page on panels describes."}})
 	}
+	toolData := a.schema(reflect.TypeFor[protocol.ToolRequestData]())
+	a.webhook(protocol.ToolCalled, "An assistant calls a tool.",
+		a.envelope(reflect.TypeFor[protocol.ToolRequest](), protocol.ToolCalled, toolData),
+		map[string]*huma.Response{"2XX": {Description: "The result for the model, as JSON or text."}})
 }
 
 func (a *API) envelope(t reflect.Type, kind string, data *huma.Schema) *huma.Schema {

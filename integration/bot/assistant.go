@@ -7,6 +7,8 @@ import (
 
 	"parley/actors"
 	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/service/integrations"
@@ -20,13 +22,47 @@ type Assistants struct {
 // Start lets the assistants work. Effects can be executed before a node has its service, and wait until then.
 func (a *Assistants) Start(svc *integrations.Service) { a.svc.Store(svc) }
 
-// Answer is Bots.BuiltIn. It needs no events, because the view says whether the customer waits.
-func (a *Assistants) Answer(ctx context.Context, bot *centre.Integration, v *conv.View, _ []uint64) error {
+// service returns the service. Errors: ErrFailed if a is nil, actors.ErrBusy before Start.
+func (a *Assistants) service() (*integrations.Service, error) {
+	if a == nil {
+		return nil, ErrFailed
+	}
 	svc := a.svc.Load()
 	if svc == nil {
-		return actors.ErrBusy
+		return nil, actors.ErrBusy
 	}
-	err := svc.AnswerTurn(ctx, bot, v)
+	return svc, nil
+}
+
+// sendToolCall sends a call that is still running, also after the assistant has lost the conversation.
+func (a *Assistants) sendToolCall(
+	ctx context.Context, bot *centre.Integration, v *conv.View, call uint64,
+) (event.Message, error) {
+	if !conversation.ToolIsRunning(v) || v.ToolCall.Id != call {
+		return nil, nil
+	}
+	svc, err := a.service()
+	if err != nil {
+		return nil, err
+	}
+	result, err := svc.SendToolCall(ctx, bot, v)
+	if err != nil {
+		return nil, err
+	}
+	return result, nil
+}
+
+// answer takes a turn. It needs no events, because the view says whether the customer waits. After
+// ErrFailed the conversation is handed over, and after any other error the call is repeated.
+func (a *Assistants) answer(ctx context.Context, bot *centre.Integration, v *conv.View) error {
+	if !conversation.HasBot(v, bot.Ref().ID) {
+		return nil
+	}
+	svc, err := a.service()
+	if err != nil {
+		return err
+	}
+	err = svc.AnswerTurn(ctx, bot, v)
 	if !errors.Is(err, integrations.ErrNoAnswer) {
 		return err
 	}

@@ -32,10 +32,8 @@ var ErrFailed = entity.Refuse("bot_failed", "the bot has not accepted an event")
 // Bots executes the effects of conversations on bots.
 type Bots struct {
 	Hooks *webhook.Sender
-	// BuiltIn is called in place of the requests for a bot without a URL, while that bot has the conversation. seqs are the new events.
-	// Calls for one conversation do not overlap. After ErrFailed the conversation is handed over, and after any other error the call is
-	// repeated. nil: such bots fail.
-	BuiltIn func(ctx context.Context, bot *centre.Integration, v *conv.View, seqs []uint64) error
+	// Assistants runs the bots without a URL. nil: such bots fail.
+	Assistants *Assistants
 }
 
 // Handler returns the handler of the effects. Its policy applies only to events that cannot be read: post has its own schedule.
@@ -55,7 +53,7 @@ func (b *Bots) deliver(ctx context.Context, source id.Ref, _ uint64, e entity.Se
 		switch {
 		case bot == nil: // this node's copy of the configuration is older than that of the last leader
 			return nil, actors.ErrBusy
-		case !bot.Active():
+		case !bot.Active() && d.ToolCall == 0:
 			return nil, ErrFailed
 		}
 		view, err := b.Hooks.Backend.View(ctx, source)
@@ -64,25 +62,17 @@ func (b *Bots) deliver(ctx context.Context, source id.Ref, _ uint64, e entity.Se
 		}
 		v := view.(*conv.View)
 		switch {
+		case d.ToolCall != 0:
+			return b.Assistants.sendToolCall(ctx, bot, v, d.ToolCall)
 		case !conversation.BotNeedsEvent(v, e.Target.ID, slices.Max(d.Seqs)):
 			return nil, nil
 		case bot.Url == "":
-			return nil, b.runBuiltIn(ctx, bot, v, d.Seqs)
+			return nil, b.Assistants.answer(ctx, bot, v)
 		}
 		if err := b.post(ctx, bot, v, d); err != nil || len(d.Seqs) == 1 { // the verdict needs the last seq
 			return nil, err
 		}
 	}
-}
-
-func (b *Bots) runBuiltIn(ctx context.Context, bot *centre.Integration, v *conv.View, seqs []uint64) error {
-	switch {
-	case !conversation.HasBot(v, bot.Ref().ID):
-		return nil
-	case b.BuiltIn == nil:
-		return ErrFailed
-	}
-	return b.BuiltIn(ctx, bot, v, seqs)
 }
 
 // post sends the first event of a delivery. A request that fails is repeated until the event is half as old as the bot's timeout, so that a

@@ -2,18 +2,15 @@ package bot
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"parley/actors"
 	"parley/engine/conversation"
-	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
-	"parley/service/wire"
+	"parley/service/integrations"
 )
 
 // maxOfferAge is how many public events before a press are searched for its button.
@@ -35,25 +32,8 @@ func (b *Bots) addProofs(ctx context.Context, data *protocol.ConvData, v *conv.V
 		}
 		data.ValueOffered = &offered
 	}
-	data.Customer, err = b.customer(ctx, v)
+	data.Customer, err = integrations.ProvenCustomer(ctx, b.Hooks.Backend, v)
 	return err
-}
-
-// customer returns the customer as a panel gets them, without the attributes. It reads the card only if the site has signed something.
-func (b *Bots) customer(ctx context.Context, v *conv.View) (*protocol.PanelCustomer, error) {
-	shown := conversation.Customer(v)
-	card := &ctc.View{Id: shown.Contact, Name: shown.Name, Email: shown.Email}
-	if v.Verified {
-		switch stored, err := b.Hooks.Backend.View(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(shown.Contact)}); {
-		case err == nil:
-			card = stored.(*ctc.View)
-		case !errors.Is(err, entity.ErrUnknownEntity):
-			return nil, err
-		}
-	}
-	c := wire.PanelCustomer(v, card)
-	c.Attributes = nil
-	return &c, nil
 }
 
 // wasOffered reports whether a message before a public number has a choice with a value, and is not deleted.

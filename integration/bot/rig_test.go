@@ -61,7 +61,7 @@ func inRig(t *testing.T, play func(r *rig)) {
 		client := outgoingtest.Client(t, r)
 		hooks := webhook.New(webhook.Options{Client: client, Now: time.Now})
 		var assistants bot.Assistants
-		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: append(gatewaytest.DiscardMail(), (&bot.Bots{Hooks: hooks, BuiltIn: assistants.Answer}).Handler()), Lists: true})
+		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: append(gatewaytest.DiscardMail(), (&bot.Bots{Hooks: hooks, Assistants: &assistants}).Handler()), Lists: true})
 		hooks.Backend = r.Node
 		r.gateway = gateway.New(gateway.Options{Backend: r.Node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Outgoing: client, Hooks: hooks, PublicURL: "https://chat.test"})
 		assistants.Start(r.gateway.Service().Integrations)

@@ -59,7 +59,7 @@ var owners = map[string][]string{
 	"github.com/goccy/go-yaml":              {"node/config", "cmd/parley/internal/centrefile", "cmd/parley/internal/articlefolder"},
 	"github.com/prometheus/client_golang":   {"actors", "cluster", "gateway", "integration", "node", "service/admission"},
 	"github.com/danielgtaylor/huma":         {"gateway"},
-	"github.com/santhosh-tekuri/jsonschema": {"gateway/rest/openapitest"},
+	"github.com/santhosh-tekuri/jsonschema": {"gateway/rest/openapitest", "service/assistant"},
 	"github.com/SherClockHolmes/webpush-go": {"gateway/webpush"},
 	"github.com/alexedwards/argon2id":       {"gateway"},
 	"github.com/HdrHistogram/hdrhistogram":  {"bench"},

@@ -34,17 +34,22 @@ const (
 	System    = "system"
 	User      = "user"
 	Assistant = "assistant"
+	ToolRole  = "tool"
 )
 
 // Message is one message of a prompt.
 type Message struct {
 	Role    string `json:"role"`
 	Content string `json:"content"`
+
+	ToolCalls  []ToolCall `json:"tool_calls,omitempty"`   // of the assistant
+	ToolCallID string     `json:"tool_call_id,omitempty"` // of a result
 }
 
 // Request asks for the next message of the assistant.
 type Request struct {
 	Messages  []Message
+	Tools     []Tool
 	MaxTokens int // of the answer, with the model's reasoning
 
 	Now func() time.Time
@@ -58,6 +63,8 @@ type Request struct {
 type Completion struct {
 	Text   string // without reasoning; empty after an error
 	Tokens int    // of prompt and answer; an estimate if the server has reported none
+
+	Call *Function // the first tool that the model has called; nil = none
 }
 
 // Client is safe for use from any goroutine. Its zero value is ready.
@@ -106,7 +113,7 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 				d.answered, d.thinks = true, thinks
 				c.dialects.Store(name, d)
 			}
-			return Completion{Text: strings.TrimSpace(s.text()), Tokens: s.tokens(r.Messages)}, nil
+			return Completion{Text: strings.TrimSpace(s.text()), Tokens: s.tokens(&r), Call: s.call()}, nil
 		}
 		cutOff := ctx.Err() != nil // the server has the prompt, and may reason without showing it
 		failed := explain(cmp.Or(context.Cause(ctx), err), m.Key)
@@ -121,7 +128,7 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 		}
 		var used Completion
 		if s.written > 0 || s.usage > 0 || cutOff {
-			used.Tokens = s.tokens(r.Messages)
+			used.Tokens = s.tokens(&r)
 		}
 		if errors.Is(context.Cause(ctx), context.Canceled) {
 			return used, context.Canceled
@@ -137,6 +144,9 @@ func (d dialect) body(m Model, r *Request) []byte {
 	_ = json.Unmarshal([]byte(m.ExtraBody), &extra) // it fails only for the empty text
 	for name, value := range extra {
 		body[name] = value
+	}
+	if len(r.Tools) > 0 {
+		body["tools"] = r.Tools
 	}
 	if d.noMaxTokens {
 		body["max_completion_tokens"] = r.MaxTokens
@@ -226,10 +236,16 @@ func post(
 // bytesPerToken is too low for English and about right for other languages.
 const bytesPerToken = 3
 
-// Estimate returns about how many tokens a prompt has.
-func Estimate(prompt []Message) (tokens int) {
-	for _, m := range prompt {
+// Estimate returns about how many tokens the prompt of a request has.
+func (r *Request) Estimate() (tokens int) {
+	for _, m := range r.Messages {
 		tokens += 4 + len(m.Content)/bytesPerToken
+		for _, call := range m.ToolCalls {
+			tokens += (len(call.Function.Name) + len(call.Function.Arguments)) / bytesPerToken
+		}
+	}
+	for _, t := range r.Tools {
+		tokens += (len(t.Name) + len(t.Description) + len(t.Parameters)) / bytesPerToken
 	}
 	return tokens
 }

@@ -24,8 +24,8 @@ const maxUsage = 10_000_000
 // chunk is an event of a stream, or the whole answer of a server that does not stream.
 type chunk struct {
 	Choices []struct {
-		Delta        delta  `json:"delta"`
-		Message      delta  `json:"message"`
+		Delta        *delta `json:"delta"`
+		Message      *delta `json:"message"`
 		FinishReason string `json:"finish_reason"`
 	} `json:"choices"`
 	Usage struct {
@@ -40,6 +40,13 @@ type delta struct {
 	Content          content `json:"content"`
 	ReasoningContent string  `json:"reasoning_content"` // llama.cpp, DeepSeek
 	Reasoning        string  `json:"reasoning"`         // Ollama, OpenRouter
+
+	ToolCalls []callDelta `json:"tool_calls"`
+}
+
+// empty reports whether the model has written nothing in a delta, which may be nil.
+func (d *delta) empty() bool {
+	return d == nil || d.Content == (content{}) && d.ReasoningContent == "" && d.Reasoning == "" && len(d.ToolCalls) == 0
 }
 
 // content is a string or, at Mistral, a list of parts.
@@ -71,7 +78,8 @@ type stream struct {
 	mayThink bool // the text may be reasoning until a closing tag comes
 
 	content strings.Builder
-	written int // bytes of content and reasoning
+	first   firstCall
+	written int // bytes of content, reasoning and calls
 	finish  string
 	usage   int
 }
@@ -97,9 +105,9 @@ func (s *stream) read(body io.Reader) error {
 		return &Error{Reason: "the content filter of the server stopped the answer"}
 	case s.finish == "":
 		return cmp.Or(err, io.ErrUnexpectedEOF)
-	case s.finish != "stop" && s.finish != "eos":
+	case s.finish != "stop" && s.finish != "eos" && (s.finish != "tool_calls" || !s.first.begun):
 		return &Error{Reason: "the model stopped before the answer was complete", Detail: s.finish}
-	case strings.TrimSpace(s.text()) == "":
+	case strings.TrimSpace(s.text()) == "" && !s.first.begun:
 		return &Error{Reason: "the model wrote no text"}
 	}
 	return nil // a failure after the finish reason loses only the usage
@@ -148,19 +156,34 @@ func (s *stream) add(data []byte) error {
 	if len(c.Choices) == 0 {
 		return nil
 	}
-	d := cmp.Or(c.Choices[0].Delta, c.Choices[0].Message)
-	if s.content.Len()+len(d.Content.text) > maxText {
-		return outgoing.ErrTooLarge
+	d := c.Choices[0].Delta
+	if d.empty() {
+		d = c.Choices[0].Message
+	}
+	if !d.empty() {
+		if err := s.write(d); err != nil {
+			return err
+		}
 	}
 	s.finish = cmp.Or(s.finish, c.Choices[0].FinishReason)
-	if d != (delta{}) {
-		s.content.WriteString(d.Content.text)
-		s.written += len(d.Content.text) + d.Content.other + len(cmp.Or(d.ReasoningContent, d.Reasoning))
-		if _, _, closed := s.afterReasoning(); s.mayThink && !closed {
-			s.progress("")
-		} else {
-			s.progress(s.text())
-		}
+	return nil
+}
+
+// write adds what the model has written.
+func (s *stream) write(d *delta) error {
+	for i := range d.ToolCalls {
+		s.written += s.first.add(&d.ToolCalls[i])
+	}
+	if s.content.Len()+len(d.Content.text)+s.first.arguments.Len() > maxText {
+		return outgoing.ErrTooLarge
+	}
+	s.content.WriteString(d.Content.text)
+	s.written += len(d.Content.text) + d.Content.other + len(cmp.Or(d.ReasoningContent, d.Reasoning))
+	_, _, closed := s.afterReasoning()
+	if s.mayThink && !closed || s.first.begun { // the text before a call is no answer
+		s.progress("")
+	} else {
+		s.progress(s.text())
 	}
 	return nil
 }
@@ -199,6 +222,6 @@ func (s *stream) text() string {
 }
 
 // tokens returns the reported usage, or an estimate.
-func (s *stream) tokens(prompt []Message) int {
-	return cmp.Or(s.usage, Estimate(prompt)+s.written/bytesPerToken)
+func (s *stream) tokens(r *Request) int {
+	return cmp.Or(s.usage, r.Estimate()+s.written/bytesPerToken)
 }

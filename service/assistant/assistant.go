@@ -8,6 +8,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"parley/engine/centre"
+	"parley/engine/redact"
 	"parley/internal/openai"
 )
 
@@ -21,8 +23,11 @@ type Assistant struct {
 	Messaging    bool   // the customer writes in a messaging channel
 	Locale       string // the language of the customer's browser; may be empty
 
+	Tools  []*centre.Tool
+	Masker *redact.Masker // of the inbox; may be nil
+
 	// Complete asks the model. The methods of Assistant return its errors and those of Search.
-	Complete func(context.Context, openai.Request) (string, error)
+	Complete func(context.Context, openai.Request) (openai.Completion, error)
 	// Search returns the articles that may answer a question, the best one first.
 	Search func(context.Context, Query) ([]Article, error)
 }
@@ -35,6 +40,7 @@ const (
 	Answered   Outcome = "answer"
 	Resolved   Outcome = "resolve"  // the customer needs nothing more, and the text says goodbye
 	HandedOver Outcome = "handover" // the text is a summary for agents, and may be empty
+	Called     Outcome = "call"     // the turn goes on when the call has ended
 )
 
 // Reply is the result of a turn or of a draft.
@@ -42,6 +48,7 @@ type Reply struct {
 	Outcome  Outcome
 	Text     string    // with the links to its sources
 	Farewell string    // of a handover: for the customer in a messaging channel; may be empty
+	Call     *Call     // of Called
 	Articles []Article // which the model got
 	Sources  []Article // those of them that the text links
 }
@@ -52,10 +59,13 @@ const (
 	maxSummary   = 1000 // code points
 )
 
+// resultTurns is in how many turns a result is a source: its own, and one further question.
+const resultTurns = 2
+
 // Answer decides about the newest messages of a customer. progress gets the text that the customer may see so far, whenever the model is
 // active; that text may be empty.
-func (a *Assistant) Answer(ctx context.Context, lines []Line, progress func(text string)) (Reply, error) {
-	lines = recent(lines)
+func (a *Assistant) Answer(ctx context.Context, all []Line, progress func(text string)) (Reply, error) {
+	lines := recent(all)
 	articles, err := a.Retrieve(ctx, "", lines)
 	if err != nil {
 		return Reply{}, err
@@ -64,46 +74,73 @@ func (a *Assistant) Answer(ctx context.Context, lines []Line, progress func(text
 	if err != nil {
 		return Reply{}, err
 	}
-	known := addressesIn(a.knowledge(articles))
+	known := addressesIn(a.knowledge(articles) + resultAddresses(lines))
+	sourced := len(strong) > 0 || hasResult(lines, resultTurns)
 	var visible string
 	var parsed int // bytes
-	raw, err := a.Complete(ctx, openai.Request{Messages: dialogue(a.answerPrompt(articles), lines), MaxTokens: a.MaxTokens, Progress: func(raw string) {
-		// Without a strong match or a citation, only the whole text shows whether the customer may read it. Parsing a long text for each token
-		// would take seconds.
-		if len(articles) > 0 && !a.Messaging && (len(raw) < parsed || len(raw) > parsed+parsed/50) {
-			if visible, parsed = "", len(raw); len(strong) > 0 || citation.MatchString(raw) {
+	request := openai.Request{
+		Messages: a.dialogue(a.answerPrompt(articles), lines), Tools: a.functions(), MaxTokens: a.MaxTokens,
+	}
+	request.Progress = func(raw string) {
+		// Without a source or a citation, only the whole text shows whether the customer may read it.
+		// Parsing a long text for each token would take seconds.
+		if !a.Messaging && (len(raw) < parsed || len(raw) > parsed+parsed/50) {
+			visible, parsed = "", len(raw)
+			if sourced || len(articles) > 0 && citation.MatchString(raw) {
 				visible = partial(raw, known)
 			}
 		}
 		progress(visible)
-	}})
-	if err != nil {
-		return Reply{Articles: articles}, err
 	}
-	out, reply := parse(raw, known), Reply{Outcome: Answered, Articles: articles}
+	got, err := a.Complete(ctx, request)
+	switch {
+	case err != nil:
+		return Reply{Articles: articles}, err
+	case got.Call != nil && len(callsOfTurns(lines, 1)) < maxCalls:
+		return Reply{Outcome: Called, Call: a.check(got.Call, all), Articles: articles}, nil
+	case got.Call != nil || callText.MatchString(got.Text):
+		got.Text = ""
+	}
+	return a.judge(ctx, parse(got.Text, known), lines, articles, progress)
+}
+
+// judge decides whether the customer gets the text of a model.
+func (a *Assistant) judge(
+	ctx context.Context, out output, lines []Line, articles []Article, progress func(text string),
+) (reply Reply, err error) {
+	reply = Reply{Outcome: Answered, Articles: articles}
 	smallTalk := (out.chat || out.done) && utf8.RuneCountInString(out.text) <= maxSmallTalk
 	unusable := out.handover || out.text == "" || utf8.RuneCountInString(out.text) > a.MaxLength
 	sources := out.sources(articles)
-	if len(sources) == 0 && !smallTalk && !unusable { // small models often forget to cite
-		if sources, err = a.strongMatch(ctx, out.text+"\n"+questions(lines, 3), articles); err != nil {
+	if len(sources) == 0 && !smallTalk && !unusable && !hasResult(lines, 1) { // small models often forget to cite
+		sources, err = a.strongMatch(ctx, out.text+"\n"+questions(lines, 3), articles)
+		if err != nil {
 			return Reply{Articles: articles}, err
 		}
 	}
-	if unusable || len(sources) == 0 && !smallTalk {
+	if unusable || len(sources) == 0 && !smallTalk && !hasResult(lines, resultTurns) {
 		reply.Outcome = HandedOver
 		if a.Messaging && utf8.RuneCountInString(out.farewell) <= min(maxSmallTalk, a.MaxLength) {
 			reply.Farewell = out.farewell
 		}
-		if reply.Text = shorten(out.text, maxSummary); !out.handover || out.text == "" {
+		reply.Text = shorten(out.text, maxSummary)
+		if !out.handover || out.text == "" {
 			reply.Text, _ = a.Summarize(ctx, lines, "", func() { progress("") }) // a handover needs no summary
 		}
 		return reply, nil
 	}
-	if len(sources) == 0 && out.done && slices.ContainsFunc(lines[firstOfCustomer(lines):], func(l Line) bool { return !l.Customer }) {
+	replied := slices.ContainsFunc(lines[firstOfCustomer(lines):], func(l Line) bool { return !l.Customer })
+	if len(sources) == 0 && out.done && replied && len(callsOfTurns(lines, 1)) == 0 {
 		reply.Outcome = Resolved
 	}
 	reply.Text, reply.Sources = a.withLinks(out.text, sources)
 	return reply, nil
+}
+
+// write asks the model for a text.
+func (a *Assistant) write(ctx context.Context, r openai.Request) (string, error) {
+	got, err := a.Complete(ctx, r)
+	return got.Text, err
 }
 
 // Draft writes a reply for an agent. hint is what the agent has typed, and may be empty.
@@ -117,7 +154,7 @@ func (a *Assistant) Draft(ctx context.Context, lines []Line, hint string) (Reply
 	if hint != "" {
 		task += "\n\nThe agent wants to say this. Turn it into the reply:\n" + hint
 	}
-	raw, err := a.Complete(ctx, openai.Request{Messages: prompt(a.draftPrompt(articles), task), MaxTokens: a.MaxTokens + len(hint)/2})
+	raw, err := a.write(ctx, openai.Request{Messages: prompt(a.draftPrompt(articles), task), MaxTokens: a.MaxTokens + len(hint)/2})
 	out := parse(raw, addressesIn(a.knowledge(articles)+" "+hint))
 	text, sources := a.withLinks(out.text, out.sources(articles))
 	return Reply{Outcome: Answered, Text: text, Articles: articles, Sources: sources}, err
@@ -130,13 +167,13 @@ func (a *Assistant) Summarize(ctx context.Context, lines []Line, language string
 	if active != nil {
 		r.Progress = func(string) { active() }
 	}
-	raw, err := a.Complete(ctx, r)
+	raw, err := a.write(ctx, r)
 	return shorten(parse(raw, nil).text, maxSummary), err
 }
 
 // Translate translates a text into a language with an English name such as German.
 func (a *Assistant) Translate(ctx context.Context, text, language string) (string, error) {
-	return a.Complete(ctx, openai.Request{Messages: prompt(translationPrompt(language), text), MaxTokens: a.MaxTokens + len(text)/2})
+	return a.write(ctx, openai.Request{Messages: prompt(translationPrompt(language), text), MaxTokens: a.MaxTokens + len(text)/2})
 }
 
 // maxSample is how many code points of a customer's messages show their language.
@@ -148,7 +185,7 @@ func (a *Assistant) Language(ctx context.Context, lines []Line) (string, error) 
 	if sample == "" {
 		return "", nil
 	}
-	raw, err := a.Complete(ctx, openai.Request{Messages: prompt(languagePrompt, sample), MaxTokens: a.MaxTokens})
+	raw, err := a.write(ctx, openai.Request{Messages: prompt(languagePrompt, sample), MaxTokens: a.MaxTokens})
 	return strings.Trim(raw, " \n.`*\"'"), err
 }
 

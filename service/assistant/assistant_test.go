@@ -31,9 +31,9 @@ type rig struct {
 
 func newRig(script ...string) *rig {
 	r := &rig{Assistant: assistant.Assistant{Name: "Ada", Instructions: "Be formal.", MaxLength: 1000}}
-	r.Complete = func(_ context.Context, req openai.Request) (string, error) {
+	r.Complete = func(_ context.Context, req openai.Request) (openai.Completion, error) {
 		if r.prompts = append(r.prompts, req.Messages); len(r.prompts) > len(script) {
-			return "", errors.New("the script has ended")
+			return openai.Completion{}, errors.New("the script has ended")
 		}
 		text := script[len(r.prompts)-1]
 		for i := range text + " " {
@@ -41,7 +41,7 @@ func newRig(script ...string) *rig {
 				req.Progress(text[:i])
 			}
 		}
-		return text, nil
+		return openai.Completion{Text: text}, nil
 	}
 	r.Search = func(_ context.Context, q assistant.Query) (found []assistant.Article, _ error) {
 		for _, a := range []assistant.Article{returns, shipping} {
@@ -222,7 +222,7 @@ func TestLongTextsAreShortened(t *testing.T) {
 		t.Fatal(err)
 	}
 	p := r.prompts[0]
-	if n := openai.Estimate(p); n > 8000 || !strings.HasSuffix(p[0].Content, "A bicycle needs a box.") || p[len(p)-1].Content != "And my bicycle?" {
+	if n := (&openai.Request{Messages: p}).Estimate(); n > 8000 || !strings.HasSuffix(p[0].Content, "A bicycle needs a box.") || p[len(p)-1].Content != "And my bicycle?" {
 		t.Errorf("the prompt has %d tokens: %.200q", n, p)
 	}
 }

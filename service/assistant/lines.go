@@ -11,10 +11,11 @@ import (
 	"parley/internal/openai"
 )
 
-// Line is a message that the customer has written or can read.
+// Line is a message that the customer has written or can read, or a call that has ended.
 type Line struct {
 	Customer bool
 	Text     string
+	Call     *Call // instead of Text
 
 	Additions []*conv.Addition // in Text
 	Via       string           // as in conv.Posted
@@ -34,8 +35,14 @@ const (
 // recent returns the newest lines that fit into a prompt. The links to sources are left out, because a model would imitate them.
 func recent(lines []Line) []Line {
 	var kept []Line
-	room := maxDialogue
+	room, resultRoom := maxDialogue, maxResults
 	for _, l := range slices.Backward(lines) {
+		if l.Call != nil {
+			resultRoom -= utf8.RuneCountInString(l.Call.Result)
+			if resultRoom < 0 {
+				l.Call = &Call{Step: l.Call.Step, Arguments: l.Call.Arguments, Result: "(This result is left out.)"}
+			}
+		}
 		if !l.Customer {
 			l.Text = strings.TrimSpace(sourceLink.ReplaceAllString(l.Text, ""))
 		}
@@ -54,7 +61,7 @@ func withOpening(lines []Line) []Line {
 	kept := recent(lines)
 	var opening []Line
 	for _, l := range lines[:min(2, len(lines)-len(kept))] {
-		opening = append(opening, Line{Customer: l.Customer, Text: shorten(l.Text, maxOpening)})
+		opening = append(opening, Line{Customer: l.Customer, Text: shorten(l.Text, maxOpening), Call: l.Call})
 	}
 	if len(opening)+len(kept) < len(lines) {
 		opening[len(opening)-1].Text += "\n(Some messages after this one are left out.)"
@@ -70,18 +77,32 @@ func firstOfCustomer(lines []Line) int {
 	return len(lines)
 }
 
-// dialogue returns a prompt whose roles alternate, from a message of the user to another one. The templates of some models refuse all others.
-func dialogue(system string, lines []Line) []openai.Message {
+// dialogue returns a prompt whose roles alternate, from a message of the user to another one or to
+// a result. The templates of some models refuse all others.
+func (a *Assistant) dialogue(system string, lines []Line) []openai.Message {
 	messages := []openai.Message{{Role: openai.System, Content: system}}
-	for _, l := range lines[firstOfCustomer(lines):] {
-		role := openai.Assistant
-		if l.Customer {
-			role = openai.User
+	add := func(role, text string) *openai.Message {
+		last := &messages[len(messages)-1]
+		if last.Role != role {
+			messages = append(messages, openai.Message{Role: role, Content: text})
+		} else if text != "" {
+			last.Content += "\n\n" + text
 		}
-		if last := &messages[len(messages)-1]; last.Role == role {
-			last.Content += "\n\n" + l.Text
-		} else {
-			messages = append(messages, openai.Message{Role: role, Content: l.Text})
+		return &messages[len(messages)-1]
+	}
+	for i, l := range lines[firstOfCustomer(lines):] {
+		switch {
+		case l.Call != nil:
+			call, result := a.callMessages(l.Call, i)
+			add(openai.Assistant, "").ToolCalls = []openai.ToolCall{call}
+			messages = append(messages, result)
+		case l.Customer:
+			if messages[len(messages)-1].Role == openai.ToolRole {
+				add(openai.Assistant, "One moment, please.")
+			}
+			add(openai.User, l.Text)
+		default:
+			add(openai.Assistant, l.Text)
 		}
 	}
 	if last := len(messages) - 1; messages[last].Role == openai.Assistant { // such as a greeting of a rule
@@ -94,6 +115,10 @@ func dialogue(system string, lines []Line) []openai.Message {
 func transcript(lines []Line) string {
 	parts := make([]string, len(lines))
 	for i, l := range lines {
+		if l.Call != nil {
+			parts[i] = "Tool: " + l.Call.describe()
+			continue
+		}
 		parts[i] = "Agent: "
 		if l.Customer {
 			parts[i] = "Customer: "

@@ -20,6 +20,9 @@ var (
 	unfinished = regexp.MustCompile(`[ *]*(?:[\[【][^\]】\n]{0,24}(?:[\]】](?:\*+|\([^\s)]*)?)?|\b[A-Z]{1,8})?$`)
 )
 
+// callText matches a call that the server has left in the text, or that the model has imitated.
+var callText = regexp.MustCompile(`<\|?tool_call|\[TOOL_CALLS\]|<function=|\{\s*"(?:name|type)"\s*:`)
+
 // documentMarks matches headings and tables, which models copy from articles despite the prompt.
 var documentMarks = regexp.MustCompile(`(?m)^(?:#{1,6} |\| ?:?--)`)
 
@@ -69,7 +72,7 @@ func (o *output) sources(articles []Article) (cited []Article) {
 
 // partial returns what a customer may see of an incomplete text.
 func partial(raw string, known addresses) string {
-	if o := parse(raw[:unfinished.FindStringIndex(raw)[0]], known); !o.handover {
+	if o := parse(raw[:unfinished.FindStringIndex(raw)[0]], known); !o.handover && !callText.MatchString(raw) {
 		return o.text
 	}
 	return ""

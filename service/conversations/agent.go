@@ -65,6 +65,13 @@ func unassign(_ context.Context, _ *service.Exec, b *protocol.Unassign) (service
 	return service.Plan{Target: r.Conv(b.Conv), Body: c}, r.Err
 }
 
+func reviewToolCall(_ context.Context, _ *service.Exec, b *protocol.ReviewToolCall) (service.Plan, *protocol.Error) {
+	var r service.Reader
+	review := &conv.ReviewToolCall{Call: b.Call, Approve: b.Approve}
+	c := &conv.Command{Body: &conv.Command_ReviewToolCall{ReviewToolCall: review}}
+	return service.Plan{Target: r.Conv(b.Conv), Body: c}, r.Err
+}
+
 func resolve(_ context.Context, x *service.Exec, b *protocol.Resolve) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	service.InRange(&r, "after_ms", b.AfterMS, 0, conversation.MaxUndo.Milliseconds())

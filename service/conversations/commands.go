@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"parley/engine/articles"
+	"parley/engine/centre"
 	"parley/engine/contact"
 	"parley/engine/conversation"
 	"parley/engine/id"
@@ -63,6 +64,9 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewWrite[protocol.Send, protocol.SendOK](service.Command{Name: "send", Customers: true, Bots: true, Needs: service.ConversationReply, Scope: service.ByEntity, Unmasks: hasCopies,
 			BlocksIf: messageBlocks,
 			Summary:  "Send a message. A message to a closed conversation starts a new one that is linked to it."}, svc.send),
+		service.NewWrite[protocol.ReviewToolCall, protocol.Empty](service.Command{
+			Name: "review_tool_call", Needs: service.ConversationReply, Scope: service.ByEntity, Since: centre.ToolsSince,
+			Summary: "Approve or decline a change that a customer has confirmed to an assistant."}, reviewToolCall),
 		service.NewWrite[protocol.Forward, protocol.ForwardOK](service.Command{Name: "forward", Needs: service.ConversationForward, Scope: service.OnConversation,
 			Since: conversation.SidesSince, Also: needsForForward,
 			Summary: "Send an e-mail to a third party in a side conversation, which the customer never sees."}, svc.forward),

@@ -2,26 +2,27 @@ package integrations
 
 import (
 	"context"
-	"errors"
 	"net/url"
 	"strings"
 
 	"parley/engine/centre"
 	"parley/engine/id"
-	"parley/engine/msg/conv"
 	"parley/engine/msg/usg"
 	"parley/engine/usage"
 	"parley/gateway/protocol"
 	"parley/internal/openai"
 	"parley/internal/zone"
 	"parley/service"
-	"parley/service/assistant"
 )
 
 // readAssistant returns the settings of an assistant, or nil for another bot. It may block.
 func (svc *Service) readAssistant(ctx context.Context, x *service.Exec, b *protocol.Bot) (*centre.Assistant, *protocol.Error) {
 	if b.Model == nil {
-		if b.AssistantSettings != (protocol.AssistantSettings{}) {
+		settings := b.AssistantSettings
+		if settings.Tools != nil && len(*settings.Tools) == 0 {
+			settings.Tools = nil
+		}
+		if settings != (protocol.AssistantSettings{}) {
 			return nil, service.Invalid("model").Say("These settings are those of an assistant, which needs a model.")
 		}
 		return nil, nil
@@ -37,7 +38,16 @@ func (svc *Service) readAssistant(ctx context.Context, x *service.Exec, b *proto
 	self, _ := id.Parse(id.Bot, b.ID) // a new bot has no id
 	old := x.Backend.Config().Assistant(self)
 	a.Key = modelKey(b.Model.Key, a.Url, old.GetKey(), old.GetUrl())
-	return a, svc.checkURL(ctx, "model.url", a.Url)
+	if err := svc.checkURL(ctx, "model.url", a.Url); err != nil {
+		return nil, err
+	}
+	if b.Tools == nil {
+		a.Tools = old.GetTools()
+		return a, nil
+	}
+	var err *protocol.Error
+	a.Tools, err = svc.readTools(ctx, *b.Tools)
+	return a, err
 }
 
 // modelKey returns the key that a command gives, or else the stored one if the server is the
@@ -65,29 +75,6 @@ func namedAssistant(e *service.Env, given string) (*centre.Integration, *protoco
 		return nil, service.Invalid("id").Say("This bot is no assistant.")
 	}
 	return bot, err
-}
-
-func (svc *Service) testAssistant(ctx context.Context, x *service.Exec, b *protocol.TestAssistant) (*protocol.TestAssistantOK, *protocol.Error) {
-	var r service.Reader
-	inbox, question := r.ID(id.Inbox, "inbox", b.Inbox), r.Text(b.Text, 0, x.TextLimit)
-	if x.Backend.Config().Inbox(inbox) == nil {
-		r.Fail("inbox")
-	}
-	if r.Err != nil {
-		return nil, r.Err
-	}
-	bot, bad := namedAssistant(x.Env, b.ID)
-	if bad != nil {
-		return nil, bad
-	}
-	run := svc.runAssistant(bot, &conv.View{Inbox: inbox.Bytes()})
-	reply, err := run.Answer(ctx, []assistant.Line{{Customer: true, Text: x.Backend.Config().Masker(inbox).Mask(question)}}, func(string) {})
-	ok := &protocol.TestAssistantOK{Outcome: string(reply.Outcome), Text: reply.Text, Sources: sourcesOf(&reply), Tokens: run.tokens}
-	if failed, is := errors.AsType[*openai.Error](err); is {
-		ok.Outcome, ok.Text = "failed", strings.TrimSuffix(failed.Reason+": "+failed.Detail, ": ")
-		return ok, nil
-	}
-	return ok, modelError(err)
 }
 
 func assistantUsage(ctx context.Context, x *service.Exec, b *protocol.OfIntegration) (*protocol.AssistantUsageOK, *protocol.Error) {

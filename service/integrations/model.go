@@ -36,6 +36,7 @@ func (svc *Service) runAssistant(bot *centre.Integration, v *conv.View) *modelRu
 	r.Assistant = assistant.Assistant{
 		Name: bot.Name, Instructions: bot.GetBot().GetAssistant().GetInstructions(), MaxLength: svc.MessageLimit(), Messaging: v.Messaging != nil, Locale: v.Language,
 		MaxTokens: bot.GetBot().GetAssistant().AnswerTokens(), Complete: r.complete, Search: r.search, Company: svc.Backend.Config().Inbox(r.inbox).GetPublicName(),
+		Tools: bot.GetBot().GetAssistant().GetTools(), Masker: svc.Masker(v),
 	}
 	if most := svc.Backend.Config().Channel(v.Messaging.GetCustomer().GetChannel()).GetConnector().GetCapabilities().GetMaxLength(); most > 0 {
 		r.MaxLength = min(r.MaxLength, int(most))
@@ -47,15 +48,15 @@ func (svc *Service) runAssistant(bot *centre.Integration, v *conv.View) *modelRu
 const correctWithin = 2 * time.Second
 
 // complete asks the model within the limit of tokens. Errors: *protocol.Error, and those of openai.Client.Complete.
-func (r *modelRun) complete(ctx context.Context, req openai.Request) (string, error) {
+func (r *modelRun) complete(ctx context.Context, req openai.Request) (openai.Completion, error) {
 	e, a, counter := r.svc, r.bot.GetBot().GetAssistant(), usage.Of(r.bot.Ref().ID)
 	if e.Backend.Config().Paused() {
-		return "", protocol.NewError(protocol.NoAssistant).Say("The centre was restored from a backup, and contacts no other system until an administrator ends the pause.")
+		return openai.Completion{}, protocol.NewError(protocol.NoAssistant).Say("The centre was restored from a backup, and contacts no other system until an administrator ends the pause.")
 	}
-	estimate := int64(openai.Estimate(req.Messages) + req.MaxTokens)
+	estimate := int64(req.Estimate() + req.MaxTokens)
 	reserved, refused := e.AskAsSystem(ctx, counter, id.ID{}, &usg.Command{Body: &usg.Command_Reserve{Reserve: estimate}})
 	if refused != nil {
-		return "", refused
+		return openai.Completion{}, refused
 	}
 	req.Now, req.IdleTimeout = e.Now, r.silence
 	got, err := e.models.Complete(ctx, e.Outgoing, openai.Model{URL: a.Url, Name: a.Model, Key: a.Key, ExtraBody: a.ExtraBody}, req)
@@ -73,7 +74,7 @@ func (r *modelRun) complete(ctx context.Context, req openai.Request) (string, er
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), correctWithin)
 	defer cancel()
 	_, _ = e.AskAsSystem(ctx, counter, id.ID{}, &usg.Command{Body: &usg.Command_Correct{Correct: correction}})
-	return got.Text, err
+	return got, err
 }
 
 // search finds articles that the customers of the inbox may read. Errors: *protocol.Error.
@@ -103,7 +104,8 @@ func modelError(err error) *protocol.Error {
 // maxPublicEvents is how many of the newest events of a conversation an assistant reads.
 const maxPublicEvents = 200
 
-// publicEvents returns the newest events that the customer can read. Nothing else of a conversation's log reaches a model.
+// publicEvents returns the newest events that the customer can read. Beside the calls of its tools,
+// nothing else of a conversation's log reaches a model.
 func publicEvents(ctx context.Context, e *service.Env, v *conv.View) ([]event.Event, *protocol.Error) {
 	h := actors.History{Target: id.Ref{Kind: id.Conversation, ID: id.FromBytes(v.Id)}, Public: true, Before: v.Pub + 1, Limit: maxPublicEvents}
 	events, err := e.Backend.History(ctx, h)
@@ -114,7 +116,11 @@ func publicEvents(ctx context.Context, e *service.Env, v *conv.View) ([]event.Ev
 // whoever has written the first message. Texts are masked again, because they may be older than that setting of the inbox.
 func linesOf(e *service.Env, v *conv.View, events []event.Event) (lines []assistant.Line) {
 	scope := wire.ScopeOf(centre.ProgramReader, v, e.Backend.Config())
+	arguments := map[uint64]string{} // by call
 	for i := range events {
+		if call := endedCall(v, &events[i], arguments); call != nil {
+			lines = append(lines, assistant.Line{Call: call})
+		}
 		text, ok := publicText(v, &events[i])
 		if ok {
 			p := events[i].Body.(*conv.Event).GetPosted()

@@ -55,7 +55,7 @@ func listPanels(_ context.Context, x *service.Exec, _ *protocol.Empty) (*protoco
 
 func (svc *Service) testPanel(ctx context.Context, x *service.Exec, b *protocol.TestPanel) (*protocol.PanelOK, *protocol.Error) {
 	var r service.Reader
-	email, siteID := r.LimitText("email", strings.TrimSpace(b.Email), 254), r.LimitText("site_id", strings.TrimSpace(b.SiteID), 255)
+	customer := sampleCustomer(&r, b.Email, b.SiteID)
 	if r.Err != nil {
 		return nil, r.Err
 	}
@@ -63,10 +63,18 @@ func (svc *Service) testPanel(ctx context.Context, x *service.Exec, b *protocol.
 	if err != nil {
 		return nil, err
 	}
-	call := &panelCall{svc: svc, x: x, panel: p, data: protocol.PanelRequestData{Test: true, Customer: protocol.PanelCustomer{
-		Name: "Sample Customer", Email: cmp.Or(email, "customer@example.org"), SiteID: siteID, Verified: siteID != "", EmailVerified: siteID != "",
-	}}}
+	call := &panelCall{svc: svc, x: x, panel: p, data: protocol.PanelRequestData{Test: true, Customer: customer}}
 	return call.send(ctx, x.Unique())
+}
+
+// sampleCustomer returns the customer of a test, from the fields email and site_id of its command.
+func sampleCustomer(r *service.Reader, email, siteID string) protocol.PanelCustomer {
+	email = r.LimitText("email", strings.TrimSpace(email), 254)
+	siteID = r.LimitText("site_id", strings.TrimSpace(siteID), 255)
+	return protocol.PanelCustomer{
+		Name: "Sample Customer", Email: cmp.Or(email, "customer@example.org"),
+		SiteID: siteID, Verified: siteID != "", EmailVerified: siteID != "",
+	}
 }
 
 func (svc *Service) loadPanel(ctx context.Context, x *service.Exec, b *protocol.OfPanel) (*protocol.PanelOK, *protocol.Error) {
@@ -172,15 +180,7 @@ func (c *panelCall) send(ctx context.Context, request id.ID) (*protocol.PanelOK,
 	if c.data.Button != nil {
 		body.Type = protocol.PanelButtonPressed
 	}
-	raw, err := protocol.AppendJSON(nil, body)
-	if err != nil {
-		return nil, service.Fault(err)
-	}
-	ctx, cancel := context.WithTimeout(ctx, panelWithin)
-	defer cancel()
-	ok, err := readPanel(c.svc.Outgoing.Post(ctx, outgoing.Signed{
-		URL: c.panel.Url, ID: "msg_" + request.String(), Secrets: c.panel.Secrets(backend.ValidSecretKeys(x.Backend, now), now), At: now, Body: raw, Limit: panel.MaxBytes,
-	}))
+	ok, err := readPanel(c.svc.postSigned(ctx, c.panel, c.panel.Url, "msg_"+request.String(), body))
 	if err != nil {
 		return nil, panelFailed(outgoing.Describe(err))
 	}
@@ -192,6 +192,23 @@ func (c *panelCall) send(ctx context.Context, request id.ID) (*protocol.PanelOK,
 		}
 	}
 	return ok, nil
+}
+
+// postSigned sends a request of a panel or a tool, with the secrets of its integration. It blocks.
+func (svc *Service) postSigned(
+	ctx context.Context, of *centre.Integration, url, requestID string, body any,
+) (*outgoing.Answer, error) {
+	raw, err := protocol.AppendJSON(nil, body)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, panelWithin)
+	defer cancel()
+	now := svc.Now()
+	secrets := of.Secrets(backend.ValidSecretKeys(svc.Backend, now), now)
+	return svc.Outgoing.Post(ctx, outgoing.Signed{
+		URL: url, ID: requestID, Secrets: secrets, At: now, Body: raw, Limit: panel.MaxBytes,
+	})
 }
 
 func readPanel(a *outgoing.Answer, err error) (*protocol.PanelOK, error) {

@@ -32,6 +32,8 @@ type turn struct {
 	view *conv.View // at the beginning
 	conv string
 
+	lines []assistant.Line // of the whole conversation, with the calls of tools
+
 	abandon    context.CancelFunc
 	overtaken  bool // by a newer message or a handover
 	streamed   string
@@ -43,7 +45,7 @@ type turn struct {
 //
 // Errors: ErrNoAnswer; after any other it has to be called again.
 func (svc *Service) AnswerTurn(ctx context.Context, bot *centre.Integration, v *conv.View) error {
-	if !v.GetBot().GetOwes() {
+	if !v.GetBot().GetOwes() || v.ToolCall != nil { // the end of a call has a turn of its own
 		return nil
 	}
 	if svc.Now().UnixMilli()-max(v.LastAt, v.Bot.Since) > bot.GetBot().Timeout().Milliseconds() {
@@ -54,6 +56,17 @@ func (svc *Service) AnswerTurn(ctx context.Context, bot *centre.Integration, v *
 		return bad
 	}
 	t := &turn{modelRun: svc.runAssistant(bot, v), view: v, conv: id.Format(id.Conversation, id.FromBytes(v.Id))}
+	input := t.verificationInput(events)
+	if len(t.Tools) > 0 || v.Verification != nil {
+		events, bad = withToolSteps(ctx, svc.Env, v, events)
+		if bad != nil {
+			return bad
+		}
+	}
+	t.lines = linesOf(svc.Env, v, events)
+	if input != nil {
+		return t.outcome(ctx, t.verify(ctx, input))
+	}
 	reply, err := t.decide(ctx, events)
 	own, _ := errors.AsType[*protocol.Error](err)
 	switch {
@@ -69,7 +82,7 @@ func (svc *Service) AnswerTurn(ctx context.Context, bot *centre.Integration, v *
 	case err != nil:
 		return fmt.Errorf("%w: %w", ErrNoAnswer, err)
 	}
-	return t.act(ctx, &reply)
+	return t.outcome(ctx, t.act(ctx, &reply))
 }
 
 // decide asks the model.
@@ -83,7 +96,7 @@ func (t *turn) decide(ctx context.Context, events []event.Event) (assistant.Repl
 			return t.Answer(writing, lines, func(text string) { t.progress(writing, text) })
 		}
 	}
-	summary, _ := t.Summarize(writing, linesOf(t.svc.Env, t.view, events), "", nil) // a handover needs no summary
+	summary, _ := t.Summarize(writing, t.lines, "", nil) // a handover needs no summary
 	return assistant.Reply{Outcome: assistant.HandedOver, Text: summary}, nil
 }
 
@@ -115,9 +128,11 @@ const messagesPerTurn = 4
 func (t *turn) overLimit(events []event.Event) bool {
 	var answers, others int
 	for _, e := range events {
-		if body, _ := e.Body.(*conv.Event); body.GetPosted() != nil && e.By.IsBot() {
+		switch p := postedOf(&e); {
+		case p == nil || p.Note:
+		case e.By.IsBot():
 			answers++
-		} else if body.GetPosted() != nil {
+		default:
 			others++
 		}
 	}
@@ -151,20 +166,32 @@ func (t *turn) withdraw(ctx context.Context) {
 }
 
 // act carries out a reply.
-func (t *turn) act(ctx context.Context, reply *assistant.Reply) error {
-	var ok any
-	var err *protocol.Error
-	if reply.Outcome == assistant.HandedOver {
-		_, err = t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: reply.Text, Text: reply.Farewell})
-		if err != nil && reply.Farewell != "" && err.Row().Do != protocol.Retry { // a handover needs no farewell
-			_, err = t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: reply.Text})
-		}
-	} else {
-		ok, err = t.run(ctx, "send", &protocol.Send{Conv: t.conv, Text: reply.Text, ReplyToSeq: t.view.Bot.Latest})
+func (t *turn) act(ctx context.Context, reply *assistant.Reply) *protocol.Error {
+	switch reply.Outcome {
+	case assistant.HandedOver:
+		return t.handOver(ctx, reply.Text, reply.Farewell)
+	case assistant.Called:
+		t.withdraw(ctx)
+		return t.callTool(ctx, reply.Call)
 	}
+	ok, err := t.run(ctx, "send", &protocol.Send{Conv: t.conv, Text: reply.Text, ReplyToSeq: t.view.Bot.Latest})
 	if err == nil && reply.Outcome == assistant.Resolved {
 		_, err = t.run(ctx, "resolve", &protocol.Resolve{Conv: t.conv, ReplyToSeq: ok.(*protocol.SendOK).Seq})
 	}
+	return err
+}
+
+func (t *turn) handOver(ctx context.Context, summary, farewell string) *protocol.Error {
+	summary = assistant.WithCalls(summary, t.lines, t.svc.MessageLimit())
+	_, err := t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: summary, Text: farewell})
+	if err != nil && farewell != "" && err.Row().Do != protocol.Retry { // a handover needs no farewell
+		_, err = t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: summary})
+	}
+	return err
+}
+
+// outcome converts the result of the turn's last command to that of AnswerTurn.
+func (t *turn) outcome(ctx context.Context, err *protocol.Error) error {
 	switch {
 	case err == nil:
 		return nil

@@ -25,7 +25,7 @@ func assistantSettings(a *centre.Assistant) protocol.AssistantSettings {
 	}
 	return protocol.AssistantSettings{
 		Model: &protocol.Model{URL: a.Url, Name: a.Model, HasKey: a.Key != "", MaxTokens: a.MaxTokens, ExtraBody: a.ExtraBody}, Instructions: a.Instructions,
-		MaxTurns: int32(a.TurnLimit()), DailyTokens: a.TokenLimit(), HelpsAgents: a.HelpsAgents,
+		MaxTurns: int32(a.TurnLimit()), DailyTokens: a.TokenLimit(), HelpsAgents: a.HelpsAgents, Tools: tools(a),
 	}
 }
 

@@ -83,7 +83,7 @@ func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
 var (
 	mailKinds = map[conv.MailKind]string{
 		conv.MailKind_MAIL_KIND_UNSET: "returned", conv.MailKind_UNREAD: "unread", conv.MailKind_TRANSCRIPT: "transcript",
-		conv.MailKind_SIDE: "side", conv.MailKind_RATING: "rating",
+		conv.MailKind_SIDE: "side", conv.MailKind_RATING: "rating", conv.MailKind_CODE: "code",
 	}
 	mailStates = map[conv.MailState]string{
 		conv.MailState_MAIL_REQUESTED: "requested", conv.MailState_MAIL_SENT: "sent", conv.MailState_MAIL_FAILED: "failed", conv.MailState_MAIL_NEEDLESS: "needless",

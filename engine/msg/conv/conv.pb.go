@@ -675,6 +675,7 @@ const (
 	MailKind_RATING          MailKind = 2300 // asks the customer for a rating. Since cluster version 6
 	MailKind_HURRY           MailKind = 520  // of an effect: nothing is sent, but the e-mails that wait are tried at once
 	MailKind_SIDE            MailKind = 2400 // a message of a side conversation. Since cluster version 6
+	MailKind_CODE            MailKind = 2600 // a verification code. Since cluster version 6
 )
 
 // Enum value maps for MailKind.
@@ -686,6 +687,7 @@ var (
 		2300: "RATING",
 		520:  "HURRY",
 		2400: "SIDE",
+		2600: "CODE",
 	}
 	MailKind_value = map[string]int32{
 		"MAIL_KIND_UNSET": 0,
@@ -694,6 +696,7 @@ var (
 		"RATING":          2300,
 		"HURRY":           520,
 		"SIDE":            2400,
+		"CODE":            2600,
 	}
 )
 
@@ -848,6 +851,77 @@ func (Handover) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
 }
 
+// ToolState is how far the call of a tool is.
+type ToolState int32
+
+const (
+	ToolState_TOOL_UNSET             ToolState = 0
+	ToolState_TOOL_PROPOSED          ToolState = 1 // the customer has to confirm it
+	ToolState_TOOL_AWAITING_APPROVAL ToolState = 2
+	ToolState_TOOL_RUNNING           ToolState = 3 // its request may leave from now on
+	ToolState_TOOL_DONE              ToolState = 4
+	ToolState_TOOL_FAILED            ToolState = 5
+	ToolState_TOOL_UNKNOWN           ToolState = 6 // it changes something, and no answer says whether it has
+	ToolState_TOOL_CANCELLED         ToolState = 7 // before any request
+	ToolState_TOOL_REJECTED          ToolState = 8 // the model's call is not valid
+	ToolState_TOOL_FOLLOWED_UP       ToolState = 9 // it has needed an agent after the conversation's end, so a ticket is created
+)
+
+// Enum value maps for ToolState.
+var (
+	ToolState_name = map[int32]string{
+		0: "TOOL_UNSET",
+		1: "TOOL_PROPOSED",
+		2: "TOOL_AWAITING_APPROVAL",
+		3: "TOOL_RUNNING",
+		4: "TOOL_DONE",
+		5: "TOOL_FAILED",
+		6: "TOOL_UNKNOWN",
+		7: "TOOL_CANCELLED",
+		8: "TOOL_REJECTED",
+		9: "TOOL_FOLLOWED_UP",
+	}
+	ToolState_value = map[string]int32{
+		"TOOL_UNSET":             0,
+		"TOOL_PROPOSED":          1,
+		"TOOL_AWAITING_APPROVAL": 2,
+		"TOOL_RUNNING":           3,
+		"TOOL_DONE":              4,
+		"TOOL_FAILED":            5,
+		"TOOL_UNKNOWN":           6,
+		"TOOL_CANCELLED":         7,
+		"TOOL_REJECTED":          8,
+		"TOOL_FOLLOWED_UP":       9,
+	}
+)
+
+func (x ToolState) Enum() *ToolState {
+	p := new(ToolState)
+	*p = x
+	return p
+}
+
+func (x ToolState) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ToolState) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[14].Descriptor()
+}
+
+func (ToolState) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[14]
+}
+
+func (x ToolState) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ToolState.Descriptor instead.
+func (ToolState) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
+}
+
 // Target is what a service level promises within a time.
 type Target int32
 
@@ -885,11 +959,11 @@ func (x Target) String() string {
 }
 
 func (Target) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[14].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[15].Descriptor()
 }
 
 func (Target) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[14]
+	return &file_engine_msg_conv_conv_proto_enumTypes[15]
 }
 
 func (x Target) Number() protoreflect.EnumNumber {
@@ -898,7 +972,7 @@ func (x Target) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Target.Descriptor instead.
 func (Target) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
 }
 
 // Result is what has become of a target.
@@ -938,11 +1012,11 @@ func (x Result) String() string {
 }
 
 func (Result) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[15].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[16].Descriptor()
 }
 
 func (Result) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[15]
+	return &file_engine_msg_conv_conv_proto_enumTypes[16]
 }
 
 func (x Result) Number() protoreflect.EnumNumber {
@@ -951,7 +1025,7 @@ func (x Result) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Result.Descriptor instead.
 func (Result) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
 }
 
 // TicketOrigin is what a ticket gave access to in the centre from which it was imported (service/origin.go).
@@ -988,11 +1062,11 @@ func (x TicketOrigin) String() string {
 }
 
 func (TicketOrigin) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[16].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[17].Descriptor()
 }
 
 func (TicketOrigin) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[16]
+	return &file_engine_msg_conv_conv_proto_enumTypes[17]
 }
 
 func (x TicketOrigin) Number() protoreflect.EnumNumber {
@@ -1001,7 +1075,7 @@ func (x TicketOrigin) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TicketOrigin.Descriptor instead.
 func (TicketOrigin) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
 }
 
 // WokenBy is why a conversation looks for an agent again, if its customer knows nothing of that.
@@ -1038,11 +1112,11 @@ func (x WokenBy) String() string {
 }
 
 func (WokenBy) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[17].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[18].Descriptor()
 }
 
 func (WokenBy) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[17]
+	return &file_engine_msg_conv_conv_proto_enumTypes[18]
 }
 
 func (x WokenBy) Number() protoreflect.EnumNumber {
@@ -1051,7 +1125,7 @@ func (x WokenBy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use WokenBy.Descriptor instead.
 func (WokenBy) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
 }
 
 type Addition_Kind int32
@@ -1114,11 +1188,11 @@ func (x Addition_Kind) String() string {
 }
 
 func (Addition_Kind) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[18].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[19].Descriptor()
 }
 
 func (Addition_Kind) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[18]
+	return &file_engine_msg_conv_conv_proto_enumTypes[19]
 }
 
 func (x Addition_Kind) Number() protoreflect.EnumNumber {
@@ -1163,11 +1237,11 @@ func (x SideThread_State) String() string {
 }
 
 func (SideThread_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[19].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[20].Descriptor()
 }
 
 func (SideThread_State) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[19]
+	return &file_engine_msg_conv_conv_proto_enumTypes[20]
 }
 
 func (x SideThread_State) Number() protoreflect.EnumNumber {
@@ -1177,6 +1251,110 @@ func (x SideThread_State) Number() protoreflect.EnumNumber {
 // Deprecated: Use SideThread_State.Descriptor instead.
 func (SideThread_State) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43, 0}
+}
+
+type Verify_Code int32
+
+const (
+	Verify_NONE  Verify_Code = 0
+	Verify_RIGHT Verify_Code = 1
+	Verify_WRONG Verify_Code = 2
+)
+
+// Enum value maps for Verify_Code.
+var (
+	Verify_Code_name = map[int32]string{
+		0: "NONE",
+		1: "RIGHT",
+		2: "WRONG",
+	}
+	Verify_Code_value = map[string]int32{
+		"NONE":  0,
+		"RIGHT": 1,
+		"WRONG": 2,
+	}
+)
+
+func (x Verify_Code) Enum() *Verify_Code {
+	p := new(Verify_Code)
+	*p = x
+	return p
+}
+
+func (x Verify_Code) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Verify_Code) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[21].Descriptor()
+}
+
+func (Verify_Code) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[21]
+}
+
+func (x Verify_Code) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Verify_Code.Descriptor instead.
+func (Verify_Code) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92, 0}
+}
+
+type VerificationStep_Kind int32
+
+const (
+	VerificationStep_UNSET         VerificationStep_Kind = 0
+	VerificationStep_ADDRESS_ASKED VerificationStep_Kind = 1
+	VerificationStep_CODE_ASKED    VerificationStep_Kind = 2
+	VerificationStep_CODE_WRONG    VerificationStep_Kind = 3
+	VerificationStep_VERIFIED      VerificationStep_Kind = 4
+)
+
+// Enum value maps for VerificationStep_Kind.
+var (
+	VerificationStep_Kind_name = map[int32]string{
+		0: "UNSET",
+		1: "ADDRESS_ASKED",
+		2: "CODE_ASKED",
+		3: "CODE_WRONG",
+		4: "VERIFIED",
+	}
+	VerificationStep_Kind_value = map[string]int32{
+		"UNSET":         0,
+		"ADDRESS_ASKED": 1,
+		"CODE_ASKED":    2,
+		"CODE_WRONG":    3,
+		"VERIFIED":      4,
+	}
+)
+
+func (x VerificationStep_Kind) Enum() *VerificationStep_Kind {
+	p := new(VerificationStep_Kind)
+	*p = x
+	return p
+}
+
+func (x VerificationStep_Kind) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (VerificationStep_Kind) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[22].Descriptor()
+}
+
+func (VerificationStep_Kind) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[22]
+}
+
+func (x VerificationStep_Kind) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use VerificationStep_Kind.Descriptor instead.
+func (VerificationStep_Kind) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93, 0}
 }
 
 type RatingRequest_State int32
@@ -1224,11 +1402,11 @@ func (x RatingRequest_State) String() string {
 }
 
 func (RatingRequest_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[20].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[23].Descriptor()
 }
 
 func (RatingRequest_State) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[20]
+	return &file_engine_msg_conv_conv_proto_enumTypes[23]
 }
 
 func (x RatingRequest_State) Number() protoreflect.EnumNumber {
@@ -1237,7 +1415,7 @@ func (x RatingRequest_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RatingRequest_State.Descriptor instead.
 func (RatingRequest_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122, 0}
 }
 
 type TextRange_Field int32
@@ -1273,11 +1451,11 @@ func (x TextRange_Field) String() string {
 }
 
 func (TextRange_Field) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[21].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[24].Descriptor()
 }
 
 func (TextRange_Field) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[21]
+	return &file_engine_msg_conv_conv_proto_enumTypes[24]
 }
 
 func (x TextRange_Field) Number() protoreflect.EnumNumber {
@@ -1286,7 +1464,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134, 0}
 }
 
 type Attachment struct {
@@ -1697,6 +1875,9 @@ type Command struct {
 	//	*Command_SetAttributes
 	//	*Command_Transfer
 	//	*Command_HandOver
+	//	*Command_CallTool
+	//	*Command_Verify
+	//	*Command_ReviewToolCall
 	//	*Command_SetStatus
 	//	*Command_SetPriority
 	//	*Command_PostWithActions
@@ -1989,6 +2170,33 @@ func (x *Command) GetHandOver() *HandOver {
 	if x != nil {
 		if x, ok := x.Body.(*Command_HandOver); ok {
 			return x.HandOver
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetCallTool() *CallTool {
+	if x != nil {
+		if x, ok := x.Body.(*Command_CallTool); ok {
+			return x.CallTool
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetVerify() *Verify {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Verify); ok {
+			return x.Verify
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetReviewToolCall() *ReviewToolCall {
+	if x != nil {
+		if x, ok := x.Body.(*Command_ReviewToolCall); ok {
+			return x.ReviewToolCall
 		}
 	}
 	return nil
@@ -2443,6 +2651,18 @@ type Command_HandOver struct {
 	HandOver *HandOver `protobuf:"bytes,1010,opt,name=hand_over,json=handOver,proto3,oneof"` // bot, customer or agent (T6)
 }
 
+type Command_CallTool struct {
+	CallTool *CallTool `protobuf:"bytes,2600,opt,name=call_tool,json=callTool,proto3,oneof"` // assistant
+}
+
+type Command_Verify struct {
+	Verify *Verify `protobuf:"bytes,2601,opt,name=verify,proto3,oneof"` // assistant
+}
+
+type Command_ReviewToolCall struct {
+	ReviewToolCall *ReviewToolCall `protobuf:"bytes,2602,opt,name=review_tool_call,json=reviewToolCall,proto3,oneof"` // agent
+}
+
 type Command_SetStatus struct {
 	SetStatus *SetStatus `protobuf:"bytes,19,opt,name=set_status,json=setStatus,proto3,oneof"` // agent (T12, T13, T19)
 }
@@ -2642,6 +2862,12 @@ func (*Command_SetAttributes) isCommand_Body() {}
 func (*Command_Transfer) isCommand_Body() {}
 
 func (*Command_HandOver) isCommand_Body() {}
+
+func (*Command_CallTool) isCommand_Body() {}
+
+func (*Command_Verify) isCommand_Body() {}
+
+func (*Command_ReviewToolCall) isCommand_Body() {}
 
 func (*Command_SetStatus) isCommand_Body() {}
 
@@ -9622,6 +9848,623 @@ func (x *BotState) GetMessages() uint32 {
 	return 0
 }
 
+// ToolStep makes a note a step in the call of a tool. Posted.quoted has the arguments in the first step of a call, and the result in its last
+// one. So masking and erasure cover both.
+type ToolStep struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Call          uint64                 `protobuf:"varint,1,opt,name=call,proto3" json:"call,omitempty"` // seq of the first step
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`  // empty = the assistant has no such tool
+	State         ToolState              `protobuf:"varint,3,opt,name=state,proto3,enum=parley.conv.ToolState" json:"state,omitempty"`
+	Reason        string                 `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"` // see engine/conversation/toolstate.go
+	Changes       bool                   `protobuf:"varint,5,opt,name=changes,proto3" json:"changes,omitempty"`
+	Status        int32                  `protobuf:"varint,6,opt,name=status,proto3" json:"status,omitempty"` // of the HTTP answer; 0 = there was none
+	TookMs        int64                  `protobuf:"varint,7,opt,name=took_ms,json=tookMs,proto3" json:"took_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ToolStep) Reset() {
+	*x = ToolStep{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ToolStep) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ToolStep) ProtoMessage() {}
+
+func (x *ToolStep) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ToolStep.ProtoReflect.Descriptor instead.
+func (*ToolStep) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+}
+
+func (x *ToolStep) GetCall() uint64 {
+	if x != nil {
+		return x.Call
+	}
+	return 0
+}
+
+func (x *ToolStep) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ToolStep) GetState() ToolState {
+	if x != nil {
+		return x.State
+	}
+	return ToolState_TOOL_UNSET
+}
+
+func (x *ToolStep) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *ToolStep) GetChanges() bool {
+	if x != nil {
+		return x.Changes
+	}
+	return false
+}
+
+func (x *ToolStep) GetStatus() int32 {
+	if x != nil {
+		return x.Status
+	}
+	return 0
+}
+
+func (x *ToolStep) GetTookMs() int64 {
+	if x != nil {
+		return x.TookMs
+	}
+	return 0
+}
+
+// ToolCall is the state of a call that is open, or whose unknown result no agent has seen.
+type ToolCall struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // seq of its first step
+	At            int64                  `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"` // of that step. It tells the call from the one that had its id before a backup was restored
+	Bot           []byte                 `protobuf:"bytes,3,opt,name=bot,proto3" json:"bot,omitempty"`
+	Name          string                 `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
+	Arguments     string                 `protobuf:"bytes,5,opt,name=arguments,proto3" json:"arguments,omitempty"` // a JSON object; empty = they were masked or deleted
+	Changes       bool                   `protobuf:"varint,6,opt,name=changes,proto3" json:"changes,omitempty"`
+	State         ToolState              `protobuf:"varint,7,opt,name=state,proto3,enum=parley.conv.ToolState" json:"state,omitempty"`
+	Since         int64                  `protobuf:"varint,8,opt,name=since,proto3" json:"since,omitempty"` // when it has got that state
+	Email         string                 `protobuf:"bytes,9,opt,name=email,proto3" json:"email,omitempty"`  // which the customer had verified when it began
+	Seen          bool                   `protobuf:"varint,10,opt,name=seen,proto3" json:"seen,omitempty"`  // an agent has had the conversation since the call has got its state
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ToolCall) Reset() {
+	*x = ToolCall{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ToolCall) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ToolCall) ProtoMessage() {}
+
+func (x *ToolCall) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ToolCall.ProtoReflect.Descriptor instead.
+func (*ToolCall) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+}
+
+func (x *ToolCall) GetId() uint64 {
+	if x != nil {
+		return x.Id
+	}
+	return 0
+}
+
+func (x *ToolCall) GetAt() int64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
+func (x *ToolCall) GetBot() []byte {
+	if x != nil {
+		return x.Bot
+	}
+	return nil
+}
+
+func (x *ToolCall) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ToolCall) GetArguments() string {
+	if x != nil {
+		return x.Arguments
+	}
+	return ""
+}
+
+func (x *ToolCall) GetChanges() bool {
+	if x != nil {
+		return x.Changes
+	}
+	return false
+}
+
+func (x *ToolCall) GetState() ToolState {
+	if x != nil {
+		return x.State
+	}
+	return ToolState_TOOL_UNSET
+}
+
+func (x *ToolCall) GetSince() int64 {
+	if x != nil {
+		return x.Since
+	}
+	return 0
+}
+
+func (x *ToolCall) GetEmail() string {
+	if x != nil {
+		return x.Email
+	}
+	return ""
+}
+
+func (x *ToolCall) GetSeen() bool {
+	if x != nil {
+		return x.Seen
+	}
+	return false
+}
+
+// CallTool records what the model of an assistant has asked for.
+type CallTool struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	ReplyToSeq    uint64                 `protobuf:"varint,1,opt,name=reply_to_seq,json=replyToSeq,proto3" json:"reply_to_seq,omitempty"` // as in Post
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`                                  // as the model has written it
+	Arguments     string                 `protobuf:"bytes,3,opt,name=arguments,proto3" json:"arguments,omitempty"`
+	Rejected      string                 `protobuf:"bytes,4,opt,name=rejected,proto3" json:"rejected,omitempty"` // why it is not valid; empty = it is
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallTool) Reset() {
+	*x = CallTool{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallTool) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallTool) ProtoMessage() {}
+
+func (x *CallTool) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallTool.ProtoReflect.Descriptor instead.
+func (*CallTool) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+}
+
+func (x *CallTool) GetReplyToSeq() uint64 {
+	if x != nil {
+		return x.ReplyToSeq
+	}
+	return 0
+}
+
+func (x *CallTool) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *CallTool) GetArguments() string {
+	if x != nil {
+		return x.Arguments
+	}
+	return ""
+}
+
+func (x *CallTool) GetRejected() string {
+	if x != nil {
+		return x.Rejected
+	}
+	return ""
+}
+
+// ToolResult is the answer to the effect that sends a call.
+type ToolResult struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	State         ToolState              `protobuf:"varint,1,opt,name=state,proto3,enum=parley.conv.ToolState" json:"state,omitempty"` // TOOL_DONE, TOOL_FAILED or TOOL_UNKNOWN
+	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	Status        int32                  `protobuf:"varint,3,opt,name=status,proto3" json:"status,omitempty"`
+	TookMs        int64                  `protobuf:"varint,4,opt,name=took_ms,json=tookMs,proto3" json:"took_ms,omitempty"`
+	Text          string                 `protobuf:"bytes,5,opt,name=text,proto3" json:"text,omitempty"` // masked and shortened
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ToolResult) Reset() {
+	*x = ToolResult{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ToolResult) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ToolResult) ProtoMessage() {}
+
+func (x *ToolResult) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ToolResult.ProtoReflect.Descriptor instead.
+func (*ToolResult) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+}
+
+func (x *ToolResult) GetState() ToolState {
+	if x != nil {
+		return x.State
+	}
+	return ToolState_TOOL_UNSET
+}
+
+func (x *ToolResult) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *ToolResult) GetStatus() int32 {
+	if x != nil {
+		return x.Status
+	}
+	return 0
+}
+
+func (x *ToolResult) GetTookMs() int64 {
+	if x != nil {
+		return x.TookMs
+	}
+	return 0
+}
+
+func (x *ToolResult) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+// ReviewToolCall approves or declines a call.
+type ReviewToolCall struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Call          uint64                 `protobuf:"varint,1,opt,name=call,proto3" json:"call,omitempty"`
+	Approve       bool                   `protobuf:"varint,2,opt,name=approve,proto3" json:"approve,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReviewToolCall) Reset() {
+	*x = ReviewToolCall{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReviewToolCall) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReviewToolCall) ProtoMessage() {}
+
+func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReviewToolCall.ProtoReflect.Descriptor instead.
+func (*ReviewToolCall) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+}
+
+func (x *ReviewToolCall) GetCall() uint64 {
+	if x != nil {
+		return x.Call
+	}
+	return 0
+}
+
+func (x *ReviewToolCall) GetApprove() bool {
+	if x != nil {
+		return x.Approve
+	}
+	return false
+}
+
+// Verify is the next step in verifying the customer by e-mail. With only reply_to_seq, it asks for what is missing.
+type Verify struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	ReplyToSeq    uint64                 `protobuf:"varint,1,opt,name=reply_to_seq,json=replyToSeq,proto3" json:"reply_to_seq,omitempty"` // as in Post
+	Email         string                 `protobuf:"bytes,2,opt,name=email,proto3" json:"email,omitempty"`                                // gets a new code
+	Code          Verify_Code            `protobuf:"varint,3,opt,name=code,proto3,enum=parley.conv.Verify_Code" json:"code,omitempty"`    // which the customer has entered
+	Input         uint64                 `protobuf:"varint,4,opt,name=input,proto3" json:"input,omitempty"`                               // seq of the customer's message with the address or the code
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Verify) Reset() {
+	*x = Verify{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Verify) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Verify) ProtoMessage() {}
+
+func (x *Verify) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Verify.ProtoReflect.Descriptor instead.
+func (*Verify) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+}
+
+func (x *Verify) GetReplyToSeq() uint64 {
+	if x != nil {
+		return x.ReplyToSeq
+	}
+	return 0
+}
+
+func (x *Verify) GetEmail() string {
+	if x != nil {
+		return x.Email
+	}
+	return ""
+}
+
+func (x *Verify) GetCode() Verify_Code {
+	if x != nil {
+		return x.Code
+	}
+	return Verify_NONE
+}
+
+func (x *Verify) GetInput() uint64 {
+	if x != nil {
+		return x.Input
+	}
+	return 0
+}
+
+// VerificationStep marks a message that belongs to the verification. The model gets none of them.
+type VerificationStep struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          VerificationStep_Kind  `protobuf:"varint,1,opt,name=kind,proto3,enum=parley.conv.VerificationStep_Kind" json:"kind,omitempty"`
+	Input         uint64                 `protobuf:"varint,2,opt,name=input,proto3" json:"input,omitempty"` // as in Verify
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *VerificationStep) Reset() {
+	*x = VerificationStep{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *VerificationStep) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*VerificationStep) ProtoMessage() {}
+
+func (x *VerificationStep) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use VerificationStep.ProtoReflect.Descriptor instead.
+func (*VerificationStep) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+}
+
+func (x *VerificationStep) GetKind() VerificationStep_Kind {
+	if x != nil {
+		return x.Kind
+	}
+	return VerificationStep_UNSET
+}
+
+func (x *VerificationStep) GetInput() uint64 {
+	if x != nil {
+		return x.Input
+	}
+	return 0
+}
+
+// Verification is the state of the last code. The code itself is derived from the address and the time, and is stored nowhere.
+type Verification struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Email         string                 `protobuf:"bytes,1,opt,name=email,proto3" json:"email,omitempty"` // empty = no code was sent, or it is void
+	SentAt        int64                  `protobuf:"varint,2,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`
+	Tries         uint32                 `protobuf:"varint,3,opt,name=tries,proto3" json:"tries,omitempty"` // wrong ones
+	VerifiedAt    int64                  `protobuf:"varint,4,opt,name=verified_at,json=verifiedAt,proto3" json:"verified_at,omitempty"`
+	Codes         uint32                 `protobuf:"varint,5,opt,name=codes,proto3" json:"codes,omitempty"` // that the conversation has sent
+	Asked         uint64                 `protobuf:"varint,6,opt,name=asked,proto3" json:"asked,omitempty"` // seq of the last question for an address or a code
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Verification) Reset() {
+	*x = Verification{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Verification) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Verification) ProtoMessage() {}
+
+func (x *Verification) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Verification.ProtoReflect.Descriptor instead.
+func (*Verification) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+}
+
+func (x *Verification) GetEmail() string {
+	if x != nil {
+		return x.Email
+	}
+	return ""
+}
+
+func (x *Verification) GetSentAt() int64 {
+	if x != nil {
+		return x.SentAt
+	}
+	return 0
+}
+
+func (x *Verification) GetTries() uint32 {
+	if x != nil {
+		return x.Tries
+	}
+	return 0
+}
+
+func (x *Verification) GetVerifiedAt() int64 {
+	if x != nil {
+		return x.VerifiedAt
+	}
+	return 0
+}
+
+func (x *Verification) GetCodes() uint32 {
+	if x != nil {
+		return x.Codes
+	}
+	return 0
+}
+
+func (x *Verification) GetAsked() uint64 {
+	if x != nil {
+		return x.Asked
+	}
+	return 0
+}
+
 // RuleTimer is when a rule with a delay acts. As an event it replaces the earlier timer of that rule.
 type RuleTimer struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -9634,7 +10477,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9646,7 +10489,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9659,7 +10502,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -9692,7 +10535,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9704,7 +10547,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9717,7 +10560,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -9741,7 +10584,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9753,7 +10596,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9766,7 +10609,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -9818,7 +10661,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9830,7 +10673,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9843,7 +10686,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -9894,7 +10737,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9906,7 +10749,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9919,7 +10762,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -9960,7 +10803,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9972,7 +10815,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9985,7 +10828,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -10037,7 +10880,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10049,7 +10892,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10062,7 +10905,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *Started) GetContact() []byte {
@@ -10269,7 +11112,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10281,7 +11124,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10294,7 +11137,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -10343,7 +11186,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10355,7 +11198,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10368,7 +11211,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -10395,7 +11238,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10407,7 +11250,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10420,7 +11263,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -10440,7 +11283,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10452,7 +11295,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10465,7 +11308,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -10509,6 +11352,8 @@ type Posted struct {
 	Template         string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                                         // as in Post
 	People           *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                                              // since cluster version 4
 	Side             *Side                  `protobuf:"bytes,2400,opt,name=side,proto3" json:"side,omitempty"`                                                 // of a note that is an e-mail to or from a third party. Since cluster version 6
+	Tool             *ToolStep              `protobuf:"bytes,2600,opt,name=tool,proto3" json:"tool,omitempty"`                                                 // of a note. Since cluster version 6
+	Verification     *VerificationStep      `protobuf:"bytes,2601,opt,name=verification,proto3" json:"verification,omitempty"`                                 // of the assistant's message or note. Since cluster version 6
 	SilentUntil      int64                  `protobuf:"varint,821,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"`                // when the customer is reminded or the conversation is parked (T23); 0 = unchanged. Since cluster version 4
 	Additions        []*Addition            `protobuf:"bytes,1700,rep,name=additions,proto3" json:"additions,omitempty"`                                       // as in Post, since cluster version 5. The last line has them without seq and excerpt
 	unknownFields    protoimpl.UnknownFields
@@ -10517,7 +11362,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10529,7 +11374,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10542,7 +11387,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Posted) GetText() string {
@@ -10769,6 +11614,20 @@ func (x *Posted) GetSide() *Side {
 	return nil
 }
 
+func (x *Posted) GetTool() *ToolStep {
+	if x != nil {
+		return x.Tool
+	}
+	return nil
+}
+
+func (x *Posted) GetVerification() *VerificationStep {
+	if x != nil {
+		return x.Verification
+	}
+	return nil
+}
+
 func (x *Posted) GetSilentUntil() int64 {
 	if x != nil {
 		return x.SilentUntil
@@ -10799,7 +11658,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10811,7 +11670,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10824,7 +11683,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -10893,7 +11752,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10905,7 +11764,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10918,7 +11777,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -10947,7 +11806,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10959,7 +11818,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10972,7 +11831,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *Offered) GetR() []byte {
@@ -11014,7 +11873,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11026,7 +11885,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11039,7 +11898,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -11079,7 +11938,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11091,7 +11950,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11104,7 +11963,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -11179,7 +12038,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11191,7 +12050,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11204,7 +12063,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -11273,7 +12132,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11285,7 +12144,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11298,7 +12157,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -11329,7 +12188,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11341,7 +12200,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11354,7 +12213,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -11415,7 +12274,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11427,7 +12286,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11440,7 +12299,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -11512,7 +12371,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11524,7 +12383,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11537,7 +12396,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -11586,7 +12445,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11598,7 +12457,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11611,7 +12470,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -11644,7 +12503,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11656,7 +12515,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11669,7 +12528,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -11690,7 +12549,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11702,7 +12561,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11715,7 +12574,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -11747,7 +12606,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11759,7 +12618,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11772,7 +12631,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
 }
 
 type Rated struct {
@@ -11785,7 +12644,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11797,7 +12656,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11810,7 +12669,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -11840,7 +12699,7 @@ type RatingRequest struct {
 
 func (x *RatingRequest) Reset() {
 	*x = RatingRequest{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11852,7 +12711,7 @@ func (x *RatingRequest) String() string {
 func (*RatingRequest) ProtoMessage() {}
 
 func (x *RatingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11865,7 +12724,7 @@ func (x *RatingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingRequest.ProtoReflect.Descriptor instead.
 func (*RatingRequest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *RatingRequest) GetState() RatingRequest_State {
@@ -11913,7 +12772,7 @@ type RatingState struct {
 
 func (x *RatingState) Reset() {
 	*x = RatingState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11925,7 +12784,7 @@ func (x *RatingState) String() string {
 func (*RatingState) ProtoMessage() {}
 
 func (x *RatingState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11938,7 +12797,7 @@ func (x *RatingState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingState.ProtoReflect.Descriptor instead.
 func (*RatingState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *RatingState) GetPending() *RatingRequest {
@@ -12006,7 +12865,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12018,7 +12877,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12031,7 +12890,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -12050,7 +12909,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12062,7 +12921,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12075,7 +12934,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -12094,7 +12953,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12106,7 +12965,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12119,7 +12978,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -12137,7 +12996,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12149,7 +13008,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12162,7 +13021,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
 }
 
 type StatusSet struct {
@@ -12177,7 +13036,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12189,7 +13048,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12202,7 +13061,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -12242,7 +13101,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12254,7 +13113,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12267,7 +13126,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -12288,7 +13147,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12300,7 +13159,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12313,7 +13172,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -12341,7 +13200,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12353,7 +13212,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12366,7 +13225,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *Muted) GetOff() bool {
@@ -12400,7 +13259,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12412,7 +13271,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12425,7 +13284,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -12490,7 +13349,7 @@ type Redaction struct {
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12502,7 +13361,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12515,7 +13374,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -12558,7 +13417,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12570,7 +13429,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12583,7 +13442,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -12617,7 +13476,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12629,7 +13488,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12642,7 +13501,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -12677,7 +13536,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12689,7 +13548,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12702,7 +13561,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -12781,7 +13640,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12793,7 +13652,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12806,7 +13665,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -12854,7 +13713,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12866,7 +13725,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12879,7 +13738,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -12899,7 +13758,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12911,7 +13770,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12924,7 +13783,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *Joined) GetR() []byte {
@@ -12952,7 +13811,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12964,7 +13823,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12977,7 +13836,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Left) GetR() []byte {
@@ -13010,7 +13869,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13022,7 +13881,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13035,7 +13894,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -13054,7 +13913,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13066,7 +13925,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13079,7 +13938,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -13099,7 +13958,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13111,7 +13970,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13124,7 +13983,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -13202,6 +14061,8 @@ type View struct {
 	Channel           Channel                `protobuf:"varint,42,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
 	Messaging         *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"` // only in a messaging channel
 	Bot               *BotState              `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`
+	ToolCall          *ToolCall              `protobuf:"bytes,2600,opt,name=tool_call,json=toolCall,proto3" json:"tool_call,omitempty"`
+	Verification      *Verification          `protobuf:"bytes,2601,opt,name=verification,proto3" json:"verification,omitempty"`
 	Muted             bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`
 	Invitations       []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`                           // open ones, and agents who take part
 	Transfers         [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                               // agents and queues that got it by a transfer since the customer last came, at most 16
@@ -13231,7 +14092,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13243,7 +14104,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13256,7 +14117,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *View) GetId() []byte {
@@ -13665,6 +14526,20 @@ func (x *View) GetBot() *BotState {
 	return nil
 }
 
+func (x *View) GetToolCall() *ToolCall {
+	if x != nil {
+		return x.ToolCall
+	}
+	return nil
+}
+
+func (x *View) GetVerification() *Verification {
+	if x != nil {
+		return x.Verification
+	}
+	return nil
+}
+
 func (x *View) GetMuted() bool {
 	if x != nil {
 		return x.Muted
@@ -13896,15 +14771,17 @@ type State struct {
 	SnoozedUntil     int64                  `protobuf:"varint,49,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"`       // 0 = until the customer writes, or not snoozed
 	SnoozeEndedAt    int64                  `protobuf:"varint,760,opt,name=snooze_ended_at,json=snoozeEndedAt,proto3" json:"snooze_ended_at,omitempty"` // when its snooze ended; 0 once an agent has replied, parked or resolved it
 	Channel          Channel                `protobuf:"varint,50,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
-	Messaging        *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"`   // only in a messaging channel
-	Bot              *BotState              `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`               // none = no bot has had it
-	Muted            bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`            // a message of the customer does not reopen it
-	Invitations      []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"` // open ones and agents who take part, oldest first
-	Transfers        [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`     // agents and queues that got it by a transfer since the customer last came, newest last
-	Verified         bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`     // the site has signed who the customer is
-	Deleted          []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"` // seqs of deleted messages
-	Mentioned        [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`     // agents who were mentioned in notes, newest last
-	Record           *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`          // what agents see instead of the contact; none = the contact itself
+	Messaging        *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"`               // only in a messaging channel
+	Bot              *BotState              `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`                           // none = no bot has had it
+	ToolCall         *ToolCall              `protobuf:"bytes,2600,opt,name=tool_call,json=toolCall,proto3" json:"tool_call,omitempty"` // none = no call is open
+	Verification     *Verification          `protobuf:"bytes,2601,opt,name=verification,proto3" json:"verification,omitempty"`         // none = the customer was not asked for a code
+	Muted            bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`                        // a message of the customer does not reopen it
+	Invitations      []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`             // open ones and agents who take part, oldest first
+	Transfers        [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                 // agents and queues that got it by a transfer since the customer last came, newest last
+	Verified         bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`                 // the site has signed who the customer is
+	Deleted          []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"`             // seqs of deleted messages
+	Mentioned        [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`                 // agents who were mentioned in notes, newest last
+	Record           *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`                      // what agents see instead of the contact; none = the contact itself
 	Mail             *MailLedger            `protobuf:"bytes,120,opt,name=mail,proto3" json:"mail,omitempty"`
 	Copies           []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                                              // who gets a reply to all beside the customer: the people of the last e-mail
 	Copied           []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`                                              // everybody who has been among them, newest last; their replies join the conversation
@@ -13932,7 +14809,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13944,7 +14821,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13957,7 +14834,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -14429,6 +15306,20 @@ func (x *State) GetBot() *BotState {
 	return nil
 }
 
+func (x *State) GetToolCall() *ToolCall {
+	if x != nil {
+		return x.ToolCall
+	}
+	return nil
+}
+
+func (x *State) GetVerification() *Verification {
+	if x != nil {
+		return x.Verification
+	}
+	return nil
+}
+
 func (x *State) GetMuted() bool {
 	if x != nil {
 		return x.Muted
@@ -14646,7 +15537,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14658,7 +15549,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14671,7 +15562,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -14769,7 +15660,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14781,7 +15672,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14794,7 +15685,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -14853,7 +15744,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"last_agent\x18\x05 \x01(\fR\tlastAgent\x12(\n" +
 	"\x10last_agent_until\x18\x06 \x01(\x03R\x0elastAgentUntil\x12\x1d\n" +
 	"\n" +
-	"rank_until\x18\a \x01(\x03R\trankUntil\"\xf1\x1a\n" +
+	"rank_until\x18\a \x01(\x03R\trankUntil\"\xa2\x1c\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12.\n" +
 	"\x06import\x18\x8e\f \x01(\v2\x13.parley.conv.ImportH\x00R\x06import\x12'\n" +
@@ -14881,7 +15772,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05label\x18\x1e \x01(\v2\x1a.parley.centre.LabelChangeH\x00R\x05label\x12C\n" +
 	"\x0eset_attributes\x18\x1f \x01(\v2\x1a.parley.centre.ValueChangeH\x00R\rsetAttributes\x123\n" +
 	"\btransfer\x18  \x01(\v2\x15.parley.conv.TransferH\x00R\btransfer\x125\n" +
-	"\thand_over\x18\xf2\a \x01(\v2\x15.parley.conv.HandOverH\x00R\bhandOver\x127\n" +
+	"\thand_over\x18\xf2\a \x01(\v2\x15.parley.conv.HandOverH\x00R\bhandOver\x125\n" +
+	"\tcall_tool\x18\xa8\x14 \x01(\v2\x15.parley.conv.CallToolH\x00R\bcallTool\x12.\n" +
+	"\x06verify\x18\xa9\x14 \x01(\v2\x13.parley.conv.VerifyH\x00R\x06verify\x12H\n" +
+	"\x10review_tool_call\x18\xaa\x14 \x01(\v2\x1b.parley.conv.ReviewToolCallH\x00R\x0ereviewToolCall\x127\n" +
 	"\n" +
 	"set_status\x18\x13 \x01(\v2\x16.parley.conv.SetStatusH\x00R\tsetStatus\x12=\n" +
 	"\fset_priority\x18\x14 \x01(\v2\x18.parley.conv.SetPriorityH\x00R\vsetPriority\x12J\n" +
@@ -15531,7 +16425,72 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"summarySeq\x12\x1d\n" +
 	"\n" +
 	"owed_since\x18\x0f \x01(\x03R\towedSince\x12\x1a\n" +
-	"\bmessages\x18\x10 \x01(\rR\bmessages\"Q\n" +
+	"\bmessages\x18\x10 \x01(\rR\bmessages\"\xcf\x01\n" +
+	"\bToolStep\x12\x12\n" +
+	"\x04call\x18\x01 \x01(\x04R\x04call\x12\x18\n" +
+	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12,\n" +
+	"\x05state\x18\x03 \x01(\x0e2\x16.parley.conv.ToolStateR\x05state\x12\x1c\n" +
+	"\x06reason\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\x12\x18\n" +
+	"\achanges\x18\x05 \x01(\bR\achanges\x12\x16\n" +
+	"\x06status\x18\x06 \x01(\x05R\x06status\x12\x17\n" +
+	"\atook_ms\x18\a \x01(\x03R\x06tookMs\"\x88\x02\n" +
+	"\bToolCall\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x0e\n" +
+	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x10\n" +
+	"\x03bot\x18\x03 \x01(\fR\x03bot\x12\x18\n" +
+	"\x04name\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\"\n" +
+	"\targuments\x18\x05 \x01(\tB\x04\x80\xb5\x18\x02R\targuments\x12\x18\n" +
+	"\achanges\x18\x06 \x01(\bR\achanges\x12,\n" +
+	"\x05state\x18\a \x01(\x0e2\x16.parley.conv.ToolStateR\x05state\x12\x14\n" +
+	"\x05since\x18\b \x01(\x03R\x05since\x12\x1a\n" +
+	"\x05email\x18\t \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x12\n" +
+	"\x04seen\x18\n" +
+	" \x01(\bR\x04seen\"\x8c\x01\n" +
+	"\bCallTool\x12 \n" +
+	"\freply_to_seq\x18\x01 \x01(\x04R\n" +
+	"replyToSeq\x12\x18\n" +
+	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\x04name\x12\"\n" +
+	"\targuments\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\targuments\x12 \n" +
+	"\brejected\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\brejected\"\xa3\x01\n" +
+	"\n" +
+	"ToolResult\x12,\n" +
+	"\x05state\x18\x01 \x01(\x0e2\x16.parley.conv.ToolStateR\x05state\x12\x1c\n" +
+	"\x06reason\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\x12\x16\n" +
+	"\x06status\x18\x03 \x01(\x05R\x06status\x12\x17\n" +
+	"\atook_ms\x18\x04 \x01(\x03R\x06tookMs\x12\x18\n" +
+	"\x04text\x18\x05 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\">\n" +
+	"\x0eReviewToolCall\x12\x12\n" +
+	"\x04call\x18\x01 \x01(\x04R\x04call\x12\x18\n" +
+	"\aapprove\x18\x02 \x01(\bR\aapprove\"\xb2\x01\n" +
+	"\x06Verify\x12 \n" +
+	"\freply_to_seq\x18\x01 \x01(\x04R\n" +
+	"replyToSeq\x12\x1a\n" +
+	"\x05email\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12,\n" +
+	"\x04code\x18\x03 \x01(\x0e2\x18.parley.conv.Verify.CodeR\x04code\x12\x14\n" +
+	"\x05input\x18\x04 \x01(\x04R\x05input\"&\n" +
+	"\x04Code\x12\b\n" +
+	"\x04NONE\x10\x00\x12\t\n" +
+	"\x05RIGHT\x10\x01\x12\t\n" +
+	"\x05WRONG\x10\x02\"\xb4\x01\n" +
+	"\x10VerificationStep\x126\n" +
+	"\x04kind\x18\x01 \x01(\x0e2\".parley.conv.VerificationStep.KindR\x04kind\x12\x14\n" +
+	"\x05input\x18\x02 \x01(\x04R\x05input\"R\n" +
+	"\x04Kind\x12\t\n" +
+	"\x05UNSET\x10\x00\x12\x11\n" +
+	"\rADDRESS_ASKED\x10\x01\x12\x0e\n" +
+	"\n" +
+	"CODE_ASKED\x10\x02\x12\x0e\n" +
+	"\n" +
+	"CODE_WRONG\x10\x03\x12\f\n" +
+	"\bVERIFIED\x10\x04\"\xa6\x01\n" +
+	"\fVerification\x12\x1a\n" +
+	"\x05email\x18\x01 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x17\n" +
+	"\asent_at\x18\x02 \x01(\x03R\x06sentAt\x12\x14\n" +
+	"\x05tries\x18\x03 \x01(\rR\x05tries\x12\x1f\n" +
+	"\vverified_at\x18\x04 \x01(\x03R\n" +
+	"verifiedAt\x12\x14\n" +
+	"\x05codes\x18\x05 \x01(\rR\x05codes\x12\x14\n" +
+	"\x05asked\x18\x06 \x01(\x04R\x05asked\"Q\n" +
 	"\tRuleTimer\x12\x12\n" +
 	"\x04rule\x18\x01 \x01(\fR\x04rule\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12 \n" +
@@ -15604,7 +16563,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xb1\t\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xa1\n" +
+	"\n" +
 	"\x06Posted\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -15641,7 +16601,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\tunread_at\x18\xe8\a \x01(\x03R\bunreadAt\x12!\n" +
 	"\btemplate\x18\xd6\b \x01(\tB\x04\x80\xb5\x18\x04R\btemplate\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12&\n" +
-	"\x04side\x18\xe0\x12 \x01(\v2\x11.parley.conv.SideR\x04side\x12\"\n" +
+	"\x04side\x18\xe0\x12 \x01(\v2\x11.parley.conv.SideR\x04side\x12*\n" +
+	"\x04tool\x18\xa8\x14 \x01(\v2\x15.parley.conv.ToolStepR\x04tool\x12B\n" +
+	"\fverification\x18\xa9\x14 \x01(\v2\x1d.parley.conv.VerificationStepR\fverification\x12\"\n" +
 	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\x124\n" +
 	"\tadditions\x18\xa4\r \x03(\v2\x15.parley.conv.AdditionR\tadditions\"\x84\x02\n" +
 	"\x06Queued\x12\f\n" +
@@ -15838,7 +16800,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\x93\x16\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\x88\x17\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -15907,7 +16869,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x0fsnooze_ended_at\x18\xf8\x05 \x01(\x03R\rsnoozeEndedAt\x12.\n" +
 	"\achannel\x18* \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x125\n" +
 	"\tmessaging\x18\xb8\b \x01(\v2\x16.parley.conv.MessagingR\tmessaging\x12(\n" +
-	"\x03bot\x18\xf2\a \x01(\v2\x15.parley.conv.BotStateR\x03bot\x12\x14\n" +
+	"\x03bot\x18\xf2\a \x01(\v2\x15.parley.conv.BotStateR\x03bot\x123\n" +
+	"\ttool_call\x18\xa8\x14 \x01(\v2\x15.parley.conv.ToolCallR\btoolCall\x12>\n" +
+	"\fverification\x18\xa9\x14 \x01(\v2\x19.parley.conv.VerificationR\fverification\x12\x14\n" +
 	"\x05muted\x18F \x01(\bR\x05muted\x129\n" +
 	"\vinvitations\x18P \x03(\v2\x17.parley.conv.InvitationR\vinvitations\x12\x1c\n" +
 	"\ttransfers\x18Q \x03(\fR\ttransfers\x12\x1a\n" +
@@ -15933,7 +16897,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xd9\x19\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xce\x1a\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -16015,7 +16979,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x0fsnooze_ended_at\x18\xf8\x05 \x01(\x03R\rsnoozeEndedAt\x12.\n" +
 	"\achannel\x182 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x125\n" +
 	"\tmessaging\x18\xb8\b \x01(\v2\x16.parley.conv.MessagingR\tmessaging\x12(\n" +
-	"\x03bot\x18\xf2\a \x01(\v2\x15.parley.conv.BotStateR\x03bot\x12\x14\n" +
+	"\x03bot\x18\xf2\a \x01(\v2\x15.parley.conv.BotStateR\x03bot\x123\n" +
+	"\ttool_call\x18\xa8\x14 \x01(\v2\x15.parley.conv.ToolCallR\btoolCall\x12>\n" +
+	"\fverification\x18\xa9\x14 \x01(\v2\x19.parley.conv.VerificationR\fverification\x12\x14\n" +
 	"\x05muted\x18F \x01(\bR\x05muted\x129\n" +
 	"\vinvitations\x18P \x03(\v2\x17.parley.conv.InvitationR\vinvitations\x12\x1c\n" +
 	"\ttransfers\x18Q \x03(\fR\ttransfers\x12\x1a\n" +
@@ -16153,7 +17119,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"ON_REQUEST\x10\x00\x12\x12\n" +
 	"\x0eDELETED_BEFORE\x10\x01\x12\x11\n" +
 	"\rWITH_CUSTOMER\x10\x02\x12\r\n" +
-	"\tRETENTION\x10\x03*_\n" +
+	"\tRETENTION\x10\x03*j\n" +
 	"\bMailKind\x12\x13\n" +
 	"\x0fMAIL_KIND_UNSET\x10\x00\x12\n" +
 	"\n" +
@@ -16163,7 +17129,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06RATING\x10\xfc\x11\x12\n" +
 	"\n" +
 	"\x05HURRY\x10\x88\x04\x12\t\n" +
-	"\x04SIDE\x10\xe0\x12*e\n" +
+	"\x04SIDE\x10\xe0\x12\x12\t\n" +
+	"\x04CODE\x10\xa8\x14*e\n" +
 	"\tMailState\x12\x12\n" +
 	"\x0eMAIL_REQUESTED\x10\x00\x12\r\n" +
 	"\tMAIL_SENT\x10\x01\x12\x0f\n" +
@@ -16179,7 +17146,19 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x11HANDOVER_DISABLED\x10\x05\x12\x12\n" +
 	"\x0eHANDOVER_AGENT\x10\x06\x12\x11\n" +
 	"\rHANDOVER_RULE\x10\a\x12\x12\n" +
-	"\x0eHANDOVER_LIMIT\x10\b*K\n" +
+	"\x0eHANDOVER_LIMIT\x10\b*\xcb\x01\n" +
+	"\tToolState\x12\x0e\n" +
+	"\n" +
+	"TOOL_UNSET\x10\x00\x12\x11\n" +
+	"\rTOOL_PROPOSED\x10\x01\x12\x1a\n" +
+	"\x16TOOL_AWAITING_APPROVAL\x10\x02\x12\x10\n" +
+	"\fTOOL_RUNNING\x10\x03\x12\r\n" +
+	"\tTOOL_DONE\x10\x04\x12\x0f\n" +
+	"\vTOOL_FAILED\x10\x05\x12\x10\n" +
+	"\fTOOL_UNKNOWN\x10\x06\x12\x12\n" +
+	"\x0eTOOL_CANCELLED\x10\a\x12\x11\n" +
+	"\rTOOL_REJECTED\x10\b\x12\x14\n" +
+	"\x10TOOL_FOLLOWED_UP\x10\t*K\n" +
 	"\x06Target\x12\x10\n" +
 	"\fTARGET_UNSET\x10\x00\x12\x0f\n" +
 	"\vFIRST_REPLY\x10\x01\x12\x0e\n" +
@@ -16214,8 +17193,8 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 	return file_engine_msg_conv_conv_proto_rawDescData
 }
 
-var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 22)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 141)
+var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 25)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 149)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -16231,460 +17210,485 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(MailKind)(0),                // 11: parley.conv.MailKind
 	(MailState)(0),               // 12: parley.conv.MailState
 	(Handover)(0),                // 13: parley.conv.Handover
-	(Target)(0),                  // 14: parley.conv.Target
-	(Result)(0),                  // 15: parley.conv.Result
-	(TicketOrigin)(0),            // 16: parley.conv.TicketOrigin
-	(WokenBy)(0),                 // 17: parley.conv.WokenBy
-	(Addition_Kind)(0),           // 18: parley.conv.Addition.Kind
-	(SideThread_State)(0),        // 19: parley.conv.SideThread.State
-	(RatingRequest_State)(0),     // 20: parley.conv.RatingRequest.State
-	(TextRange_Field)(0),         // 21: parley.conv.TextRange.Field
-	(*Attachment)(nil),           // 22: parley.conv.Attachment
-	(*Original)(nil),             // 23: parley.conv.Original
-	(*Rank)(nil),                 // 24: parley.conv.Rank
-	(*Wait)(nil),                 // 25: parley.conv.Wait
-	(*Command)(nil),              // 26: parley.conv.Command
-	(*Import)(nil),               // 27: parley.conv.Import
-	(*PastEvent)(nil),            // 28: parley.conv.PastEvent
-	(*ImportEnd)(nil),            // 29: parley.conv.ImportEnd
-	(*ImportState)(nil),          // 30: parley.conv.ImportState
-	(*ExpectOwner)(nil),          // 31: parley.conv.ExpectOwner
-	(*Start)(nil),                // 32: parley.conv.Start
-	(*CustomerAttributes)(nil),   // 33: parley.conv.CustomerAttributes
-	(*CreateTicket)(nil),         // 34: parley.conv.CreateTicket
-	(*Creation)(nil),             // 35: parley.conv.Creation
-	(*Link)(nil),                 // 36: parley.conv.Link
-	(*Merge)(nil),                // 37: parley.conv.Merge
-	(*Unmerge)(nil),              // 38: parley.conv.Unmerge
-	(*Merging)(nil),              // 39: parley.conv.Merging
-	(*Audience)(nil),             // 40: parley.conv.Audience
-	(*AddSource)(nil),            // 41: parley.conv.AddSource
-	(*MergeSource)(nil),          // 42: parley.conv.MergeSource
-	(*Merged)(nil),               // 43: parley.conv.Merged
-	(*Relay)(nil),                // 44: parley.conv.Relay
-	(*MergedFrom)(nil),           // 45: parley.conv.MergedFrom
-	(*Relayed)(nil),              // 46: parley.conv.Relayed
-	(*MessageCopy)(nil),          // 47: parley.conv.MessageCopy
-	(*Ticket)(nil),               // 48: parley.conv.Ticket
-	(*Live)(nil),                 // 49: parley.conv.Live
-	(*SetContact)(nil),           // 50: parley.conv.SetContact
-	(*Record)(nil),               // 51: parley.conv.Record
-	(*Post)(nil),                 // 52: parley.conv.Post
-	(*Addition)(nil),             // 53: parley.conv.Addition
-	(*Choice)(nil),               // 54: parley.conv.Choice
-	(*ArticleCard)(nil),          // 55: parley.conv.ArticleCard
-	(*ExternalAddress)(nil),      // 56: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 57: parley.conv.Receive
-	(*Delivery)(nil),             // 58: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 59: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 60: parley.conv.Resend
-	(*Messaging)(nil),            // 61: parley.conv.Messaging
-	(*MailPeople)(nil),           // 62: parley.conv.MailPeople
-	(*Side)(nil),                 // 63: parley.conv.Side
-	(*SideOrigin)(nil),           // 64: parley.conv.SideOrigin
-	(*SideThread)(nil),           // 65: parley.conv.SideThread
-	(*SidePost)(nil),             // 66: parley.conv.SidePost
-	(*SideReply)(nil),            // 67: parley.conv.SideReply
-	(*SideTicket)(nil),           // 68: parley.conv.SideTicket
-	(*Forward)(nil),              // 69: parley.conv.Forward
-	(*PostWithActions)(nil),      // 70: parley.conv.PostWithActions
-	(*Offer)(nil),                // 71: parley.conv.Offer
-	(*Accept)(nil),               // 72: parley.conv.Accept
-	(*Decline)(nil),              // 73: parley.conv.Decline
-	(*Holds)(nil),                // 74: parley.conv.Holds
-	(*Withdraw)(nil),             // 75: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 76: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 77: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 78: parley.conv.Reroute
-	(*Resolve)(nil),              // 79: parley.conv.Resolve
-	(*Reopen)(nil),               // 80: parley.conv.Reopen
-	(*End)(nil),                  // 81: parley.conv.End
-	(*Delete)(nil),               // 82: parley.conv.Delete
-	(*Restore)(nil),              // 83: parley.conv.Restore
-	(*Erase)(nil),                // 84: parley.conv.Erase
-	(*Assign)(nil),               // 85: parley.conv.Assign
-	(*Unassign)(nil),             // 86: parley.conv.Unassign
-	(*Transfer)(nil),             // 87: parley.conv.Transfer
-	(*HandOver)(nil),             // 88: parley.conv.HandOver
-	(*Invite)(nil),               // 89: parley.conv.Invite
-	(*Leave)(nil),                // 90: parley.conv.Leave
-	(*SetStatus)(nil),            // 91: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 92: parley.conv.SetPriority
-	(*Skills)(nil),               // 93: parley.conv.Skills
-	(*Mute)(nil),                 // 94: parley.conv.Mute
-	(*Transcript)(nil),           // 95: parley.conv.Transcript
-	(*SendMail)(nil),             // 96: parley.conv.SendMail
-	(*Announce)(nil),             // 97: parley.conv.Announce
-	(*MailFailed)(nil),           // 98: parley.conv.MailFailed
-	(*Mail)(nil),                 // 99: parley.conv.Mail
-	(*Banned)(nil),               // 100: parley.conv.Banned
-	(*Rate)(nil),                 // 101: parley.conv.Rate
-	(*Connected)(nil),            // 102: parley.conv.Connected
-	(*Disconnected)(nil),         // 103: parley.conv.Disconnected
-	(*Reply)(nil),                // 104: parley.conv.Reply
-	(*Event)(nil),                // 105: parley.conv.Event
-	(*BotAssigned)(nil),          // 106: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 107: parley.conv.HandedOver
-	(*BotState)(nil),             // 108: parley.conv.BotState
-	(*RuleTimer)(nil),            // 109: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 110: parley.conv.RuleActed
-	(*RuleState)(nil),            // 111: parley.conv.RuleState
-	(*Clock)(nil),                // 112: parley.conv.Clock
-	(*Targets)(nil),              // 113: parley.conv.Targets
-	(*TargetsSet)(nil),           // 114: parley.conv.TargetsSet
-	(*Started)(nil),              // 115: parley.conv.Started
-	(*KindSet)(nil),              // 116: parley.conv.KindSet
-	(*Unattended)(nil),           // 117: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 118: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 119: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 120: parley.conv.Posted
-	(*Queued)(nil),               // 121: parley.conv.Queued
-	(*Overflow)(nil),             // 122: parley.conv.Overflow
-	(*Offered)(nil),              // 123: parley.conv.Offered
-	(*OfferEnded)(nil),           // 124: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 125: parley.conv.Assigned
-	(*Seeking)(nil),              // 126: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 127: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 128: parley.conv.Resolved
-	(*Reopened)(nil),             // 129: parley.conv.Reopened
-	(*Closed)(nil),               // 130: parley.conv.Closed
-	(*Unassigned)(nil),           // 131: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 132: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 133: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 134: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 135: parley.conv.Rated
-	(*RatingRequest)(nil),        // 136: parley.conv.RatingRequest
-	(*RatingState)(nil),          // 137: parley.conv.RatingState
-	(*NotHeld)(nil),              // 138: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 139: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 140: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 141: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 142: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 143: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 144: parley.conv.ActionRefused
-	(*Muted)(nil),                // 145: parley.conv.Muted
-	(*MessageRef)(nil),           // 146: parley.conv.MessageRef
-	(*Redaction)(nil),            // 147: parley.conv.Redaction
-	(*TextRange)(nil),            // 148: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 149: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 150: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 151: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 152: parley.conv.MailPlanned
-	(*Joined)(nil),               // 153: parley.conv.Joined
-	(*Left)(nil),                 // 154: parley.conv.Left
-	(*Transferred)(nil),          // 155: parley.conv.Transferred
-	(*Marks)(nil),                // 156: parley.conv.Marks
-	(*Mark)(nil),                 // 157: parley.conv.Mark
-	(*View)(nil),                 // 158: parley.conv.View
-	(*State)(nil),                // 159: parley.conv.State
-	(*MailLedger)(nil),           // 160: parley.conv.MailLedger
-	(*MailRange)(nil),            // 161: parley.conv.MailRange
-	nil,                          // 162: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 163: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 164: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 165: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 166: parley.event.Actor
-	(*centre.Value)(nil),         // 167: parley.centre.Value
-	(centre.Style)(0),            // 168: parley.centre.Style
-	(*act.Action)(nil),           // 169: parley.act.Action
+	(ToolState)(0),               // 14: parley.conv.ToolState
+	(Target)(0),                  // 15: parley.conv.Target
+	(Result)(0),                  // 16: parley.conv.Result
+	(TicketOrigin)(0),            // 17: parley.conv.TicketOrigin
+	(WokenBy)(0),                 // 18: parley.conv.WokenBy
+	(Addition_Kind)(0),           // 19: parley.conv.Addition.Kind
+	(SideThread_State)(0),        // 20: parley.conv.SideThread.State
+	(Verify_Code)(0),             // 21: parley.conv.Verify.Code
+	(VerificationStep_Kind)(0),   // 22: parley.conv.VerificationStep.Kind
+	(RatingRequest_State)(0),     // 23: parley.conv.RatingRequest.State
+	(TextRange_Field)(0),         // 24: parley.conv.TextRange.Field
+	(*Attachment)(nil),           // 25: parley.conv.Attachment
+	(*Original)(nil),             // 26: parley.conv.Original
+	(*Rank)(nil),                 // 27: parley.conv.Rank
+	(*Wait)(nil),                 // 28: parley.conv.Wait
+	(*Command)(nil),              // 29: parley.conv.Command
+	(*Import)(nil),               // 30: parley.conv.Import
+	(*PastEvent)(nil),            // 31: parley.conv.PastEvent
+	(*ImportEnd)(nil),            // 32: parley.conv.ImportEnd
+	(*ImportState)(nil),          // 33: parley.conv.ImportState
+	(*ExpectOwner)(nil),          // 34: parley.conv.ExpectOwner
+	(*Start)(nil),                // 35: parley.conv.Start
+	(*CustomerAttributes)(nil),   // 36: parley.conv.CustomerAttributes
+	(*CreateTicket)(nil),         // 37: parley.conv.CreateTicket
+	(*Creation)(nil),             // 38: parley.conv.Creation
+	(*Link)(nil),                 // 39: parley.conv.Link
+	(*Merge)(nil),                // 40: parley.conv.Merge
+	(*Unmerge)(nil),              // 41: parley.conv.Unmerge
+	(*Merging)(nil),              // 42: parley.conv.Merging
+	(*Audience)(nil),             // 43: parley.conv.Audience
+	(*AddSource)(nil),            // 44: parley.conv.AddSource
+	(*MergeSource)(nil),          // 45: parley.conv.MergeSource
+	(*Merged)(nil),               // 46: parley.conv.Merged
+	(*Relay)(nil),                // 47: parley.conv.Relay
+	(*MergedFrom)(nil),           // 48: parley.conv.MergedFrom
+	(*Relayed)(nil),              // 49: parley.conv.Relayed
+	(*MessageCopy)(nil),          // 50: parley.conv.MessageCopy
+	(*Ticket)(nil),               // 51: parley.conv.Ticket
+	(*Live)(nil),                 // 52: parley.conv.Live
+	(*SetContact)(nil),           // 53: parley.conv.SetContact
+	(*Record)(nil),               // 54: parley.conv.Record
+	(*Post)(nil),                 // 55: parley.conv.Post
+	(*Addition)(nil),             // 56: parley.conv.Addition
+	(*Choice)(nil),               // 57: parley.conv.Choice
+	(*ArticleCard)(nil),          // 58: parley.conv.ArticleCard
+	(*ExternalAddress)(nil),      // 59: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 60: parley.conv.Receive
+	(*Delivery)(nil),             // 61: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 62: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 63: parley.conv.Resend
+	(*Messaging)(nil),            // 64: parley.conv.Messaging
+	(*MailPeople)(nil),           // 65: parley.conv.MailPeople
+	(*Side)(nil),                 // 66: parley.conv.Side
+	(*SideOrigin)(nil),           // 67: parley.conv.SideOrigin
+	(*SideThread)(nil),           // 68: parley.conv.SideThread
+	(*SidePost)(nil),             // 69: parley.conv.SidePost
+	(*SideReply)(nil),            // 70: parley.conv.SideReply
+	(*SideTicket)(nil),           // 71: parley.conv.SideTicket
+	(*Forward)(nil),              // 72: parley.conv.Forward
+	(*PostWithActions)(nil),      // 73: parley.conv.PostWithActions
+	(*Offer)(nil),                // 74: parley.conv.Offer
+	(*Accept)(nil),               // 75: parley.conv.Accept
+	(*Decline)(nil),              // 76: parley.conv.Decline
+	(*Holds)(nil),                // 77: parley.conv.Holds
+	(*Withdraw)(nil),             // 78: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 79: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 80: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 81: parley.conv.Reroute
+	(*Resolve)(nil),              // 82: parley.conv.Resolve
+	(*Reopen)(nil),               // 83: parley.conv.Reopen
+	(*End)(nil),                  // 84: parley.conv.End
+	(*Delete)(nil),               // 85: parley.conv.Delete
+	(*Restore)(nil),              // 86: parley.conv.Restore
+	(*Erase)(nil),                // 87: parley.conv.Erase
+	(*Assign)(nil),               // 88: parley.conv.Assign
+	(*Unassign)(nil),             // 89: parley.conv.Unassign
+	(*Transfer)(nil),             // 90: parley.conv.Transfer
+	(*HandOver)(nil),             // 91: parley.conv.HandOver
+	(*Invite)(nil),               // 92: parley.conv.Invite
+	(*Leave)(nil),                // 93: parley.conv.Leave
+	(*SetStatus)(nil),            // 94: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 95: parley.conv.SetPriority
+	(*Skills)(nil),               // 96: parley.conv.Skills
+	(*Mute)(nil),                 // 97: parley.conv.Mute
+	(*Transcript)(nil),           // 98: parley.conv.Transcript
+	(*SendMail)(nil),             // 99: parley.conv.SendMail
+	(*Announce)(nil),             // 100: parley.conv.Announce
+	(*MailFailed)(nil),           // 101: parley.conv.MailFailed
+	(*Mail)(nil),                 // 102: parley.conv.Mail
+	(*Banned)(nil),               // 103: parley.conv.Banned
+	(*Rate)(nil),                 // 104: parley.conv.Rate
+	(*Connected)(nil),            // 105: parley.conv.Connected
+	(*Disconnected)(nil),         // 106: parley.conv.Disconnected
+	(*Reply)(nil),                // 107: parley.conv.Reply
+	(*Event)(nil),                // 108: parley.conv.Event
+	(*BotAssigned)(nil),          // 109: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 110: parley.conv.HandedOver
+	(*BotState)(nil),             // 111: parley.conv.BotState
+	(*ToolStep)(nil),             // 112: parley.conv.ToolStep
+	(*ToolCall)(nil),             // 113: parley.conv.ToolCall
+	(*CallTool)(nil),             // 114: parley.conv.CallTool
+	(*ToolResult)(nil),           // 115: parley.conv.ToolResult
+	(*ReviewToolCall)(nil),       // 116: parley.conv.ReviewToolCall
+	(*Verify)(nil),               // 117: parley.conv.Verify
+	(*VerificationStep)(nil),     // 118: parley.conv.VerificationStep
+	(*Verification)(nil),         // 119: parley.conv.Verification
+	(*RuleTimer)(nil),            // 120: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 121: parley.conv.RuleActed
+	(*RuleState)(nil),            // 122: parley.conv.RuleState
+	(*Clock)(nil),                // 123: parley.conv.Clock
+	(*Targets)(nil),              // 124: parley.conv.Targets
+	(*TargetsSet)(nil),           // 125: parley.conv.TargetsSet
+	(*Started)(nil),              // 126: parley.conv.Started
+	(*KindSet)(nil),              // 127: parley.conv.KindSet
+	(*Unattended)(nil),           // 128: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 129: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 130: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 131: parley.conv.Posted
+	(*Queued)(nil),               // 132: parley.conv.Queued
+	(*Overflow)(nil),             // 133: parley.conv.Overflow
+	(*Offered)(nil),              // 134: parley.conv.Offered
+	(*OfferEnded)(nil),           // 135: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 136: parley.conv.Assigned
+	(*Seeking)(nil),              // 137: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 138: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 139: parley.conv.Resolved
+	(*Reopened)(nil),             // 140: parley.conv.Reopened
+	(*Closed)(nil),               // 141: parley.conv.Closed
+	(*Unassigned)(nil),           // 142: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 143: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 144: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 145: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 146: parley.conv.Rated
+	(*RatingRequest)(nil),        // 147: parley.conv.RatingRequest
+	(*RatingState)(nil),          // 148: parley.conv.RatingState
+	(*NotHeld)(nil),              // 149: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 150: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 151: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 152: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 153: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 154: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 155: parley.conv.ActionRefused
+	(*Muted)(nil),                // 156: parley.conv.Muted
+	(*MessageRef)(nil),           // 157: parley.conv.MessageRef
+	(*Redaction)(nil),            // 158: parley.conv.Redaction
+	(*TextRange)(nil),            // 159: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 160: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 161: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 162: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 163: parley.conv.MailPlanned
+	(*Joined)(nil),               // 164: parley.conv.Joined
+	(*Left)(nil),                 // 165: parley.conv.Left
+	(*Transferred)(nil),          // 166: parley.conv.Transferred
+	(*Marks)(nil),                // 167: parley.conv.Marks
+	(*Mark)(nil),                 // 168: parley.conv.Mark
+	(*View)(nil),                 // 169: parley.conv.View
+	(*State)(nil),                // 170: parley.conv.State
+	(*MailLedger)(nil),           // 171: parley.conv.MailLedger
+	(*MailRange)(nil),            // 172: parley.conv.MailRange
+	nil,                          // 173: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 174: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 175: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 176: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 177: parley.event.Actor
+	(*centre.Value)(nil),         // 178: parley.centre.Value
+	(centre.Style)(0),            // 179: parley.centre.Style
+	(*act.Action)(nil),           // 180: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	163, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	25,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
-	32,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
-	27,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
-	52,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	71,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	72,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	73,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	74,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	75,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	76,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	79,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	80,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	81,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	85,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	86,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	101, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	136, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
-	102, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	103, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	77,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	78,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	164, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	165, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	87,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	88,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	91,  // 26: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	92,  // 27: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	70,  // 28: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	93,  // 29: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	94,  // 30: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	89,  // 31: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	90,  // 32: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	50,  // 33: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	146, // 34: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	147, // 35: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	100, // 36: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	48,  // 37: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	95,  // 38: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	98,  // 39: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	96,  // 40: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	66,  // 41: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
-	67,  // 42: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
-	68,  // 43: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
-	97,  // 44: parley.conv.Command.announce:type_name -> parley.conv.Announce
-	57,  // 45: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	59,  // 46: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	60,  // 47: parley.conv.Command.resend:type_name -> parley.conv.Resend
-	23,  // 48: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	36,  // 49: parley.conv.Command.link:type_name -> parley.conv.Link
-	34,  // 50: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	82,  // 51: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	83,  // 52: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	49,  // 53: parley.conv.Command.live:type_name -> parley.conv.Live
-	37,  // 54: parley.conv.Command.merge:type_name -> parley.conv.Merge
-	38,  // 55: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
-	41,  // 56: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
-	42,  // 57: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
-	42,  // 58: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
-	42,  // 59: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
-	44,  // 60: parley.conv.Command.relay:type_name -> parley.conv.Relay
-	46,  // 61: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
-	84,  // 62: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	33,  // 63: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	31,  // 64: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	115, // 65: parley.conv.Import.started:type_name -> parley.conv.Started
-	28,  // 66: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	29,  // 67: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	43,  // 68: parley.conv.Import.merged:type_name -> parley.conv.Merged
-	166, // 69: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	105, // 70: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	167, // 71: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	135, // 72: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	163, // 73: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	168, // 74: parley.conv.Start.style:type_name -> parley.centre.Style
-	52,  // 75: parley.conv.Start.message:type_name -> parley.conv.Post
-	167, // 76: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 77: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	35,  // 78: parley.conv.Start.created:type_name -> parley.conv.Creation
-	167, // 79: parley.conv.Start.form:type_name -> parley.centre.Value
-	167, // 80: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	167, // 81: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
-	8,   // 82: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	36,  // 83: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	8,   // 84: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
-	4,   // 85: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 86: parley.conv.Link.status:type_name -> parley.conv.Status
-	142, // 87: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
-	128, // 88: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
-	42,  // 89: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
-	40,  // 90: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	112, // 91: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	112, // 92: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
-	42,  // 93: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
-	52,  // 94: parley.conv.Relay.message:type_name -> parley.conv.Post
-	45,  // 95: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
-	40,  // 96: parley.conv.Relay.audience:type_name -> parley.conv.Audience
-	47,  // 97: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
-	52,  // 98: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	167, // 99: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	167, // 100: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	51,  // 101: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	22,  // 102: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	54,  // 103: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	55,  // 104: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
-	45,  // 105: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
-	56,  // 106: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	62,  // 107: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	69,  // 108: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	53,  // 109: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	18,  // 110: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	52,  // 111: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 112: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	58,  // 113: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	56,  // 114: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	58,  // 115: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	64,  // 116: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
-	47,  // 117: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
-	47,  // 118: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
-	19,  // 119: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
-	64,  // 120: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
-	52,  // 121: parley.conv.SidePost.message:type_name -> parley.conv.Post
-	47,  // 122: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
-	64,  // 123: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
-	52,  // 124: parley.conv.SideReply.message:type_name -> parley.conv.Post
-	65,  // 125: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
-	52,  // 126: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	169, // 127: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	144, // 128: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 129: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 130: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	163, // 131: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 132: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 133: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	169, // 134: parley.conv.Reply.action:type_name -> parley.act.Action
-	115, // 135: parley.conv.Event.started:type_name -> parley.conv.Started
-	120, // 136: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	121, // 137: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	123, // 138: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	124, // 139: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	125, // 140: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	126, // 141: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	127, // 142: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	128, // 143: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	129, // 144: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	130, // 145: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	131, // 146: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	132, // 147: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	133, // 148: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	134, // 149: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	135, // 150: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	136, // 151: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	138, // 152: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	139, // 153: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	149, // 154: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	140, // 155: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	141, // 156: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	164, // 157: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	165, // 158: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	142, // 159: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	143, // 160: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	144, // 161: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	93,  // 162: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	145, // 163: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	150, // 164: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	151, // 165: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	153, // 166: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	154, // 167: parley.conv.Event.left:type_name -> parley.conv.Left
-	106, // 168: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	107, // 169: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	155, // 170: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	50,  // 171: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	146, // 172: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	147, // 173: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	100, // 174: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	116, // 175: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	152, // 176: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	99,  // 177: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	58,  // 178: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	23,  // 179: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	36,  // 180: parley.conv.Event.linked:type_name -> parley.conv.Link
-	117, // 181: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	119, // 182: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	118, // 183: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	39,  // 184: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	39,  // 185: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	43,  // 186: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	43,  // 187: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	42,  // 188: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	46,  // 189: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	82,  // 190: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	83,  // 191: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	84,  // 192: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	33,  // 193: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	109, // 194: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	110, // 195: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	114, // 196: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 197: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 198: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	109, // 199: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	167, // 200: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	14,  // 201: parley.conv.Clock.target:type_name -> parley.conv.Target
-	15,  // 202: parley.conv.Clock.result:type_name -> parley.conv.Result
-	112, // 203: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	112, // 204: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	113, // 205: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	112, // 206: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	168, // 207: parley.conv.Started.style:type_name -> parley.centre.Style
-	137, // 208: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 209: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	36,  // 210: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 211: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	16,  // 212: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 213: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	168, // 214: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	22,  // 215: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	54,  // 216: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	55,  // 217: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	45,  // 218: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	47,  // 219: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	56,  // 220: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	62,  // 221: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	63,  // 222: parley.conv.Posted.side:type_name -> parley.conv.Side
-	53,  // 223: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	24,  // 224: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	122, // 225: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 226: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 227: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 228: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 229: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 230: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 231: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	20,  // 232: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	136, // 233: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 234: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	169, // 235: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	146, // 236: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	148, // 237: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	21,  // 238: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 239: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 240: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	162, // 241: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	168, // 242: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 243: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 244: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 245: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 246: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	42,  // 247: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	39,  // 248: parley.conv.View.merging:type_name -> parley.conv.Merging
-	30,  // 249: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	120, // 250: parley.conv.View.last:type_name -> parley.conv.Posted
-	137, // 251: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 252: parley.conv.View.kind:type_name -> parley.conv.Kind
-	36,  // 253: parley.conv.View.links:type_name -> parley.conv.Link
-	24,  // 254: parley.conv.View.rank:type_name -> parley.conv.Rank
-	156, // 255: parley.conv.View.marks:type_name -> parley.conv.Marks
-	167, // 256: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 257: parley.conv.View.channel:type_name -> parley.conv.Channel
-	61,  // 258: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	108, // 259: parley.conv.View.bot:type_name -> parley.conv.BotState
-	150, // 260: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	51,  // 261: parley.conv.View.record:type_name -> parley.conv.Record
-	65,  // 262: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	113, // 263: parley.conv.View.targets:type_name -> parley.conv.Targets
-	168, // 264: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 265: parley.conv.State.kind:type_name -> parley.conv.Kind
-	36,  // 266: parley.conv.State.links:type_name -> parley.conv.Link
-	42,  // 267: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	39,  // 268: parley.conv.State.merging:type_name -> parley.conv.Merging
-	30,  // 269: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 270: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 271: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 272: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 273: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	24,  // 274: parley.conv.State.rank:type_name -> parley.conv.Rank
-	126, // 275: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	137, // 276: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	120, // 277: parley.conv.State.last:type_name -> parley.conv.Posted
-	167, // 278: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 279: parley.conv.State.channel:type_name -> parley.conv.Channel
-	61,  // 280: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	108, // 281: parley.conv.State.bot:type_name -> parley.conv.BotState
-	150, // 282: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	51,  // 283: parley.conv.State.record:type_name -> parley.conv.Record
-	160, // 284: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	65,  // 285: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	17,  // 286: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	113, // 287: parley.conv.State.targets:type_name -> parley.conv.Targets
-	111, // 288: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	161, // 289: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	157, // 290: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	291, // [291:291] is the sub-list for method output_type
-	291, // [291:291] is the sub-list for method input_type
-	291, // [291:291] is the sub-list for extension type_name
-	291, // [291:291] is the sub-list for extension extendee
-	0,   // [0:291] is the sub-list for field type_name
+	174, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	28,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	35,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	30,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
+	55,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
+	74,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	75,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	76,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	77,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	78,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	79,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	82,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	83,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	84,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	88,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	89,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	104, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	147, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
+	105, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	106, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	80,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	81,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	175, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	176, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	90,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	91,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	114, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
+	117, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
+	116, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
+	94,  // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	95,  // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	73,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	96,  // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	97,  // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	92,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	93,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	53,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	157, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	158, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	103, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	51,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	98,  // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	101, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	99,  // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	69,  // 44: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
+	70,  // 45: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
+	71,  // 46: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
+	100, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	60,  // 48: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	62,  // 49: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	63,  // 50: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	26,  // 51: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	39,  // 52: parley.conv.Command.link:type_name -> parley.conv.Link
+	37,  // 53: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	85,  // 54: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	86,  // 55: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	52,  // 56: parley.conv.Command.live:type_name -> parley.conv.Live
+	40,  // 57: parley.conv.Command.merge:type_name -> parley.conv.Merge
+	41,  // 58: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
+	44,  // 59: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
+	45,  // 60: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
+	45,  // 61: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
+	45,  // 62: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
+	47,  // 63: parley.conv.Command.relay:type_name -> parley.conv.Relay
+	49,  // 64: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
+	87,  // 65: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	36,  // 66: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	34,  // 67: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	126, // 68: parley.conv.Import.started:type_name -> parley.conv.Started
+	31,  // 69: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	32,  // 70: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	46,  // 71: parley.conv.Import.merged:type_name -> parley.conv.Merged
+	177, // 72: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	108, // 73: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	178, // 74: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	146, // 75: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	174, // 76: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	179, // 77: parley.conv.Start.style:type_name -> parley.centre.Style
+	55,  // 78: parley.conv.Start.message:type_name -> parley.conv.Post
+	178, // 79: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 80: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	38,  // 81: parley.conv.Start.created:type_name -> parley.conv.Creation
+	178, // 82: parley.conv.Start.form:type_name -> parley.centre.Value
+	178, // 83: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	178, // 84: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	8,   // 85: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
+	39,  // 86: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	8,   // 87: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
+	4,   // 88: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 89: parley.conv.Link.status:type_name -> parley.conv.Status
+	153, // 90: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
+	139, // 91: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
+	45,  // 92: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
+	43,  // 93: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
+	123, // 94: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	123, // 95: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	45,  // 96: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
+	55,  // 97: parley.conv.Relay.message:type_name -> parley.conv.Post
+	48,  // 98: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
+	43,  // 99: parley.conv.Relay.audience:type_name -> parley.conv.Audience
+	50,  // 100: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
+	55,  // 101: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	178, // 102: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	178, // 103: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	54,  // 104: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	25,  // 105: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	57,  // 106: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	58,  // 107: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	48,  // 108: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
+	59,  // 109: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	65,  // 110: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	72,  // 111: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	56,  // 112: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	19,  // 113: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	55,  // 114: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 115: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	61,  // 116: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	59,  // 117: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	61,  // 118: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	67,  // 119: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
+	50,  // 120: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
+	50,  // 121: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
+	20,  // 122: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	67,  // 123: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	55,  // 124: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	50,  // 125: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
+	67,  // 126: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	55,  // 127: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	68,  // 128: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
+	55,  // 129: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	180, // 130: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	155, // 131: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 132: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 133: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	174, // 134: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 135: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 136: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	180, // 137: parley.conv.Reply.action:type_name -> parley.act.Action
+	126, // 138: parley.conv.Event.started:type_name -> parley.conv.Started
+	131, // 139: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	132, // 140: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	134, // 141: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	135, // 142: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	136, // 143: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	137, // 144: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	138, // 145: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	139, // 146: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	140, // 147: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	141, // 148: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	142, // 149: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	143, // 150: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	144, // 151: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	145, // 152: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	146, // 153: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	147, // 154: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	149, // 155: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	150, // 156: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	160, // 157: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	151, // 158: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	152, // 159: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	175, // 160: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	176, // 161: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	153, // 162: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	154, // 163: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	155, // 164: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	96,  // 165: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	156, // 166: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	161, // 167: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	162, // 168: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	164, // 169: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	165, // 170: parley.conv.Event.left:type_name -> parley.conv.Left
+	109, // 171: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	110, // 172: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	166, // 173: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	53,  // 174: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	157, // 175: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	158, // 176: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	103, // 177: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	127, // 178: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	163, // 179: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	102, // 180: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	61,  // 181: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	26,  // 182: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	39,  // 183: parley.conv.Event.linked:type_name -> parley.conv.Link
+	128, // 184: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	130, // 185: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	129, // 186: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	42,  // 187: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	42,  // 188: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	46,  // 189: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	46,  // 190: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	45,  // 191: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	49,  // 192: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	85,  // 193: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	86,  // 194: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	87,  // 195: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	36,  // 196: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	120, // 197: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	121, // 198: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	125, // 199: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 200: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 201: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	14,  // 202: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
+	14,  // 203: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
+	14,  // 204: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
+	21,  // 205: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
+	22,  // 206: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
+	120, // 207: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	178, // 208: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	15,  // 209: parley.conv.Clock.target:type_name -> parley.conv.Target
+	16,  // 210: parley.conv.Clock.result:type_name -> parley.conv.Result
+	123, // 211: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	123, // 212: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	124, // 213: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	123, // 214: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	179, // 215: parley.conv.Started.style:type_name -> parley.centre.Style
+	148, // 216: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 217: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	39,  // 218: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 219: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	17,  // 220: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 221: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	179, // 222: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	25,  // 223: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	57,  // 224: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	58,  // 225: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	48,  // 226: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	50,  // 227: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	59,  // 228: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	65,  // 229: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	66,  // 230: parley.conv.Posted.side:type_name -> parley.conv.Side
+	112, // 231: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
+	118, // 232: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
+	56,  // 233: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	27,  // 234: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	133, // 235: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 236: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 237: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 238: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 239: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 240: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 241: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	23,  // 242: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	147, // 243: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 244: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	180, // 245: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	157, // 246: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	159, // 247: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	24,  // 248: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 249: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 250: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	173, // 251: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	179, // 252: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 253: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 254: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 255: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 256: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	45,  // 257: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	42,  // 258: parley.conv.View.merging:type_name -> parley.conv.Merging
+	33,  // 259: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	131, // 260: parley.conv.View.last:type_name -> parley.conv.Posted
+	148, // 261: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 262: parley.conv.View.kind:type_name -> parley.conv.Kind
+	39,  // 263: parley.conv.View.links:type_name -> parley.conv.Link
+	27,  // 264: parley.conv.View.rank:type_name -> parley.conv.Rank
+	167, // 265: parley.conv.View.marks:type_name -> parley.conv.Marks
+	178, // 266: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 267: parley.conv.View.channel:type_name -> parley.conv.Channel
+	64,  // 268: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	111, // 269: parley.conv.View.bot:type_name -> parley.conv.BotState
+	113, // 270: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
+	119, // 271: parley.conv.View.verification:type_name -> parley.conv.Verification
+	161, // 272: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	54,  // 273: parley.conv.View.record:type_name -> parley.conv.Record
+	68,  // 274: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	124, // 275: parley.conv.View.targets:type_name -> parley.conv.Targets
+	179, // 276: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 277: parley.conv.State.kind:type_name -> parley.conv.Kind
+	39,  // 278: parley.conv.State.links:type_name -> parley.conv.Link
+	45,  // 279: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	42,  // 280: parley.conv.State.merging:type_name -> parley.conv.Merging
+	33,  // 281: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 282: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 283: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 284: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 285: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	27,  // 286: parley.conv.State.rank:type_name -> parley.conv.Rank
+	137, // 287: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	148, // 288: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	131, // 289: parley.conv.State.last:type_name -> parley.conv.Posted
+	178, // 290: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 291: parley.conv.State.channel:type_name -> parley.conv.Channel
+	64,  // 292: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	111, // 293: parley.conv.State.bot:type_name -> parley.conv.BotState
+	113, // 294: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
+	119, // 295: parley.conv.State.verification:type_name -> parley.conv.Verification
+	161, // 296: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	54,  // 297: parley.conv.State.record:type_name -> parley.conv.Record
+	171, // 298: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	68,  // 299: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	18,  // 300: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	124, // 301: parley.conv.State.targets:type_name -> parley.conv.Targets
+	122, // 302: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	172, // 303: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	168, // 304: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	305, // [305:305] is the sub-list for method output_type
+	305, // [305:305] is the sub-list for method input_type
+	305, // [305:305] is the sub-list for extension type_name
+	305, // [305:305] is the sub-list for extension extendee
+	0,   // [0:305] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -16717,6 +17721,9 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_SetAttributes)(nil),
 		(*Command_Transfer)(nil),
 		(*Command_HandOver)(nil),
+		(*Command_CallTool)(nil),
+		(*Command_Verify)(nil),
+		(*Command_ReviewToolCall)(nil),
 		(*Command_SetStatus)(nil),
 		(*Command_SetPriority)(nil),
 		(*Command_PostWithActions)(nil),
@@ -16825,8 +17832,8 @@ func file_engine_msg_conv_conv_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
-			NumEnums:      22,
-			NumMessages:   141,
+			NumEnums:      25,
+			NumMessages:   149,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

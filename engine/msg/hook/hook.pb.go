@@ -24,9 +24,10 @@ const (
 // Delivery is the effect that sends events of its source to an integration. It names them and has none of their text.
 type Delivery struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Seqs          []uint64               `protobuf:"varint,1,rep,packed,name=seqs,proto3" json:"seqs,omitempty"`  // ascending
-	Failures      uint32                 `protobuf:"varint,2,opt,name=failures,proto3" json:"failures,omitempty"` // of the first of them; counted in memory only
-	Config        uint64                 `protobuf:"varint,3,opt,name=config,proto3" json:"config,omitempty"`     // version of the configuration in which its receiver wanted it
+	Seqs          []uint64               `protobuf:"varint,1,rep,packed,name=seqs,proto3" json:"seqs,omitempty"`                  // ascending
+	Failures      uint32                 `protobuf:"varint,2,opt,name=failures,proto3" json:"failures,omitempty"`                 // of the first of them; counted in memory only
+	Config        uint64                 `protobuf:"varint,3,opt,name=config,proto3" json:"config,omitempty"`                     // version of the configuration in which its receiver wanted it
+	ToolCall      uint64                 `protobuf:"varint,4,opt,name=tool_call,json=toolCall,proto3" json:"tool_call,omitempty"` // instead of seqs: the id of the tool call that is to be sent. Since cluster version 6
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -82,15 +83,23 @@ func (x *Delivery) GetConfig() uint64 {
 	return 0
 }
 
+func (x *Delivery) GetToolCall() uint64 {
+	if x != nil {
+		return x.ToolCall
+	}
+	return 0
+}
+
 var File_engine_msg_hook_hook_proto protoreflect.FileDescriptor
 
 const file_engine_msg_hook_hook_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/msg/hook/hook.proto\x12\vparley.hook\"R\n" +
+	"\x1aengine/msg/hook/hook.proto\x12\vparley.hook\"o\n" +
 	"\bDelivery\x12\x12\n" +
 	"\x04seqs\x18\x01 \x03(\x04R\x04seqs\x12\x1a\n" +
 	"\bfailures\x18\x02 \x01(\rR\bfailures\x12\x16\n" +
-	"\x06config\x18\x03 \x01(\x04R\x06configB\x18Z\x16parley/engine/msg/hookb\x06proto3"
+	"\x06config\x18\x03 \x01(\x04R\x06config\x12\x1b\n" +
+	"\ttool_call\x18\x04 \x01(\x04R\btoolCallB\x18Z\x16parley/engine/msg/hookb\x06proto3"
 
 var (
 	file_engine_msg_hook_hook_proto_rawDescOnce sync.Once

@@ -48,6 +48,11 @@ func (m *Delivery) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.ToolCall != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ToolCall))
+		i--
+		dAtA[i] = 0x20
+	}
 	if m.Config != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Config))
 		i--
@@ -99,6 +104,9 @@ func (m *Delivery) SizeVT() (n int) {
 	}
 	if m.Config != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.Config))
+	}
+	if m.ToolCall != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.ToolCall))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -243,6 +251,25 @@ func (m *Delivery) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.Config |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 4:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ToolCall", wireType)
+			}
+			m.ToolCall = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.ToolCall |= uint64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

@@ -29,6 +29,7 @@ type Command struct {
 	//	*Command_Claim
 	//	*Command_Lease
 	//	*Command_Enter
+	//	*Command_CountCode
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -107,6 +108,15 @@ func (x *Command) GetEnter() *Link {
 	return nil
 }
 
+func (x *Command) GetCountCode() *CountCode {
+	if x != nil {
+		if x, ok := x.Body.(*Command_CountCode); ok {
+			return x.CountCode
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -127,6 +137,10 @@ type Command_Enter struct {
 	Enter *Link `protobuf:"bytes,1900,opt,name=enter,proto3,oneof"` // from contact: this entered record has the key. Since cluster version 6
 }
 
+type Command_CountCode struct {
+	CountCode *CountCode `protobuf:"bytes,2600,opt,name=count_code,json=countCode,proto3,oneof"` // from the cluster. Since cluster version 6
+}
+
 func (*Command_Link) isCommand_Body() {}
 
 func (*Command_Claim) isCommand_Body() {}
@@ -134,6 +148,45 @@ func (*Command_Claim) isCommand_Body() {}
 func (*Command_Lease) isCommand_Body() {}
 
 func (*Command_Enter) isCommand_Body() {}
+
+func (*Command_CountCode) isCommand_Body() {}
+
+// CountCode counts a verification code that is sent to the address. It is both the command and its event.
+type CountCode struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CountCode) Reset() {
+	*x = CountCode{}
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CountCode) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CountCode) ProtoMessage() {}
+
+func (x *CountCode) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CountCode.ProtoReflect.Descriptor instead.
+func (*CountCode) Descriptor() ([]byte, []int) {
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{1}
+}
 
 // Lease gives a key to one holder for a time.
 type Lease struct {
@@ -147,7 +200,7 @@ type Lease struct {
 
 func (x *Lease) Reset() {
 	*x = Lease{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[1]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -159,7 +212,7 @@ func (x *Lease) String() string {
 func (*Lease) ProtoMessage() {}
 
 func (x *Lease) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[1]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -172,7 +225,7 @@ func (x *Lease) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Lease.ProtoReflect.Descriptor instead.
 func (*Lease) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{1}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *Lease) GetHolder() []byte {
@@ -205,7 +258,7 @@ type Link struct {
 
 func (x *Link) Reset() {
 	*x = Link{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[2]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -217,7 +270,7 @@ func (x *Link) String() string {
 func (*Link) ProtoMessage() {}
 
 func (x *Link) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[2]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -230,7 +283,7 @@ func (x *Link) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Link.ProtoReflect.Descriptor instead.
 func (*Link) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{2}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Link) GetContact() []byte {
@@ -250,7 +303,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[3]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -262,7 +315,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[3]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -275,7 +328,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Reply) GetContacts() [][]byte {
@@ -299,6 +352,7 @@ type Event struct {
 	//	*Event_Linked
 	//	*Event_Leased
 	//	*Event_Entered
+	//	*Event_CodeCounted
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -306,7 +360,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[4]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -318,7 +372,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[4]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -331,7 +385,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -368,6 +422,15 @@ func (x *Event) GetEntered() *Linked {
 	return nil
 }
 
+func (x *Event) GetCodeCounted() *CountCode {
+	if x != nil {
+		if x, ok := x.Body.(*Event_CodeCounted); ok {
+			return x.CodeCounted
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -384,11 +447,17 @@ type Event_Entered struct {
 	Entered *Linked `protobuf:"bytes,1900,opt,name=entered,proto3,oneof"`
 }
 
+type Event_CodeCounted struct {
+	CodeCounted *CountCode `protobuf:"bytes,2600,opt,name=code_counted,json=codeCounted,proto3,oneof"`
+}
+
 func (*Event_Linked) isEvent_Body() {}
 
 func (*Event_Leased) isEvent_Body() {}
 
 func (*Event_Entered) isEvent_Body() {}
+
+func (*Event_CodeCounted) isEvent_Body() {}
 
 type Linked struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -399,7 +468,7 @@ type Linked struct {
 
 func (x *Linked) Reset() {
 	*x = Linked{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[5]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -411,7 +480,7 @@ func (x *Linked) String() string {
 func (*Linked) ProtoMessage() {}
 
 func (x *Linked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[5]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -424,7 +493,7 @@ func (x *Linked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Linked.ProtoReflect.Descriptor instead.
 func (*Linked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Linked) GetContact() []byte {
@@ -444,7 +513,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[6]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -456,7 +525,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[6]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -469,7 +538,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *View) GetContacts() [][]byte {
@@ -491,14 +560,15 @@ type State struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contacts      [][]byte               `protobuf:"bytes,1,rep,name=contacts,proto3" json:"contacts,omitempty"` // oldest first
 	Lease         *Lease                 `protobuf:"bytes,1550,opt,name=lease,proto3" json:"lease,omitempty"`
-	Entered       [][]byte               `protobuf:"bytes,1900,rep,name=entered,proto3" json:"entered,omitempty"` // as in View
+	Entered       [][]byte               `protobuf:"bytes,1900,rep,name=entered,proto3" json:"entered,omitempty"`     // as in View
+	Codes         []int64                `protobuf:"varint,2600,rep,packed,name=codes,proto3" json:"codes,omitempty"` // when the last verification codes were counted, oldest first
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[7]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -510,7 +580,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[7]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -523,7 +593,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *State) GetContacts() [][]byte {
@@ -547,18 +617,28 @@ func (x *State) GetEntered() [][]byte {
 	return nil
 }
 
+func (x *State) GetCodes() []int64 {
+	if x != nil {
+		return x.Codes
+	}
+	return nil
+}
+
 var File_engine_msg_idn_idn_proto protoreflect.FileDescriptor
 
 const file_engine_msg_idn_idn_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/idn/idn.proto\x12\n" +
-	"parley.idn\"\xbb\x01\n" +
+	"parley.idn\"\xf4\x01\n" +
 	"\aCommand\x12&\n" +
 	"\x04link\x18\x01 \x01(\v2\x10.parley.idn.LinkH\x00R\x04link\x12)\n" +
 	"\x05claim\x18\xb8\b \x01(\v2\x10.parley.idn.LinkH\x00R\x05claim\x12*\n" +
 	"\x05lease\x18\x8e\f \x01(\v2\x11.parley.idn.LeaseH\x00R\x05lease\x12)\n" +
-	"\x05enter\x18\xec\x0e \x01(\v2\x10.parley.idn.LinkH\x00R\x05enterB\x06\n" +
-	"\x04body\"L\n" +
+	"\x05enter\x18\xec\x0e \x01(\v2\x10.parley.idn.LinkH\x00R\x05enter\x127\n" +
+	"\n" +
+	"count_code\x18\xa8\x14 \x01(\v2\x15.parley.idn.CountCodeH\x00R\tcountCodeB\x06\n" +
+	"\x04body\"\v\n" +
+	"\tCountCode\"L\n" +
 	"\x05Lease\x12\x16\n" +
 	"\x06holder\x18\x01 \x01(\fR\x06holder\x12\x15\n" +
 	"\x06for_ms\x18\x02 \x01(\x03R\x05forMs\x12\x14\n" +
@@ -567,21 +647,23 @@ const file_engine_msg_idn_idn_proto_rawDesc = "" +
 	"\acontact\x18\x01 \x01(\fR\acontact\"<\n" +
 	"\x05Reply\x12\x1a\n" +
 	"\bcontacts\x18\x01 \x03(\fR\bcontacts\x12\x17\n" +
-	"\x06leased\x18\x8e\f \x01(\bR\x06leased\"\x9c\x01\n" +
+	"\x06leased\x18\x8e\f \x01(\bR\x06leased\"\xd9\x01\n" +
 	"\x05Event\x12,\n" +
 	"\x06linked\x18\x01 \x01(\v2\x12.parley.idn.LinkedH\x00R\x06linked\x12,\n" +
 	"\x06leased\x18\x8e\f \x01(\v2\x11.parley.idn.LeaseH\x00R\x06leased\x12/\n" +
-	"\aentered\x18\xec\x0e \x01(\v2\x12.parley.idn.LinkedH\x00R\aenteredB\x06\n" +
+	"\aentered\x18\xec\x0e \x01(\v2\x12.parley.idn.LinkedH\x00R\aentered\x12;\n" +
+	"\fcode_counted\x18\xa8\x14 \x01(\v2\x15.parley.idn.CountCodeH\x00R\vcodeCountedB\x06\n" +
 	"\x04body\"\"\n" +
 	"\x06Linked\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\"=\n" +
 	"\x04View\x12\x1a\n" +
 	"\bcontacts\x18\x01 \x03(\fR\bcontacts\x12\x19\n" +
-	"\aentered\x18\xec\x0e \x03(\fR\aentered\"h\n" +
+	"\aentered\x18\xec\x0e \x03(\fR\aentered\"\x7f\n" +
 	"\x05State\x12\x1a\n" +
 	"\bcontacts\x18\x01 \x03(\fR\bcontacts\x12(\n" +
 	"\x05lease\x18\x8e\f \x01(\v2\x11.parley.idn.LeaseR\x05lease\x12\x19\n" +
-	"\aentered\x18\xec\x0e \x03(\fR\aenteredB\x17Z\x15parley/engine/msg/idnb\x06proto3"
+	"\aentered\x18\xec\x0e \x03(\fR\aentered\x12\x15\n" +
+	"\x05codes\x18\xa8\x14 \x03(\x03R\x05codesB\x17Z\x15parley/engine/msg/idnb\x06proto3"
 
 var (
 	file_engine_msg_idn_idn_proto_rawDescOnce sync.Once
@@ -595,31 +677,34 @@ func file_engine_msg_idn_idn_proto_rawDescGZIP() []byte {
 	return file_engine_msg_idn_idn_proto_rawDescData
 }
 
-var file_engine_msg_idn_idn_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_engine_msg_idn_idn_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
 var file_engine_msg_idn_idn_proto_goTypes = []any{
-	(*Command)(nil), // 0: parley.idn.Command
-	(*Lease)(nil),   // 1: parley.idn.Lease
-	(*Link)(nil),    // 2: parley.idn.Link
-	(*Reply)(nil),   // 3: parley.idn.Reply
-	(*Event)(nil),   // 4: parley.idn.Event
-	(*Linked)(nil),  // 5: parley.idn.Linked
-	(*View)(nil),    // 6: parley.idn.View
-	(*State)(nil),   // 7: parley.idn.State
+	(*Command)(nil),   // 0: parley.idn.Command
+	(*CountCode)(nil), // 1: parley.idn.CountCode
+	(*Lease)(nil),     // 2: parley.idn.Lease
+	(*Link)(nil),      // 3: parley.idn.Link
+	(*Reply)(nil),     // 4: parley.idn.Reply
+	(*Event)(nil),     // 5: parley.idn.Event
+	(*Linked)(nil),    // 6: parley.idn.Linked
+	(*View)(nil),      // 7: parley.idn.View
+	(*State)(nil),     // 8: parley.idn.State
 }
 var file_engine_msg_idn_idn_proto_depIdxs = []int32{
-	2, // 0: parley.idn.Command.link:type_name -> parley.idn.Link
-	2, // 1: parley.idn.Command.claim:type_name -> parley.idn.Link
-	1, // 2: parley.idn.Command.lease:type_name -> parley.idn.Lease
-	2, // 3: parley.idn.Command.enter:type_name -> parley.idn.Link
-	5, // 4: parley.idn.Event.linked:type_name -> parley.idn.Linked
-	1, // 5: parley.idn.Event.leased:type_name -> parley.idn.Lease
-	5, // 6: parley.idn.Event.entered:type_name -> parley.idn.Linked
-	1, // 7: parley.idn.State.lease:type_name -> parley.idn.Lease
-	8, // [8:8] is the sub-list for method output_type
-	8, // [8:8] is the sub-list for method input_type
-	8, // [8:8] is the sub-list for extension type_name
-	8, // [8:8] is the sub-list for extension extendee
-	0, // [0:8] is the sub-list for field type_name
+	3,  // 0: parley.idn.Command.link:type_name -> parley.idn.Link
+	3,  // 1: parley.idn.Command.claim:type_name -> parley.idn.Link
+	2,  // 2: parley.idn.Command.lease:type_name -> parley.idn.Lease
+	3,  // 3: parley.idn.Command.enter:type_name -> parley.idn.Link
+	1,  // 4: parley.idn.Command.count_code:type_name -> parley.idn.CountCode
+	6,  // 5: parley.idn.Event.linked:type_name -> parley.idn.Linked
+	2,  // 6: parley.idn.Event.leased:type_name -> parley.idn.Lease
+	6,  // 7: parley.idn.Event.entered:type_name -> parley.idn.Linked
+	1,  // 8: parley.idn.Event.code_counted:type_name -> parley.idn.CountCode
+	2,  // 9: parley.idn.State.lease:type_name -> parley.idn.Lease
+	10, // [10:10] is the sub-list for method output_type
+	10, // [10:10] is the sub-list for method input_type
+	10, // [10:10] is the sub-list for extension type_name
+	10, // [10:10] is the sub-list for extension extendee
+	0,  // [0:10] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_idn_idn_proto_init() }
@@ -632,11 +717,13 @@ func file_engine_msg_idn_idn_proto_init() {
 		(*Command_Claim)(nil),
 		(*Command_Lease)(nil),
 		(*Command_Enter)(nil),
+		(*Command_CountCode)(nil),
 	}
-	file_engine_msg_idn_idn_proto_msgTypes[4].OneofWrappers = []any{
+	file_engine_msg_idn_idn_proto_msgTypes[5].OneofWrappers = []any{
 		(*Event_Linked)(nil),
 		(*Event_Leased)(nil),
 		(*Event_Entered)(nil),
+		(*Event_CodeCounted)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -644,7 +731,7 @@ func file_engine_msg_idn_idn_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_idn_idn_proto_rawDesc), len(file_engine_msg_idn_idn_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   8,
+			NumMessages:   9,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -155,8 +155,11 @@ func (s *Sender) attempt(ctx context.Context, source id.Ref, seq uint64, e entit
 		s.hurried(e)
 	}
 	mail.ID = s.derive().MessageID(account.From, source.ID, seq)
-	if mail.Kind == text.Rating {
+	switch mail.Kind {
+	case text.Rating:
 		mail.ID = text.RatingID(mail.ID)
+	case text.Code: // the recipient may be a stranger, whose answer must not reach the conversation
+		mail.ID = s.derive().MessageID(account.From, s.Backend.Derive("code e-mail", source.ID.Bytes()), seq)
 	}
 	copies := carbonCopies(slices.Concat(mail.Cc, mail.Bcc), s.Now().Sub(time.UnixMilli(m.At)))
 	if err := s.deliver(ctx, e.Target.ID, account, mail, copies...); err != nil {
@@ -208,7 +211,7 @@ type notSent struct {
 // delayed shows in the conversation that an e-mail is not sent yet, as soon as it is certain to be late or if an agent waits for the result.
 func (s *Sender) delayed(source id.Ref, e entity.Send, err error, next time.Time) {
 	m, detail := e.Body.(*conv.Mail), ""
-	if m.Kind == conv.MailKind_RATING { // nobody waits for it, so the ticket is not listed as unsent
+	if m.Kind == conv.MailKind_RATING || m.Kind == conv.MailKind_CODE { // no agent can help, so it is not listed as unsent
 		return
 	}
 	if !m.Again && next.Sub(time.UnixMilli(m.At)) <= tellAfter {
@@ -243,6 +246,9 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 	if m.Kind == conv.MailKind_RATING {
 		out, err := s.composeRating(ctx, c, inbox, v, m)
 		return out, m.Upto, err
+	}
+	if m.Kind == conv.MailKind_CODE {
+		return s.composeCode(c, inbox, v, m), 0, nil
 	}
 	ticket, replies := v.Kind == conv.Kind_KIND_TICKET, m.Kind == conv.MailKind_UNREAD
 	if v.DeletedAt != 0 || replies && v.CloseReason == conv.CloseReason_BANNED || replies && !ticket && v.Marks.GetOf()["c"].GetSeen() >= m.Upto {

@@ -32,6 +32,7 @@ const (
 	Side                   // a message to a third party
 	Transcript             // a whole conversation
 	Rating                 // asks the customer to rate a ticket
+	Code                   // has a verification code
 	Test                   // shows an administrator that the account works
 	Invitation             // has the link with which an agent signs in
 	Reset                  // has the link with which an agent sets a new password
@@ -59,6 +60,7 @@ type Mail struct {
 	Messages  []Message
 	Side      SideContent
 	Link      string // to the chat or the rating page; empty = none
+	Code      string // six digits
 	Answers   bool   // an answer to the e-mail reaches the conversation
 	Colour    string // #rrggbb
 	Logo      string // a data: address
@@ -95,6 +97,8 @@ func (m *Mail) Content() (subject, plain, page string) {
 		subject = "{subject}"
 	case Transcript:
 		subject = w.transcriptSubject
+	case Code:
+		subject = codeLanguages[language].subject
 	case Test:
 		subject = w.testSubject
 	case Invitation:
@@ -136,6 +140,9 @@ func (m *Mail) paragraphs(o markup.Renderer, w words) []string {
 	}
 	if m.Kind == Rating {
 		return m.ratingParagraphs(o)
+	}
+	if m.Kind == Code {
+		return m.codeParagraphs(o)
 	}
 	var all []string
 	for p := range strings.SplitSeq(cmp.Or(strings.ReplaceAll(m.Template, "\r\n", "\n"), Template), "\n\n") {

@@ -76,6 +76,17 @@ func Say(text string) http.HandlerFunc {
 	return Steps(Role, Text(text), Finish("stop"), Usage, Done)
 }
 
+// Call streams the call of a tool, with the arguments in pieces of three characters.
+func Call(tool, arguments string) http.HandlerFunc {
+	const begin = `{"tool_calls":[{"index":0,"id":"call_1","type":"function","function":{"name":%s,"arguments":""}}]}`
+	const more = `{"tool_calls":[{"index":0,"function":{"arguments":%s}}]}`
+	steps := []http.HandlerFunc{Role, choice(fmt.Sprintf(begin, quote(tool)), "null")}
+	for piece := range slices.Chunk([]rune(arguments), 3) {
+		steps = append(steps, choice(fmt.Sprintf(more, quote(string(piece))), "null"))
+	}
+	return Steps(append(steps, Finish("tool_calls"), Usage, Done)...)
+}
+
 // Steps makes an answer of parts.
 func Steps(steps ...http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {

@@ -1,0 +1,250 @@
+package conversation
+
+import (
+	"encoding/binary"
+	"fmt"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/engine/msg/hook"
+)
+
+// This file decides the steps of a tool call (F87). Each step is a note, and only the step
+// TOOL_RUNNING has the effect that sends a request. A conversation has one open call at most.
+
+// callTool handles the call that the model of an assistant has asked for.
+//
+// Errors: those of checkAssistantStep, entity.ErrForbidden if the customer has to be verified,
+// entity.ErrInvalid.
+func (d *draft) callTool(c *conv.CallTool) error {
+	if err := d.checkAssistantStep(c.ReplyToSeq); err != nil {
+		return err
+	}
+	tool := d.env.Config.Assistant(d.in.By.ID).Tool(c.Name)
+	step := &conv.ToolStep{Call: d.seq + 1, Name: tool.GetName(), Changes: tool.GetChanges()}
+	switch {
+	case tool == nil:
+		d.rejectToolCall(step, ToolNoSuchTool, c.Name+" "+c.Arguments)
+	case c.Rejected != "":
+		d.rejectToolCall(step, c.Rejected, c.Arguments)
+	case !tool.Public && !IsVerified(d.view(nil), d.now()):
+		return entity.ErrForbidden
+	case c.Arguments == "" || !short(c.Arguments, MaxToolArguments):
+		return entity.Invalid("arguments")
+	case tool.Changes:
+		step.State = conv.ToolState_TOOL_PROPOSED
+		d.emit(toolNote(step, c.Arguments))
+		d.askToConfirm(tool)
+	default:
+		step.State = conv.ToolState_TOOL_RUNNING
+		d.emit(toolNote(step, c.Arguments))
+		d.sendToolCall()
+	}
+	return nil
+}
+
+// checkAssistantStep checks that a call or a step of the verification is the assistant's answer
+// to the latest message or step.
+//
+// Errors: entity.ErrClusterVersion, entity.ErrForbidden, ErrOvertaken.
+func (d *draft) checkAssistantStep(replyTo uint64) error {
+	switch {
+	case d.env.ClusterVersion < centre.ToolsSince:
+		return entity.ErrClusterVersion
+	case d.env.Config.Assistant(d.in.By.ID) == nil:
+		return entity.ErrForbidden
+	case replyTo != d.bot.Latest || !d.bot.Owes || d.toolCall != nil:
+		return ErrOvertaken
+	}
+	return nil
+}
+
+func (d *draft) rejectToolCall(step *conv.ToolStep, reason, arguments string) {
+	step.State, step.Reason = conv.ToolState_TOOL_REJECTED, reason
+	d.emit(toolNote(step, clip(arguments, MaxToolArguments)))
+	d.continueTurn()
+}
+
+// continueTurn lets the assistant go on after the last event, which is a note.
+func (d *draft) continueTurn() {
+	d.send(id.Bot, idOf(d.bot.Id), &hook.Delivery{Seqs: []uint64{d.seq}})
+}
+
+func (d *draft) sendToolCall() {
+	d.send(id.Bot, idOf(d.toolCall.Bot), &hook.Delivery{ToolCall: d.toolCall.Id})
+}
+
+// toolNote returns the event of a step. Its text is for programs that know only notes.
+func toolNote(step *conv.ToolStep, data string) *conv.Event {
+	text := strings.TrimSpace("Tool "+step.Name) + ": " + ToolOutcome(step)
+	note := &conv.Posted{Text: text, Quoted: data, Note: true, Tool: step}
+	return &conv.Event{Body: &conv.Event_Posted{Posted: note}}
+}
+
+// ToolStateName returns the word for a state in the protocol, such as awaiting_approval.
+func ToolStateName(s conv.ToolState) string {
+	return strings.ToLower(strings.TrimPrefix(s.String(), "TOOL_"))
+}
+
+// ToolOutcome describes a step in English, such as "cancelled (other message)".
+func ToolOutcome(step *conv.ToolStep) string {
+	text := ToolStateName(step.State)
+	if step.Reason != "" {
+		text += " (" + step.Reason + ")"
+	}
+	return strings.ReplaceAll(text, "_", " ")
+}
+
+// nextToolStep returns a step of the open call.
+func (c *core) nextToolStep(state conv.ToolState, reason string) *conv.ToolStep {
+	call := c.toolCall
+	return &conv.ToolStep{
+		Call: call.Id, Name: call.Name, Changes: call.Changes, State: state, Reason: reason,
+	}
+}
+
+// advanceToolCall gives the open call a state, in the name of its assistant.
+func (d *draft) advanceToolCall(state conv.ToolState, reason string) {
+	d.emitAs(toolNote(d.nextToolStep(state, reason), ""), event.Bot(idOf(d.toolCall.Bot)), id.ID{})
+}
+
+// openTool returns the tool of the open call, or nil if the call cannot be sent any more.
+func (d *draft) openTool() *centre.Tool {
+	if d.toolCall.Arguments == "" {
+		return nil
+	}
+	bot := d.env.Config.ActiveBot(idOf(d.toolCall.Bot))
+	return bot.GetBot().GetAssistant().Tool(d.toolCall.Name)
+}
+
+// reviewToolCall handles an agent's decision about a call that the customer has confirmed.
+//
+// Errors: ErrNotOwner, ErrNoToolCall.
+func (d *draft) reviewToolCall(who *centre.Agent, c *conv.ReviewToolCall) error {
+	switch {
+	case d.assignee() != d.in.By.ID && !d.leads(who):
+		return ErrNotOwner.With(&conv.Reply{Agent: d.assignee().Bytes()})
+	case d.toolCall.GetState() != conv.ToolState_TOOL_AWAITING_APPROVAL || d.toolCall.Id != c.Call:
+		return ErrNoToolCall
+	case !c.Approve:
+		d.emit(toolNote(d.nextToolStep(conv.ToolState_TOOL_CANCELLED, ToolNotApproved), ""))
+	case d.openTool() == nil:
+		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolRemoved)
+	default:
+		d.emit(toolNote(d.nextToolStep(conv.ToolState_TOOL_RUNNING, ""), ""))
+		d.sendToolCall()
+	}
+	d.answer()
+	return nil
+}
+
+// toolVerdict records the result of a call. The model writes after a change only if that was
+// done, so it cannot tell the customer of a success that has not happened.
+func (d *draft) toolVerdict(a *entity.Answered, sent *hook.Delivery) {
+	call := d.toolCall
+	if call.GetState() != conv.ToolState_TOOL_RUNNING || call.Id != sent.ToolCall {
+		return
+	}
+	var result conv.ToolResult
+	if a.Code != "" || result.UnmarshalVT(a.Reply) != nil || result.State == conv.ToolState_TOOL_UNSET {
+		result.State, result.Reason = conv.ToolState_TOOL_UNKNOWN, ToolInterrupted
+	}
+	if result.State == conv.ToolState_TOOL_UNKNOWN && !call.Changes {
+		result.State = conv.ToolState_TOOL_FAILED
+	}
+	step := d.nextToolStep(result.State, result.Reason)
+	step.Status, step.TookMs = result.Status, result.TookMs
+	d.emitAs(toolNote(step, clip(result.Text, MaxToolResult)), event.Bot(idOf(call.Bot)), id.ID{})
+	switch {
+	case !d.withBot():
+	case result.State == conv.ToolState_TOOL_UNKNOWN:
+		d.handOverWithFact(unknownFact(call), toolUnknownText)
+	case result.State == conv.ToolState_TOOL_FAILED && call.Changes:
+		fact := fmt.Sprintf("The customer has confirmed `%s`, but it has failed.", call.Name)
+		d.handOverWithFact(fact, toolFailedText)
+	default:
+		d.continueTurn()
+	}
+}
+
+func unknownFact(call *conv.ToolCall) string {
+	return fmt.Sprintf("The result of `%s` is unknown. "+
+		"Check in the other system whether it was done, and do not repeat it before.", call.Name)
+}
+
+// handOverWithFact hands the conversation over in the name of its bot, with a summary and an
+// automatic text for the customer.
+func (d *draft) handOverWithFact(fact, text string) {
+	actor := d.actor
+	d.actor = event.Bot(idOf(d.bot.Id))
+	message := &conv.Posted{Text: d.render(centre.CustomerReader, text)}
+	if d.checkReply(message) == nil {
+		d.emit(&conv.Event{Body: &conv.Event_Posted{Posted: message}})
+	}
+	d.emit(posted(&conv.Post{Text: fact, Note: true}))
+	d.handOver(conv.Handover_HANDOVER_BOT, id.ID{})
+	d.actor = actor
+}
+
+// settleToolCall runs after each decision, because many things can end a call or leave it
+// without an agent. before is the state before the decision.
+func (d *draft) settleToolCall(before *core) {
+	call := d.toolCall
+	switch call.GetState() {
+	case conv.ToolState_TOOL_PROPOSED:
+		reason := d.whyProposalEnds(before)
+		if reason == "" {
+			return
+		}
+		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, reason)
+		if d.withBot() {
+			d.continueTurn()
+		}
+	case conv.ToolState_TOOL_AWAITING_APPROVAL:
+		switch {
+		case d.withBot():
+			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolHandedOver)
+		case d.ended():
+			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolEnded)
+			if !call.Seen {
+				d.followUp(call, fmt.Sprintf("The customer has confirmed `%s`, but the conversation "+
+					"has ended before an agent could approve it. It was not done.", call.Name))
+			}
+		}
+	case conv.ToolState_TOOL_UNKNOWN:
+		if d.ended() || d.parked() || d.withBot() {
+			d.followUp(call, unknownFact(call))
+		}
+	}
+}
+
+// followUp creates a linked ticket for a call that needs an agent, in a conversation that will
+// get none.
+func (d *draft) followUp(call *conv.ToolCall, fact string) {
+	step := &conv.ToolStep{
+		Call: call.Id, Name: call.Name, Changes: true, State: conv.ToolState_TOOL_FOLLOWED_UP,
+	}
+	d.emitAs(toolNote(step, ""), event.Bot(idOf(call.Bot)), id.ID{})
+
+	key := d.env.Self.ID
+	binary.BigEndian.PutUint64(key[8:], binary.BigEndian.Uint64(key[8:])^call.Id)
+	subject := call.Name
+	tool := d.env.Config.Assistant(idOf(call.Bot)).Tool(call.Name)
+	if tool != nil {
+		subject = clip(tool.Title(), MaxChoiceLabel)
+	}
+	d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Start{Start: &ctc.Start{
+		Inbox: d.inbox.Bytes(), Name: d.name, Email: d.email, Language: d.language, Topic: d.topic,
+		Kind: conv.Kind_KIND_TICKET, Subject: subject, Key: key.Bytes(),
+		Message: &conv.Post{Text: fact, Note: true},
+		Created: &conv.Creation{
+			Agent: call.Bot, Queue: d.home().Bytes(), Origin: d.asLink(),
+			CardAccess: conv.CardAccess_CARD_ACCESS_NONE,
+		},
+	}}})
+}

@@ -1,0 +1,153 @@
+package conversation
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+)
+
+// This file has the question with which the customer confirms a change. Its text follows from the
+// recorded arguments and the tool's schema, so the model cannot describe one change and make another.
+
+// confirmWithin is how long the button of a change works.
+const confirmWithin = 30 * time.Minute
+
+// toolValuePrefix begins the values of both buttons. They fit into the 64 bytes that Telegram allows.
+const toolValuePrefix = "parley:tool:"
+
+// IsToolValue reports whether the value of a button belongs to the question about a change.
+func IsToolValue(value string) bool { return strings.HasPrefix(value, toolValuePrefix) }
+
+func toolValue(call *conv.ToolCall, answer string) string {
+	return fmt.Sprintf("%s%d:%d:%s", toolValuePrefix, call.Id, call.At, answer)
+}
+
+// askToConfirm shows the open call to the customer, with two buttons.
+func (d *draft) askToConfirm(tool *centre.Tool) {
+	call := d.toolCall
+	description, label := DescribeToolCall(tool, call.Arguments)
+	if d.messaging != nil || !short(label, MaxChoiceLabel) { // channels cut labels after a few words
+		label = d.render(centre.CustomerReader, confirmLabel)
+	}
+	question := &conv.Posted{
+		Text: d.render(centre.CustomerReader, confirmText) + "\n\n" + description,
+		Choices: []*conv.Choice{
+			{Label: label, Value: toolValue(call, "yes")},
+			{Label: d.render(centre.CustomerReader, declineLabel), Value: toolValue(call, "no")},
+		},
+	}
+	if !d.canAsk(question) {
+		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolNoButtons)
+		fact := fmt.Sprintf("The assistant has proposed `%s`, but the channel cannot show the "+
+			"question with its buttons. It was not done.", call.Name)
+		d.handOverWithFact(fact, handoverText)
+		return
+	}
+	d.emit(&conv.Event{Body: &conv.Event_Posted{Posted: question}})
+}
+
+// canAsk reports whether the customer would get a message whole and with its buttons.
+func (d *draft) canAsk(question *conv.Posted) bool {
+	if !short(question.Text, MaxText) || d.checkReply(question) != nil {
+		return false
+	}
+	if d.messaging == nil {
+		return true
+	}
+	limits, _ := d.channelLimits(false) // checkReply has returned the refusal
+	return ForChannel(question, limits).Choices != nil
+}
+
+// DescribeToolCall returns the formatted text that lists all arguments of a call, and a label of
+// one line with their values.
+func DescribeToolCall(tool *centre.Tool, arguments string) (text, label string) {
+	var byName map[string]json.RawMessage
+	_ = json.Unmarshal([]byte(arguments), &byName) // the service has validated them
+	text = "**" + tool.Title() + "**"
+	var values []string
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		value := shownValue(byName[name])
+		text += "\n" + tool.ParameterTitle(name) + ": `" + value + "`"
+		values = append(values, value)
+	}
+	if len(values) == 0 {
+		return text, tool.Title()
+	}
+	return text, tool.Title() + ": " + strings.Join(values, ", ")
+}
+
+// shownValue returns an argument as one line without backticks. Characters that could hide or
+// format a part of it are escaped.
+func shownValue(raw json.RawMessage) string {
+	var text string
+	if json.Unmarshal(raw, &text) != nil || strings.TrimSpace(text) == "" {
+		text = string(raw)
+	}
+	var b strings.Builder
+	for _, r := range text {
+		switch {
+		case r == '`':
+			b.WriteString(`\x60`)
+		case unicode.IsGraphic(r):
+			b.WriteRune(r)
+		default:
+			b.WriteString(strings.Trim(strconv.QuoteRuneToASCII(r), "'"))
+		}
+	}
+	return b.String()
+}
+
+// answerProposal handles the customer's message after the question. Only the very next message can
+// confirm a change, so neither an old button nor a second press does.
+func (d *draft) answerProposal(p *conv.Post) {
+	call, tool := d.toolCall, d.openTool()
+	switch {
+	case p.Value == toolValue(call, "no"):
+		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolDeclined)
+		text := d.render(centre.CustomerReader, toolDeclinedText)
+		d.emitAs(posted(&conv.Post{Text: text}), event.Bot(idOf(call.Bot)), id.ID{})
+	case p.Value != toolValue(call, "yes"):
+		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolOtherMessage)
+	case d.now()-call.At > confirmWithin.Milliseconds():
+		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolExpired)
+	case tool == nil:
+		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolRemoved)
+	case tool.Approval:
+		d.advanceToolCall(conv.ToolState_TOOL_AWAITING_APPROVAL, "")
+		fact := fmt.Sprintf("The customer has confirmed `%s`. It waits for your approval.", call.Name)
+		d.handOverWithFact(fact, toolApprovalText)
+	default:
+		d.advanceToolCall(conv.ToolState_TOOL_RUNNING, "")
+		d.sendToolCall()
+	}
+}
+
+// whyProposalEnds returns why the customer cannot confirm the open call any more, or "".
+func (d *draft) whyProposalEnds(before *core) string {
+	switch {
+	case d.ended():
+		return ToolEnded
+	case !d.withBot():
+		return ToolHandedOver
+	case d.customerDiffers(before), d.toolCall.Email != "" && d.toolCall.Email != d.verification.GetEmail():
+		return ToolCustomerChanged
+	}
+	return ""
+}
+
+// customerDiffers reports whether the customer has another record, sign-in or address than before.
+// The first address is no change, because the chat may ask for it at any time.
+func (c *core) customerDiffers(before *core) bool {
+	otherAddress := before.email != "" && c.email != before.email
+	return c.contact != before.contact || c.verified != before.verified || otherAddress
+}

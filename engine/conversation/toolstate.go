@@ -1,0 +1,105 @@
+package conversation
+
+import (
+	"slices"
+
+	"parley/engine/event"
+	"parley/engine/msg/conv"
+)
+
+// This file applies the steps of a tool call. toolcall.go decides them.
+
+// Limits of a call, in code points.
+const (
+	MaxToolArguments = 2000
+	MaxToolResult    = 4000
+)
+
+// Why a call was rejected.
+const (
+	ToolNoSuchTool       = "no_such_tool"
+	ToolInvalidArguments = "invalid_arguments"
+	ToolMaskedArguments  = "masked_arguments" // the inbox would mask a part of them
+	ToolRepeated         = "repeated"         // the conversation has made this change before
+)
+
+// Why a call was cancelled.
+const (
+	ToolDeclined        = "declined"     // by the customer
+	ToolNotApproved     = "not_approved" // by an agent
+	ToolOtherMessage    = "other_message"
+	ToolExpired         = "expired"
+	ToolHandedOver      = "handed_over" // to agents, or back to a bot
+	ToolEnded           = "ended"
+	ToolCustomerChanged = "customer_changed"
+	ToolNoButtons       = "no_buttons" // the channel cannot show the question
+	ToolRemoved         = "removed"    // the tool or the arguments
+)
+
+// Why a call has failed, or its result is unknown. ToolRemoved and ToolCustomerChanged occur too.
+const (
+	ToolRefused     = "refused"      // the status is 3xx or 4xx
+	ToolServerError = "server_error" // the status is 5xx, or asks for a later attempt
+	ToolNoAnswer    = "no_answer"
+	ToolInterrupted = "interrupted" // it could not be sent in time, such as after a restore
+)
+
+// ToolTruncated is the reason of a call that is done, and whose result was too long.
+const ToolTruncated = "truncated"
+
+// ToolIsRunning reports whether a conversation waits for the result of a call.
+func ToolIsRunning(v *conv.View) bool {
+	return v.GetToolCall().GetState() == conv.ToolState_TOOL_RUNNING
+}
+
+// applyToolStep applies a note with a step.
+func (c *core) applyToolStep(p *conv.Posted, e *event.Event, at int64) {
+	step := p.Tool
+	switch step.State {
+	case conv.ToolState_TOOL_DONE, conv.ToolState_TOOL_FAILED, conv.ToolState_TOOL_CANCELLED,
+		conv.ToolState_TOOL_REJECTED, conv.ToolState_TOOL_FOLLOWED_UP:
+		c.toolCall = nil
+		return
+	}
+	if step.Call == e.Seq {
+		c.toolCall = &conv.ToolCall{
+			Id: e.Seq, At: at, Bot: e.By.ID.Bytes(), Name: step.Name, Arguments: p.Quoted,
+			Changes: step.Changes, Email: verifiedEmail(c.verification, at),
+		}
+	}
+	c.changeToolCall(func(call *conv.ToolCall) {
+		call.State, call.Since, call.Seen = step.State, at, false
+	})
+}
+
+// changeToolCall replaces the open call, if there is one, by a changed copy.
+func (c *core) changeToolCall(change func(*conv.ToolCall)) {
+	if c.toolCall != nil {
+		c.toolCall = event.Clone(c.toolCall)
+		change(c.toolCall)
+	}
+}
+
+// applyToToolCall applies what any event means for the open call. The rest is already applied.
+func (c *core) applyToToolCall(body *conv.Event) {
+	call := c.toolCall
+	masked := body.GetMessageRedacted().GetMessage().GetSeq() == call.Id
+	if call.Arguments != "" && (masked || slices.Contains(c.deleted, call.Id)) {
+		c.changeToolCall(func(call *conv.ToolCall) { call.Arguments = "" })
+	}
+	switch {
+	case c.status != conv.Status_OPEN || call.Seen:
+	case call.State == conv.ToolState_TOOL_UNKNOWN:
+		c.toolCall = nil
+	default:
+		c.changeToolCall(func(call *conv.ToolCall) { call.Seen = true })
+	}
+}
+
+// applyBotStep gives the assistant its whole time again after a note about a call or a code. The
+// note also overtakes a second attempt at the same turn.
+func (c *core) applyBotStep(seq uint64, at int64) {
+	c.changeBot(func(s *conv.BotState) {
+		s.Latest, s.Since, s.OwedSince, s.Owes = seq, at, at, true
+	})
+}

@@ -1,0 +1,194 @@
+package assistant
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/msg/conv"
+	"parley/internal/contactmask"
+	"parley/internal/openai"
+)
+
+// Limits of the calls in a turn and in a prompt.
+const (
+	maxCalls   = 5    // since the customer's last message
+	maxResults = 8000 // code points of all results; older ones are left out
+)
+
+// Call is the call of a tool.
+type Call struct {
+	Step      *conv.ToolStep // the last one. A new call that is valid has no state
+	Arguments string
+	Result    string // the body of the answer
+}
+
+// answered reports whether the tool has given a result, or has said why it has none.
+func (c *Call) answered() bool {
+	return c != nil && (c.Step.State == conv.ToolState_TOOL_DONE || c.Step.Reason == conversation.ToolRefused)
+}
+
+func (a *Assistant) tool(name string) *centre.Tool {
+	return (&centre.Assistant{Tools: a.Tools}).Tool(name)
+}
+
+func (a *Assistant) functions() (all []openai.Tool) {
+	for _, t := range a.Tools {
+		all = append(all, openai.Tool{Name: t.Name, Description: t.Description, Parameters: json.RawMessage(t.Parameters)})
+	}
+	return all
+}
+
+// check returns a model's call, which is rejected unless it can be made.
+func (a *Assistant) check(f *openai.Function, lines []Line) *Call {
+	tool := a.tool(f.Name)
+	call := &Call{
+		Step:      &conv.ToolStep{Name: shorten(f.Name, 100), Changes: tool.GetChanges()},
+		Arguments: shorten(strings.ToValidUTF8(f.Arguments, "\uFFFD"), conversation.MaxToolArguments),
+	}
+	reject := func(reason string) *Call {
+		call.Step.State, call.Step.Reason = conv.ToolState_TOOL_REJECTED, reason
+		return call
+	}
+	if tool == nil {
+		return reject(conversation.ToolNoSuchTool)
+	}
+	normal, err := checkArguments(tool.Parameters, f.Arguments)
+	if err != nil {
+		return reject(conversation.ToolInvalidArguments)
+	}
+	call.Arguments = normal
+	if a.Masker.Mask(normal) != normal { // the log would have other arguments than the model meant
+		call.Arguments = a.Masker.Mask(normal)
+		return reject(conversation.ToolMaskedArguments)
+	}
+	same := func(l Line) bool {
+		return l.Call != nil && l.Call.Step.Name == f.Name && l.Call.Arguments == normal &&
+			(l.Call.Step.State == conv.ToolState_TOOL_DONE || l.Call.Step.State == conv.ToolState_TOOL_UNKNOWN)
+	}
+	if tool.Changes && slices.ContainsFunc(lines, same) {
+		return reject(conversation.ToolRepeated)
+	}
+	return call
+}
+
+// Result returns what the model reads as the result of a call that has ended.
+func (a *Assistant) Result(c *Call) string {
+	switch c.Step.Reason {
+	case "":
+		return cmp.Or(c.Result, "OK")
+	case conversation.ToolTruncated:
+		return c.Result + "\n(The rest of the result is left out.)"
+	case conversation.ToolRefused:
+		return fmt.Sprintf("Error %d: %s", c.Step.Status, c.Result)
+	case conversation.ToolNoSuchTool:
+		return "Error: there is no such tool."
+	case conversation.ToolInvalidArguments:
+		_, err := checkArguments(a.tool(c.Step.Name).GetParameters(), c.Arguments)
+		if err == nil { // the tool was changed since
+			return "Error: the arguments were not valid."
+		}
+		return "Error: the arguments are not valid: " + err.Error()
+	case conversation.ToolMaskedArguments:
+		return "Error: the arguments contain sensitive data, which cannot be passed on."
+	case conversation.ToolRepeated:
+		return "Error: this change was sent before in this conversation, and is not repeated."
+	}
+	if c.Step.State == conv.ToolState_TOOL_CANCELLED {
+		return "Nothing was done, because the customer has not confirmed it."
+	}
+	return "Error: the tool has not answered."
+}
+
+// callMessages returns a call and its result for a prompt. n is unique in that.
+func (a *Assistant) callMessages(c *Call, n int) (openai.ToolCall, openai.Message) {
+	function := openai.Function{Name: c.Step.Name, Arguments: c.Arguments}
+	if c.Step.Reason == conversation.ToolNoSuchTool {
+		function.Name = "unknown_tool"
+	}
+	var byName map[string]json.RawMessage
+	if json.Unmarshal([]byte(c.Arguments), &byName) != nil || byName == nil { // servers parse them for their template
+		function.Arguments = "{}"
+	}
+	callID := fmt.Sprintf("call%05d", n) // Mistral requires nine letters and digits
+	result := openai.Message{Role: openai.ToolRole, ToolCallID: callID, Content: a.Result(c)}
+	return openai.ToolCall{ID: callID, Type: "function", Function: function}, result
+}
+
+// callsOfTurns returns the calls since the beginning of the customer's last turns.
+func callsOfTurns(lines []Line, turns int) (calls []*Call) {
+	for i, l := range slices.Backward(lines) {
+		if l.Call != nil {
+			calls = append(calls, l.Call)
+		}
+		if l.Customer && i > 0 && !lines[i-1].Customer {
+			turns--
+		}
+		if turns == 0 {
+			break
+		}
+	}
+	return calls
+}
+
+// hasResult reports whether a tool has answered in the customer's last turns.
+func hasResult(lines []Line, turns int) bool {
+	return slices.ContainsFunc(callsOfTurns(lines, turns), (*Call).answered)
+}
+
+// wholeAddress matches a JSON string that is an address and nothing else.
+var wholeAddress = regexp.MustCompile(`"https?:[^"\s]+"`)
+
+// resultAddresses returns the addresses that the model may repeat, such as a tracking link. One
+// inside a longer text does not count, because anybody may have written that text.
+func resultAddresses(lines []Line) string {
+	var all []string
+	for _, l := range lines {
+		if !l.Call.answered() {
+			continue
+		}
+		for _, quoted := range wholeAddress.FindAllString(l.Call.Result, -1) {
+			var address string
+			if json.Unmarshal([]byte(quoted), &address) == nil && !strings.Contains(l.Call.Arguments, address) {
+				all = append(all, address)
+			}
+		}
+	}
+	return " " + strings.Join(all, " ")
+}
+
+// maxExcerpt is how many code points of arguments and of a result a summary has.
+const maxExcerpt = 150
+
+// describe returns a call as one line, without the contact details that some agents must not see.
+func (c *Call) describe() string {
+	excerpt := func(text string) string {
+		text = strings.Join(strings.Fields(strings.ReplaceAll(text, "`", "'")), " ")
+		if text == "" {
+			return ""
+		}
+		return " `" + shorten(contactmask.Text(text), maxExcerpt) + "`"
+	}
+	return c.Step.Name + excerpt(c.Arguments) + ": " + conversation.ToolOutcome(c.Step) + excerpt(c.Result)
+}
+
+// WithCalls adds the last calls among the lines to the summary of a handover, as far as they fit
+// into a number of code points.
+func WithCalls(summary string, lines []Line, most int) string {
+	var list []string
+	for _, l := range lines {
+		if l.Call != nil && l.Call.Step.Name != "" {
+			list = append(list, "- "+l.Call.describe())
+		}
+	}
+	if len(list) == 0 {
+		return summary
+	}
+	list = list[max(0, len(list)-maxCalls):]
+	return shorten(strings.TrimSpace(summary+"\n\n"+strings.Join(list, "\n")), most)
+}

@@ -1,0 +1,46 @@
+package integrations
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/assistant"
+)
+
+// readTools returns the tools of put_bot. It may block.
+func (svc *Service) readTools(ctx context.Context, given []protocol.Tool) ([]*centre.Tool, *protocol.Error) {
+	if len(given) > centre.MaxTools {
+		return nil, service.Invalid("tools").Say("An assistant has at most %d tools.", centre.MaxTools)
+	}
+	read := &centre.Assistant{}
+	for i, t := range given {
+		field := fmt.Sprintf("tools[%d].", i)
+		tool := &centre.Tool{
+			Name: strings.TrimSpace(t.Name), Description: strings.TrimSpace(t.Description),
+			Url: strings.TrimSpace(t.URL), Public: t.Public, Changes: t.Changes, Approval: t.Approval,
+		}
+		var err error
+		tool.Parameters, err = assistant.CheckSchema(t.Parameters)
+		switch {
+		case !centre.IsToolName(tool.Name):
+			return nil, service.Invalid(field + "name").Say("The name of a tool has 1 to 64 letters, digits, _ and -.")
+		case read.Tool(tool.Name) != nil:
+			return nil, service.Invalid(field+"name").Say("Two tools have the name %s.", tool.Name)
+		case tool.Description == "":
+			return nil, service.Invalid(field + "description").Say("The model needs a description of the tool.")
+		case err != nil:
+			return nil, service.Invalid(field+"parameters").Say("The schema cannot be used: %s.", err)
+		case tool.Approval && !tool.Changes:
+			return nil, service.Invalid(field + "approval").Say("Only a tool that changes something can need approval.")
+		}
+		if bad := svc.checkURL(ctx, field+"url", tool.Url); bad != nil {
+			return nil, bad
+		}
+		read.Tools = append(read.Tools, tool)
+	}
+	return read.Tools, nil
+}

@@ -1,0 +1,119 @@
+package integrations
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/identity"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/idn"
+	"parley/engine/spelling"
+	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/assistant"
+	"parley/service/backend"
+)
+
+// callTool records a call, or begins the verification that has to precede it. After that the model
+// gets the same prompt again.
+func (t *turn) callTool(ctx context.Context, call *assistant.Call) *protocol.Error {
+	tool, now := t.bot.GetBot().GetAssistant().Tool(call.Step.Name), t.svc.Now().UnixMilli()
+	if call.Step.Reason == "" && !tool.Public && !conversation.IsVerified(t.view, now) {
+		step := &conv.Verify{}
+		if t.view.Verification.GetAsked() == 0 { // otherwise the question is repeated
+			step.Email = t.view.Verification.GetEmail()
+			if step.Email == "" {
+				step.Email = t.view.Email
+			}
+		}
+		return t.verify(ctx, step)
+	}
+	return t.command(ctx, &conv.Command{Body: &conv.Command_CallTool{CallTool: &conv.CallTool{
+		ReplyToSeq: t.view.Bot.Latest, Name: call.Step.Name, Arguments: call.Arguments, Rejected: call.Step.Reason,
+	}}})
+}
+
+// verify takes a step of the verification, or hands the conversation over if no code can be sent.
+func (t *turn) verify(ctx context.Context, step *conv.Verify) *protocol.Error {
+	obstacle, err := t.countCode(ctx, step.Email)
+	if err != nil {
+		return err
+	}
+	if obstacle != "" {
+		return t.handOver(ctx, "The customer has to be verified for a tool, but "+obstacle+".", "")
+	}
+	step.ReplyToSeq = t.view.Bot.Latest
+	return t.command(ctx, &conv.Command{Body: &conv.Command_Verify{Verify: step}})
+}
+
+// countCode counts a code for an address, if one is given, and returns why none can be sent, or "".
+func (t *turn) countCode(ctx context.Context, email string) (obstacle string, _ *protocol.Error) {
+	switch {
+	case t.svc.Backend.Config().Mailboxes[t.inbox].GetSmtp() == nil:
+		return "the inbox has no e-mail account that could send a code", nil
+	case email == "":
+		return "", nil
+	case t.view.Verification.GetCodes() >= conversation.MaxCodes:
+		return "the conversation has used all its codes", nil
+	}
+	mailbox := t.svc.Backend.Derive("verification address", []byte(spelling.WithoutTag(email)))
+	key := service.HashedKey(fmt.Appendf(nil, "%x %d", t.view.Id, t.view.Bot.Latest))
+	count := &idn.Command{Body: &idn.Command_CountCode{CountCode: &idn.CountCode{}}}
+	_, err := t.svc.AskAsSystem(ctx, id.Ref{Kind: id.Identity, ID: mailbox}, key, count)
+	if err != nil && err.Code == string(identity.ErrCodeLimit.Code) {
+		return "the address has got too many codes today", nil
+	}
+	return "", err
+}
+
+// command sends a command that only assistants have.
+func (t *turn) command(ctx context.Context, c *conv.Command) *protocol.Error {
+	target := id.Ref{Kind: id.Conversation, ID: id.FromBytes(t.view.Id)}
+	_, err := t.svc.AskAs(ctx, event.Bot(t.bot.Ref().ID), target, id.ID{}, c)
+	return err
+}
+
+// enteredCode matches six digits, which may be written in two groups.
+var enteredCode = regexp.MustCompile(`\b\d{3}[ -]?\d{3}\b`)
+
+// verificationInput returns the step for an address or a code in the customer's last message, or nil
+// if the message is for the model. Right after the question, the message may have other words too.
+func (t *turn) verificationInput(events []event.Event) *conv.Verify {
+	v := t.view.Verification
+	latest := slices.IndexFunc(events, func(e event.Event) bool { return e.Seq == t.view.Bot.Latest })
+	if v.GetAsked() == 0 || latest < 0 || !events[latest].By.IsCustomer() {
+		return nil
+	}
+	asked := !slices.ContainsFunc(events, func(e event.Event) bool { return e.Seq > v.Asked && e.By.IsBot() })
+	text := conversation.OwnWords(postedOf(&events[latest]))
+	step := &conv.Verify{Input: events[latest].Seq}
+
+	words := strings.Fields(text)
+	for _, word := range words {
+		address := spelling.Email(strings.Trim(word, `<>()"',;:.!?`))
+		if centre.Address(address) && (asked || len(words) == 1) {
+			step.Email = address
+			return step
+		}
+	}
+	digits := strings.TrimSpace(strings.Map(spelling.Digit, text))
+	codes := enteredCode.FindAllString(digits, -1)
+	if v.Email == "" || len(codes) != 1 || !asked && codes[0] != digits {
+		return nil
+	}
+	code := strings.NewReplacer(" ", "", "-", "").Replace(codes[0])
+	step.Code = conv.Verify_WRONG
+	for _, key := range backend.ValidSecretKeys(t.svc.Backend, t.svc.Now()) {
+		if code == conversation.VerificationCode(key, id.FromBytes(t.view.Id), v.Email, v.SentAt) {
+			step.Code = conv.Verify_RIGHT
+		}
+	}
+	return step
+}
