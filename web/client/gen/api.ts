@@ -3214,6 +3214,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/review_tool_call": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Approve or decline a change that a customer has confirmed to an assistant.
+         * @description Who: agent (conversation.reply).
+         */
+        post: operations["review_tool_call"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/revoke_api_key": {
         parameters: {
             query?: never;
@@ -5096,6 +5116,23 @@ export interface webhooks {
         patch?: never;
         trace?: never;
     };
+    "tool.called": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** An assistant calls a tool. */
+        post: operations["on_tool_called"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "webhook.test": {
         parameters: {
             query?: never;
@@ -6154,6 +6191,8 @@ export interface components {
              * @description a conversation goes to the queue if the bot does not answer a message in this time; 1 s to 5 min, default 15 s
              */
             timeout_ms?: number;
+            /** @description of an assistant: at most 20. Without the field they stay as they are */
+            tools?: components["schemas"]["Tool"][];
             /** @description gets the events of the bot's conversations; not with model */
             url?: string;
         };
@@ -9940,7 +9979,7 @@ export interface components {
             original_text?: string;
             /** @description of an e-mail, and of a reply with copies */
             people?: components["schemas"]["MailPeople"];
-            /** @description what the e-mail repeats: its signature and earlier messages */
+            /** @description what the e-mail repeats: its signature and earlier messages. With tool: the arguments or the result */
             quoted?: string;
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
@@ -9961,6 +10000,8 @@ export interface components {
             text: string;
             /** @description of a note that only this agent and supervisors read; all others get the event as other, without its author */
             to?: components["schemas"]["Named"];
+            /** @description of a note that is a step in the call of a tool */
+            tool?: components["schemas"]["ToolNote"];
             /** @description of the choice that the customer has pressed; text is its label */
             value?: string;
             /** @description only for bots, beside a value: a choice in this conversation has it */
@@ -10105,6 +10146,13 @@ export interface components {
             timestamp: string;
             /** @enum {string} */
             type: "panel.requested";
+        };
+        HookToolCalled: {
+            data: components["schemas"]["ToolRequestData"];
+            /** @description when the call became due */
+            timestamp: string;
+            /** @enum {string} */
+            type: "tool.called";
         };
         HookWebhookTest: {
             data: components["schemas"]["OfIntegration"];
@@ -11133,10 +11181,10 @@ export interface components {
             /** @description what the mail server said */
             detail?: string;
             /**
-             * @description replies that the customer has not read, a transcript, a message of a side conversation, a request for a rating, or an e-mail that came back
+             * @description replies that the customer has not read, a transcript, a message of a side conversation, a request for a rating, a verification code, or an e-mail that came back
              * @enum {string}
              */
-            kind: "unread" | "transcript" | "side" | "rating" | "returned";
+            kind: "unread" | "transcript" | "side" | "rating" | "code" | "returned";
             /**
              * Format: int32
              * @description how many messages it has, once it is sent
@@ -11404,7 +11452,7 @@ export interface components {
             original_text?: string;
             /** @description of an e-mail, and of a reply with copies */
             people?: components["schemas"]["MailPeople"];
-            /** @description what the e-mail repeats: its signature and earlier messages */
+            /** @description what the e-mail repeats: its signature and earlier messages. With tool: the arguments or the result */
             quoted?: string;
             /**
              * Format: int64
@@ -11418,6 +11466,8 @@ export interface components {
             text: string;
             /** @description of a note that only this agent and supervisors read; all others get the event as other, without its author */
             to?: components["schemas"]["Named"];
+            /** @description of a note that is a step in the call of a tool */
+            tool?: components["schemas"]["ToolNote"];
             /** @description of the choice that the customer has pressed; text is its label */
             value?: string;
             /**
@@ -12365,6 +12415,8 @@ export interface components {
              * @description a conversation goes to the queue if the bot does not answer a message in this time; 1 s to 5 min, default 15 s
              */
             timeout_ms?: number;
+            /** @description of an assistant: at most 20. Without the field they stay as they are */
+            tools?: components["schemas"]["Tool"][];
             /** @description gets the events of the bot's conversations; not with model */
             url?: string;
         };
@@ -13965,6 +14017,15 @@ export interface components {
             seq?: number;
             too_old?: boolean;
         };
+        ReviewToolCall: {
+            approve: boolean;
+            /**
+             * Format: int64
+             * @description as in the tool of its notes
+             */
+            call: number;
+            conv: string;
+        };
         RoleConfig: {
             /** @description It can no longer be assigned. People who have it keep it. A change without this field leaves it as it is. */
             archived?: boolean;
@@ -15220,17 +15281,26 @@ export interface components {
             templates: components["schemas"]["Template"][];
         };
         TestAssistant: {
+            /** @description the verified address of the sample customer, which tools get; default customer@example.org */
+            email?: string;
             /** @description bot_… */
             id: string;
             /** @description whose articles it uses */
             inbox: string;
+            /** @description with it the sample customer is signed in */
+            site_id?: string;
             text: string;
         };
         TestAssistantOK: {
-            /** @enum {string} */
-            outcome: "answer" | "handover" | "failed";
+            /** @description of tools, in their order. Those that change something are not sent */
+            calls?: components["schemas"]["TestedToolCall"][];
+            /**
+             * @description confirm: the customer would be asked to confirm a change
+             * @enum {string}
+             */
+            outcome: "answer" | "handover" | "failed" | "confirm";
             sources: components["schemas"]["Source"][];
-            /** @description the answer, the summary of a handover, or why the model has failed */
+            /** @description the answer, the summary of a handover, why the model has failed, or the description of the change */
             text: string;
             /** Format: int64 */
             tokens: number;
@@ -15301,6 +15371,27 @@ export interface components {
             /** @description why the person could not sign in */
             refused?: string;
         };
+        TestedToolCall: {
+            /** @description the text of a JSON object, unless the call is rejected */
+            arguments: string;
+            /** @description the tool changes something */
+            changes?: boolean;
+            /** @description left out: the model has named a tool that does not exist */
+            name?: string;
+            /** @enum {string} */
+            reason?: "no_such_tool" | "invalid_arguments" | "masked_arguments" | "repeated" | "declined" | "not_approved" | "other_message" | "expired" | "handed_over" | "ended" | "customer_changed" | "no_buttons" | "removed" | "refused" | "server_error" | "no_answer" | "interrupted" | "truncated";
+            /** @description the answer of the tool, or what is wrong with the call */
+            result?: string;
+            /** @enum {string} */
+            state: "proposed" | "awaiting_approval" | "running" | "done" | "failed" | "unknown" | "cancelled" | "rejected" | "followed_up";
+            /**
+             * Format: int32
+             * @description of the HTTP answer
+             */
+            status?: number;
+            /** Format: int64 */
+            took_ms?: number;
+        };
         TextRange: {
             /**
              * Format: int32
@@ -15369,6 +15460,58 @@ export interface components {
             /** @description if this sign-in has set up a second factor */
             recovery_codes?: string[];
             token: string;
+        };
+        Tool: {
+            /** @description with changes: an agent has to approve each call too */
+            approval?: boolean;
+            /** @description it changes something, so the customer has to confirm each call */
+            changes?: boolean;
+            /** @description tells the model what the tool does and when to use it; up to 1,000 characters */
+            description: string;
+            /** @description up to 64 letters, digits, _ and -, such as look_up_order */
+            name: string;
+            /** @description the JSON schema of an object, up to 4,000 characters; default: no arguments. Customers read its titles when they confirm a change */
+            parameters?: unknown;
+            /** @description customers can use it without signing in or entering a code */
+            public?: boolean;
+            /** @description gets a signed POST for each call */
+            url: string;
+        };
+        ToolNote: {
+            /**
+             * Format: int64
+             * @description seq of the call's first note, whose quoted has the arguments. That of a later one has the result
+             */
+            call: number;
+            /** @description the tool changes something */
+            changes?: boolean;
+            /** @description left out: the model has named a tool that does not exist */
+            name?: string;
+            /** @enum {string} */
+            reason?: "no_such_tool" | "invalid_arguments" | "masked_arguments" | "repeated" | "declined" | "not_approved" | "other_message" | "expired" | "handed_over" | "ended" | "customer_changed" | "no_buttons" | "removed" | "refused" | "server_error" | "no_answer" | "interrupted" | "truncated";
+            /** @enum {string} */
+            state: "proposed" | "awaiting_approval" | "running" | "done" | "failed" | "unknown" | "cancelled" | "rejected" | "followed_up";
+            /**
+             * Format: int32
+             * @description of the HTTP answer
+             */
+            status?: number;
+            /** Format: int64 */
+            took_ms?: number;
+        };
+        ToolRequestData: {
+            /** @description from the model, and valid by the schema. The customer can choose them */
+            arguments: unknown;
+            bot: string;
+            /** @description left out in a test */
+            conversation?: components["schemas"]["PanelConversation"];
+            /** @description from parley. It has an address only if that is verified, by the site or by a code */
+            customer: components["schemas"]["PanelCustomer"];
+            /** @description the same in each attempt at a call, as the header Webhook-Id is */
+            key: string;
+            /** @description an administrator tries the assistant, with a sample customer */
+            test?: boolean;
+            tool: string;
         };
         Topic: {
             /** @description at most 100 characters */
@@ -20729,6 +20872,37 @@ export interface operations {
             default: components["responses"]["Failure"];
         };
     };
+    review_tool_call: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReviewToolCall"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
     revoke_api_key: {
         parameters: {
             query?: never;
@@ -23970,6 +24144,35 @@ export interface operations {
         };
         responses: {
             /** @description The content as JSON, which the manual's page on panels describes. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_tool_called: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookToolCalled"];
+            };
+        };
+        responses: {
+            /** @description The result for the model, as JSON or text. */
             "2XX": {
                 headers: {
                     [name: string]: unknown;
