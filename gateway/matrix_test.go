@@ -50,7 +50,7 @@ var allowed = map[string]string{
 	"test_channel": "d", "templates": "asd", "send_template": "asd",
 	"pause_status": "d", "resume_outbound": "d",
 	"stream": "asd", "announce": "asd",
-	"put_bot": "d", "bots": "d", "handover": "asd", "request_agent": "c",
+	"put_bot": "d", "bots": "d", "handover": "asd", "review_tool_call": "asd", "request_agent": "c",
 	"put_embeddings": "d", "embeddings": "d", "test_embeddings": "d",
 	"end_wrap_up": "asd", "offers": "sd",
 	"merge_conversations": "asd", "unmerge_conversation": "asd",
@@ -74,6 +74,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.Send{Conv: conv, Text: "Hello"}
 	case "forward":
 		return protocol.Forward{Conv: conv, To: []string{"desk@carrier.example"}, Subject: "Parcel", Text: "Hello"}
+	case "review_tool_call":
+		return protocol.ReviewToolCall{Conv: conv, Call: 1}
 	case "announce":
 		return protocol.Announce{Convs: []string{conv}, Text: "Hello"}
 	case "stream":

@@ -277,6 +277,7 @@ func (c *core) applyBotAssigned(b *conv.BotAssigned, at int64) {
 func (c *core) applyPostedWithBot(b *conv.Posted, e *event.Event, at int64) {
 	c.unansweredSince = 0
 	switch {
+	case b.Tool != nil && b.Tool.Call < c.bot.From: // it has begun before the conversation was returned
 	case b.Note && (b.Tool != nil || b.Verification != nil):
 		c.applyBotStep(e.Seq, at)
 	case b.Note && e.By.IsBot():

@@ -104,7 +104,7 @@ func (c *core) apply(e *event.Event) {
 	}
 	c.applyWaking(body, at)
 	if c.toolCall != nil {
-		c.applyToToolCall(body)
+		c.applyToToolCall(body, contact)
 	}
 	if c.verification != nil {
 		c.voidVerification(contact, email)

@@ -49,6 +49,10 @@ func Differ(a, b *State) string {
 		return fmt.Sprintf("bot: %v and %v", x.bot, y.bot)
 	}
 	x.bot, y.bot = nil, nil
+	if !proto.Equal(x.toolCall, y.toolCall) || !proto.Equal(x.verification, y.verification) {
+		return fmt.Sprintf("call: %v and %v, code: %v and %v", x.toolCall, y.toolCall, x.verification, y.verification)
+	}
+	x.toolCall, y.toolCall, x.verification, y.verification = nil, nil, nil, nil
 	if !proto.Equal(&conv.View{Merged: x.merged, Merging: x.merging}, &conv.View{Merged: y.merged, Merging: y.merging}) {
 		return fmt.Sprintf("merges: %v, %v and %v, %v", x.merged, x.merging, y.merged, y.merging)
 	}

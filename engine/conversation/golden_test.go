@@ -72,6 +72,7 @@ func everyKind(t fataler) *talk {
 	unreads(k)
 	withBot(k).do(event.Agent(sue), backToBot)
 	k.do(robin, say("Anything else?"))
+	toolSteps(k)
 	k.do(robin, handOver("Wants a map", id.ID{}))
 	k.takes(sue)
 	k.do(event.Agent(sue), resolve)

@@ -138,6 +138,7 @@ func Redacted(e *event.Event, r *conv.Redaction) *conv.Event {
 			*text = maskRanges(*text, field, r)
 		}
 		dropRedactedCard(body.GetPosted())
+		maskToolLabel(body.GetPosted())
 	case body.GetPosted() != nil:
 		for _, a := range body.GetPosted().Additions {
 			if a.Seq == seq {

@@ -168,7 +168,7 @@ func ignoresDone(s entity.Send) bool {
 	case *ctc.Command:
 		return c.GetEnded() != nil || c.GetNoteRating() != nil
 	case *hook.Delivery:
-		return true
+		return c.ToolCall == 0
 	}
 	return false
 }

@@ -163,18 +163,23 @@ func (d *draft) toolVerdict(a *entity.Answered, sent *hook.Delivery) {
 	switch {
 	case !d.withBot():
 	case result.State == conv.ToolState_TOOL_UNKNOWN:
-		d.handOverWithFact(unknownFact(call), toolUnknownText)
+		d.handOverWithFact(resultFact(d.toolCall), toolUnknownText)
 	case result.State == conv.ToolState_TOOL_FAILED && call.Changes:
-		fact := fmt.Sprintf("The customer has confirmed `%s`, but it has failed.", call.Name)
-		d.handOverWithFact(fact, toolFailedText)
+		d.handOverWithFact(resultFact(d.toolCall), toolFailedText)
 	default:
 		d.continueTurn()
 	}
 }
 
-func unknownFact(call *conv.ToolCall) string {
-	return fmt.Sprintf("The result of `%s` is unknown. "+
-		"Check in the other system whether it was done, and do not repeat it before.", call.Name)
+// resultFact describes a change that needs an agent. The arguments stay in their note, so that
+// masking them there leaves no copy.
+func resultFact(call *conv.ToolCall) string {
+	result := "its result is unknown"
+	if call.State == conv.ToolState_TOOL_FAILED {
+		result = "the other system has refused it"
+	}
+	return fmt.Sprintf("The customer has confirmed `%s`, but %s. "+
+		"Check in that system whether it was done before you repeat it.", call.Name, result)
 }
 
 // handOverWithFact hands the conversation over in the name of its bot, with a summary and an
@@ -198,17 +203,19 @@ func (d *draft) settleToolCall(before *core) {
 	switch call.GetState() {
 	case conv.ToolState_TOOL_PROPOSED:
 		reason := d.whyProposalEnds(before)
-		if reason == "" {
-			return
-		}
-		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, reason)
-		if d.withBot() {
-			d.continueTurn()
+		switch {
+		case reason == "":
+		case d.withBot():
+			d.cancelProposal(reason)
+		default:
+			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, reason)
 		}
 	case conv.ToolState_TOOL_AWAITING_APPROVAL:
 		switch {
 		case d.withBot():
 			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolHandedOver)
+		case d.customerChanged(before):
+			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolCustomerChanged)
 		case d.ended():
 			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolEnded)
 			if !call.Seen {
@@ -216,9 +223,9 @@ func (d *draft) settleToolCall(before *core) {
 					"has ended before an agent could approve it. It was not done.", call.Name))
 			}
 		}
-	case conv.ToolState_TOOL_UNKNOWN:
+	case conv.ToolState_TOOL_UNKNOWN, conv.ToolState_TOOL_FAILED:
 		if d.ended() || d.parked() || d.withBot() {
-			d.followUp(call, unknownFact(call))
+			d.followUp(call, resultFact(call))
 		}
 	}
 }

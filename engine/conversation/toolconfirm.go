@@ -14,6 +14,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/engine/redact"
 )
 
 // This file has the question with which the customer confirms a change. Its text follows from the
@@ -54,6 +55,14 @@ func (d *draft) askToConfirm(tool *centre.Tool) {
 		return
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Posted{Posted: question}})
+}
+
+// maskToolLabel masks the button of a question of which a part was masked, because it repeats the
+// arguments.
+func maskToolLabel(p *conv.Posted) {
+	if len(p.Choices) > 0 && IsToolValue(p.Choices[0].Value) {
+		p.Choices[0].Label = redact.Range(p.Choices[0].Label, 0, MaxChoiceLabel)
+	}
 }
 
 // canAsk reports whether the customer would get a message whole and with its buttons.
@@ -113,15 +122,13 @@ func (d *draft) answerProposal(p *conv.Post) {
 	call, tool := d.toolCall, d.openTool()
 	switch {
 	case p.Value == toolValue(call, "no"):
-		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolDeclined)
-		text := d.render(centre.CustomerReader, toolDeclinedText)
-		d.emitAs(posted(&conv.Post{Text: text}), event.Bot(idOf(call.Bot)), id.ID{})
+		d.cancelProposal(ToolDeclined)
 	case p.Value != toolValue(call, "yes"):
-		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolOtherMessage)
+		d.cancelProposal(ToolOtherMessage)
 	case d.now()-call.At > confirmWithin.Milliseconds():
-		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolExpired)
+		d.cancelProposal(ToolExpired)
 	case tool == nil:
-		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolRemoved)
+		d.cancelProposal(ToolRemoved)
 	case tool.Approval:
 		d.advanceToolCall(conv.ToolState_TOOL_AWAITING_APPROVAL, "")
 		fact := fmt.Sprintf("The customer has confirmed `%s`. It waits for your approval.", call.Name)
@@ -132,6 +139,20 @@ func (d *draft) answerProposal(p *conv.Post) {
 	}
 }
 
+// cancelProposal tells the customer that nothing was changed, whatever the model writes next. After
+// a "no" that is the whole answer.
+func (d *draft) cancelProposal(reason string) {
+	by := event.System
+	if reason == ToolDeclined {
+		by = event.Bot(idOf(d.toolCall.Bot))
+	}
+	d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, reason)
+	message := &conv.Posted{Text: d.render(centre.CustomerReader, toolDeclinedText)}
+	if d.checkReply(message) == nil {
+		d.emitAs(&conv.Event{Body: &conv.Event_Posted{Posted: message}}, by, id.ID{})
+	}
+}
+
 // whyProposalEnds returns why the customer cannot confirm the open call any more, or "".
 func (d *draft) whyProposalEnds(before *core) string {
 	switch {
@@ -139,15 +160,17 @@ func (d *draft) whyProposalEnds(before *core) string {
 		return ToolEnded
 	case !d.withBot():
 		return ToolHandedOver
-	case d.customerDiffers(before), d.toolCall.Email != "" && d.toolCall.Email != d.verification.GetEmail():
+	case d.customerChanged(before):
 		return ToolCustomerChanged
 	}
 	return ""
 }
 
-// customerDiffers reports whether the customer has another record, sign-in or address than before.
-// The first address is no change, because the chat may ask for it at any time.
-func (c *core) customerDiffers(before *core) bool {
+// customerChanged reports whether the customer has another record, sign-in or address than before,
+// or has lost the proof on which the open call relies. The first address is no change, because the
+// chat may ask for it at any time.
+func (c *core) customerChanged(before *core) bool {
 	otherAddress := before.email != "" && c.email != before.email
-	return c.contact != before.contact || c.verified != before.verified || otherAddress
+	lostProof := c.toolCall.Email != "" && c.toolCall.Email != c.verification.GetEmail()
+	return c.contact != before.contact || c.verified != before.verified || otherAddress || lostProof
 }

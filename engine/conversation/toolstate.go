@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"parley/engine/event"
+	"parley/engine/id"
 	"parley/engine/msg/conv"
 )
 
@@ -56,10 +57,15 @@ func ToolIsRunning(v *conv.View) bool {
 func (c *core) applyToolStep(p *conv.Posted, e *event.Event, at int64) {
 	step := p.Tool
 	switch step.State {
-	case conv.ToolState_TOOL_DONE, conv.ToolState_TOOL_FAILED, conv.ToolState_TOOL_CANCELLED,
+	case conv.ToolState_TOOL_DONE, conv.ToolState_TOOL_CANCELLED,
 		conv.ToolState_TOOL_REJECTED, conv.ToolState_TOOL_FOLLOWED_UP:
 		c.toolCall = nil
 		return
+	case conv.ToolState_TOOL_FAILED:
+		if !step.Changes {
+			c.toolCall = nil
+			return
+		}
 	}
 	if step.Call == e.Seq {
 		c.toolCall = &conv.ToolCall{
@@ -80,20 +86,31 @@ func (c *core) changeToolCall(change func(*conv.ToolCall)) {
 	}
 }
 
-// applyToToolCall applies what any event means for the open call. The rest is already applied.
-func (c *core) applyToToolCall(body *conv.Event) {
+// applyToToolCall applies what any event means for the open call. The rest is already applied,
+// and contact is the customer before it. A call without arguments is not sent any more.
+func (c *core) applyToToolCall(body *conv.Event, contact id.ID) {
 	call := c.toolCall
 	masked := body.GetMessageRedacted().GetMessage().GetSeq() == call.Id
-	if call.Arguments != "" && (masked || slices.Contains(c.deleted, call.Id)) {
+	if call.Arguments != "" && (masked || slices.Contains(c.deleted, call.Id) || c.contact != contact) {
 		c.changeToolCall(func(call *conv.ToolCall) { call.Arguments = "" })
 	}
 	switch {
-	case c.status != conv.Status_OPEN || call.Seen:
-	case call.State == conv.ToolState_TOOL_UNKNOWN:
+	case !c.attended() || call.Seen:
+	case needsAgent(call):
 		c.toolCall = nil
 	default:
 		c.changeToolCall(func(call *conv.ToolCall) { call.Seen = true })
 	}
+}
+
+// attended reports whether an agent is working on the conversation.
+func (c *core) attended() bool {
+	return c.status == conv.Status_OPEN && c.resolveAt == 0 && !c.lost
+}
+
+// needsAgent reports whether a confirmed change has ended without success.
+func needsAgent(call *conv.ToolCall) bool {
+	return call.State == conv.ToolState_TOOL_UNKNOWN || call.State == conv.ToolState_TOOL_FAILED
 }
 
 // applyBotStep gives the assistant its whole time again after a note about a call or a code. The

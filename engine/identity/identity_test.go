@@ -180,7 +180,28 @@ func TestGolden(t *testing.T) {
 	if _, err := s.Command(fromContact(name("c")), enter); err != nil {
 		t.Fatal(err)
 	}
+	if _, err := s.Command(event.System, countCode); err != nil {
+		t.Fatal(err)
+	}
 	s.Golden(t, "identity")
+}
+
+var countCode = &idn.Command{Body: &idn.Command_CountCode{CountCode: &idn.CountCode{}}}
+
+func TestAnAddressGetsFiveCodesInADay(t *testing.T) {
+	s := newStage()
+	for _, step := range []struct {
+		hour int
+		want error
+	}{
+		{0, nil}, {1, nil}, {2, nil}, {3, nil}, {4, nil}, {23, identity.ErrCodeLimit},
+		{24, nil}, {24, identity.ErrCodeLimit}, {25, nil},
+	} {
+		s.Now = now.Add(time.Duration(step.hour) * time.Hour)
+		if _, err := s.Command(event.System, countCode); !errors.Is(err, step.want) {
+			t.Fatalf("hour %d: %v, want %v", step.hour, err, step.want)
+		}
+	}
 }
 
 func TestUnknownFieldsSurviveARewrite(t *testing.T) {

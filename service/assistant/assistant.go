@@ -25,6 +25,8 @@ type Assistant struct {
 
 	Tools  []*centre.Tool
 	Masker *redact.Masker // of the inbox; may be nil
+	// History is the whole conversation, also before an agent has returned it. No change in it is repeated.
+	History []Line
 
 	// Complete asks the model. The methods of Assistant return its errors and those of Search.
 	Complete func(context.Context, openai.Request) (openai.Completion, error)

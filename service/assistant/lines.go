@@ -98,7 +98,7 @@ func (a *Assistant) dialogue(system string, lines []Line) []openai.Message {
 			messages = append(messages, result)
 		case l.Customer:
 			if messages[len(messages)-1].Role == openai.ToolRole {
-				add(openai.Assistant, "One moment, please.")
+				add(openai.Assistant, "…")
 			}
 			add(openai.User, l.Text)
 		default:

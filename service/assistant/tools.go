@@ -71,7 +71,7 @@ func (a *Assistant) check(f *openai.Function, lines []Line) *Call {
 		return l.Call != nil && l.Call.Step.Name == f.Name && l.Call.Arguments == normal &&
 			(l.Call.Step.State == conv.ToolState_TOOL_DONE || l.Call.Step.State == conv.ToolState_TOOL_UNKNOWN)
 	}
-	if tool.Changes && slices.ContainsFunc(lines, same) {
+	if tool.Changes && (slices.ContainsFunc(lines, same) || slices.ContainsFunc(a.History, same)) {
 		return reject(conversation.ToolRepeated)
 	}
 	return call
@@ -120,7 +120,7 @@ func (a *Assistant) callMessages(c *Call, n int) (openai.ToolCall, openai.Messag
 	return openai.ToolCall{ID: callID, Type: "function", Function: function}, result
 }
 
-// callsOfTurns returns the calls since the beginning of the customer's last turns.
+// callsOfTurns returns the calls since the beginning of the customer's last turns, the newest first.
 func callsOfTurns(lines []Line, turns int) (calls []*Call) {
 	for i, l := range slices.Backward(lines) {
 		if l.Call != nil {
@@ -136,9 +136,15 @@ func callsOfTurns(lines []Line, turns int) (calls []*Call) {
 	return calls
 }
 
-// hasResult reports whether a tool has answered in the customer's last turns.
+// hasResult reports whether a tool has answered in the customer's last turns. A result before a
+// change that was not made does not count, because the model could claim that change.
 func hasResult(lines []Line, turns int) bool {
-	return slices.ContainsFunc(callsOfTurns(lines, turns), (*Call).answered)
+	for _, c := range callsOfTurns(lines, turns) {
+		if c.answered() || c.Step.Changes {
+			return c.answered()
+		}
+	}
+	return false
 }
 
 // wholeAddress matches a JSON string that is an address and nothing else.

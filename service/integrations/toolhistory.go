@@ -47,7 +47,17 @@ func withToolSteps(
 		asks := len(p.GetChoices()) > 0 && conversation.IsToolValue(p.Choices[0].Value)
 		return inputs[x.Seq] || p.GetVerification() != nil || asks || conversation.IsToolValue(p.GetValue())
 	})
-	slices.SortFunc(events, func(a, b event.Event) int { return cmp.Compare(a.Seq, b.Seq) })
+	// A message that has cancelled a proposal has to follow it, because it may be a correction.
+	position := func(x *event.Event) uint64 {
+		step := postedOf(x).GetTool()
+		if step.GetReason() == conversation.ToolOtherMessage {
+			return step.Call
+		}
+		return x.Seq
+	}
+	slices.SortFunc(events, func(a, b event.Event) int {
+		return cmp.Or(cmp.Compare(position(&a), position(&b)), cmp.Compare(a.Seq, b.Seq))
+	})
 	return events, nil
 }
 

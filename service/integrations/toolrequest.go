@@ -28,6 +28,8 @@ import (
 const (
 	toolAttempts   = 3
 	toolFirstRetry = 500 * time.Millisecond
+	// toolRepeatedAfter is from which delay on another node may have made an attempt before.
+	toolRepeatedAfter = 500 * time.Millisecond
 	// toolDelay is how late a call is still sent. It covers a failover. A later one may come from a
 	// restored backup, and its receiver may have forgotten the key.
 	toolDelay = 2 * time.Minute
@@ -113,7 +115,8 @@ func (svc *Service) requestTool(
 		answer, err := svc.postSigned(ctx, bot, tool.Url, data.Key, body)
 		result = readToolAnswer(answer, err, masker)
 		if result.State != conv.ToolState_TOOL_UNKNOWN {
-			if attempt > 0 && result.State == conv.ToolState_TOOL_FAILED { // an earlier attempt may have worked
+			repeated := attempt > 0 || began.Sub(due) > toolRepeatedAfter
+			if repeated && result.State == conv.ToolState_TOOL_FAILED { // an earlier attempt may have worked
 				result.State = conv.ToolState_TOOL_UNKNOWN
 			}
 			break

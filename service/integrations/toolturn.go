@@ -84,7 +84,8 @@ func (t *turn) command(ctx context.Context, c *conv.Command) *protocol.Error {
 var enteredCode = regexp.MustCompile(`\b\d{3}[ -]?\d{3}\b`)
 
 // verificationInput returns the step for an address or a code in the customer's last message, or nil
-// if the message is for the model. Right after the question, the message may have other words too.
+// if the message is for the model. Once the model has written since the question, only a
+// message that is nothing but a code counts, and only while that can be entered.
 func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 	v := t.view.Verification
 	latest := slices.IndexFunc(events, func(e event.Event) bool { return e.Seq == t.view.Bot.Latest })
@@ -92,13 +93,16 @@ func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 		return nil
 	}
 	asked := !slices.ContainsFunc(events, func(e event.Event) bool { return e.Seq > v.Asked && e.By.IsBot() })
+	if !asked && !conversation.AwaitsCode(v, t.svc.Now().UnixMilli()) {
+		return nil
+	}
 	text := conversation.OwnWords(postedOf(&events[latest]))
 	step := &conv.Verify{Input: events[latest].Seq}
 
 	words := strings.Fields(text)
 	for _, word := range words {
 		address := spelling.Email(strings.Trim(word, `<>()"',;:.!?`))
-		if centre.Address(address) && (asked || len(words) == 1) {
+		if asked && centre.Address(address) {
 			step.Email = address
 			return step
 		}

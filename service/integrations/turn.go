@@ -32,8 +32,6 @@ type turn struct {
 	view *conv.View // at the beginning
 	conv string
 
-	lines []assistant.Line // of the whole conversation, with the calls of tools
-
 	abandon    context.CancelFunc
 	overtaken  bool // by a newer message or a handover
 	streamed   string
@@ -63,7 +61,7 @@ func (svc *Service) AnswerTurn(ctx context.Context, bot *centre.Integration, v *
 			return bad
 		}
 	}
-	t.lines = linesOf(svc.Env, v, events)
+	t.History = linesOf(svc.Env, v, events)
 	if input != nil {
 		return t.outcome(ctx, t.verify(ctx, input))
 	}
@@ -96,7 +94,7 @@ func (t *turn) decide(ctx context.Context, events []event.Event) (assistant.Repl
 			return t.Answer(writing, lines, func(text string) { t.progress(writing, text) })
 		}
 	}
-	summary, _ := t.Summarize(writing, t.lines, "", nil) // a handover needs no summary
+	summary, _ := t.Summarize(writing, t.History, "", nil) // a handover needs no summary
 	return assistant.Reply{Outcome: assistant.HandedOver, Text: summary}, nil
 }
 
@@ -182,7 +180,7 @@ func (t *turn) act(ctx context.Context, reply *assistant.Reply) *protocol.Error 
 }
 
 func (t *turn) handOver(ctx context.Context, summary, farewell string) *protocol.Error {
-	summary = assistant.WithCalls(summary, t.lines, t.svc.MessageLimit())
+	summary = assistant.WithCalls(summary, t.History, t.svc.MessageLimit())
 	_, err := t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: summary, Text: farewell})
 	if err != nil && farewell != "" && err.Row().Do != protocol.Retry { // a handover needs no farewell
 		_, err = t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: summary})
