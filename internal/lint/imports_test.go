@@ -79,7 +79,7 @@ var free = []string{"github.com/cockroachdb/pebble/v2/vfs"}
 // pure is what the engine may import of the standard library: nothing that has a clock, a file, a socket, a lock, a
 // goroutine or an order of its own.
 var pure = strings.Fields(`bytes cmp container/heap crypto/hmac crypto/sha256 encoding encoding/base64 encoding/binary
-	encoding/hex errors fmt hash hash/fnv html io iter maps math math/bits net/mail net/netip net/url regexp regexp/syntax slices sort strconv
+	encoding/hex encoding/json errors fmt hash hash/fnv html io iter maps math math/bits net/mail net/netip net/url regexp regexp/syntax slices sort strconv
 	strings time unicode unicode/utf16 unicode/utf8`)
 
 // generatedOnly is what protobuf's generated files need beside that.
