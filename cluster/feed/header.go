@@ -15,12 +15,13 @@ type Header struct {
 	Kind   uint32 // as in event.Event; 0 for bytes that are no event
 	By     event.Author
 	Erased bool
+	Public bool // it has a public number, which a note has not
 }
 
 // The numbers of fields in event.Envelope and event.Actor.
 const (
-	envelopeKind, envelopeActor, envelopeErased = 4, 6, 10
-	actorKind, actorID                          = 1, 2
+	envelopePub, envelopeKind, envelopeActor, envelopeErased = 2, 4, 6, 10
+	actorKind, actorID                                       = 1, 2
 )
 
 // HeaderOf reads the header of an event. Unlike event.Decode it allocates nothing.
@@ -32,6 +33,8 @@ func HeaderOf(e journal.Event) (h Header) {
 			return Header{}
 		}
 		switch b = b[size:]; field {
+		case envelopePub:
+			h.Public = number > 0
 		case envelopeKind:
 			h.Kind = uint32(number)
 		case envelopeActor:
