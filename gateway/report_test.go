@@ -50,7 +50,7 @@ func TestReportsAreThoseOfTheLog(t *testing.T) {
 							q := protocol.Report{Metric: m.Name, By: by, Since: since.UnixMilli(), Until: since.Add(30 * time.Minute).UnixMilli()}
 							// This centre has no bot and no merges, and the test recounts no contacts.
 							unmeasured := strings.HasPrefix(m.Name, "bot_") || m == report.RepeatContacts || m == report.Merged
-							if unmeasured || !m.Groups(reports.Groups[by]) {
+							if unmeasured || m.Groups(report.By_TOOL) || !m.Groups(reports.Groups[by]) {
 								continue
 							}
 							if by != "hour" {

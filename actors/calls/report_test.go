@@ -121,7 +121,7 @@ func TestReportsOfAllNodesAreThoseOfTheRecount(t *testing.T) {
 		for _, m := range report.Metrics {
 			// Other tests compare these with the recount.
 			testedElsewhere := m == report.RepeatContacts || m == report.Merged ||
-				strings.HasPrefix(m.Name, "overflow_") || strings.HasPrefix(m.Name, "bot_")
+				strings.HasPrefix(m.Name, "overflow_") || strings.HasPrefix(m.Name, "bot_") || m.Groups(report.By_TOOL)
 			if counts[m.Name] == 0 && !testedElsewhere {
 				c.T.Errorf("the steps lead to nothing for %s", m.Name)
 			}

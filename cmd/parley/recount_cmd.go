@@ -22,7 +22,7 @@ type recountCmd struct {
 	config.Flags
 	Config    string        `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
 	Metric    string        `help:"Only this figure, as in the command report, or states: what agents did." placeholder:"NAME"`
-	By        string        `help:"queue, inbox, channel, priority, policy, agent, team, topic, label, attribute, style, hour or reason." placeholder:"GROUP"`
+	By        string        `help:"queue, inbox, channel, priority, policy, agent, team, topic, label, attribute, style, hour, reason or tool." placeholder:"GROUP"`
 	Attribute string        `help:"With --by attribute: the key of a choice or checkbox attribute." placeholder:"KEY"`
 	Since     string        `help:"First day, in the centre's time zone, or a time as in RFC 3339. Default: the beginning." placeholder:"DATE"`
 	Until     string        `help:"Day or time before which the report ends. Default: now." placeholder:"DATE"`

@@ -10,6 +10,9 @@ var reasons = map[Kind]map[int64]string{
 		int64(conv.Handover_HANDOVER_FAILED): "failed", int64(conv.Handover_HANDOVER_DISABLED): "disabled", int64(conv.Handover_HANDOVER_AGENT): "agent",
 		int64(conv.Handover_HANDOVER_RULE): "rule", int64(conv.Handover_HANDOVER_LIMIT): "limit",
 	},
+	Kind_TOOL_CALLED:    {toolDone: "done", toolFailed: "failed", toolUnknown: "unknown"},
+	Kind_TOOL_REJECTED:  byValue(rejectionReasons),
+	Kind_TOOL_CANCELLED: byValue(cancellationReasons),
 }
 
 // endsWithBot reports whether an end in the status bot counts as resolved by the bot. That of a supervisor or a rule does not, nor does a ban.

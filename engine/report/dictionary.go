@@ -122,7 +122,7 @@ func (e *Encoder) Fact(ordinal uint32, m *Measurement) Fact {
 func classOf(m *Measurement) []byte {
 	class := Measurement{
 		Topic: m.Topic, Style: m.Style, Ticket: m.Ticket,
-		Inbox: m.Inbox, Channel: m.Channel, Priority: m.Priority, Policy: m.Policy,
+		Inbox: m.Inbox, Channel: m.Channel, Priority: m.Priority, Policy: m.Policy, Tool: m.Tool,
 	}
 	data, _ := class.MarshalVT() // has no error
 	return data

@@ -151,6 +151,9 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		}
 		m.assigned(b.Assigned)
 	case *conv.Event_Posted:
+		if b.Posted.Tool != nil {
+			return m.followToolCall(b.Posted.Tool, by)
+		}
 		if b.Posted.Note || !m.CountsMessage(by) {
 			return false
 		}

@@ -71,6 +71,10 @@ var Metrics = []*Metric{
 		Means: "how often conversations went from a bot to a queue or an agent. By reason: who asked for it, or what was wrong with the bot. By agent: the bot"},
 	{Name: "bot_satisfaction", Unit: Share, counts: Kind_BOT_RATED, good: 3, of: []Kind{Kind_BOT_RATED},
 		Means: "good ratings as a share of all, of conversations that ended with a bot and in which no agent wrote. They count in no other metric. By agent: the bot"},
+	ToolCalls,
+	ToolFailures,
+	ToolRejections,
+	ToolCancellations,
 	{Name: "first_reply_target", Unit: Share, counts: Kind_FIRST_REPLY_TARGET, good: 1, of: []Kind{Kind_FIRST_REPLY_TARGET},
 		Means: "first replies within their target, as a share of these and the targets that were missed. It is measured while the centre has an SLA policy"},
 	{Name: "next_reply_target", Unit: Share, counts: Kind_NEXT_REPLY_TARGET, good: 1, of: []Kind{Kind_NEXT_REPLY_TARGET},
@@ -106,7 +110,10 @@ func (m *Metric) Groups(by By) bool {
 		return by == By_NOTHING || by == By_QUEUE || by == By_AGENT || by == By_TEAM || by == By_HOUR
 	}
 	if by == By_REASON {
-		return reasons[m.counts] != nil
+		return reasons[m.counts] != nil && m != ToolFailures // ToolCalls has its reasons
+	}
+	if by == By_TOOL {
+		return m.counts.isOfTool()
 	}
 	if m.counts == Kind_SOLVED {
 		return by == By_NOTHING || by == By_QUEUE || by == By_HOUR
@@ -125,11 +132,13 @@ func (m *Metric) HasThreshold() bool { return m.within }
 
 // Since returns the cluster version from which on all nodes understand the query.
 func (x *Query) Since() uint32 {
-	isNew := slices.Contains([]*Metric{RepeatContacts, RatingResponse, Merged}, Find(x.Metric))
+	metric := Find(x.Metric)
+	isNew := slices.Contains([]*Metric{RepeatContacts, RatingResponse, Merged}, metric) ||
+		metric.counts.isOfTool()
 	if x.By == By_ATTRIBUTE || len(x.Attributes) > 0 || isNew {
 		return ColumnsSince
 	}
-	if len(x.Inbox) > 0 || x.By >= By_INBOX || Find(x.Metric).policy || Find(x.Metric).counts == Kind_DEMANDED {
+	if len(x.Inbox) > 0 || x.By >= By_INBOX || metric.policy || metric.counts == Kind_DEMANDED {
 		return 5
 	}
 	return 0

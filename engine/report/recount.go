@@ -64,6 +64,8 @@ func (r *recount) measure(i int) {
 		r.add(i, Kind_RULE_ACTED, 0).Agent = b.GetRuleActed().Rule
 	case b.GetTargetsSet() != nil && r.mergedSince(i) < 0:
 		measureTargets(b.GetTargetsSet(), func(k Kind, value int64) *Measurement { return r.add(i, k, value) })
+	case b.GetPosted().GetTool() != nil:
+		r.measureToolStep(i)
 	case r.programReplies(i):
 		r.add(i, Kind_PROGRAM_REPLIED, 0).Agent = r.history[i].By.ID.Bytes()
 	case r.replies(i):
@@ -106,6 +108,17 @@ func (r *recount) measureReply(i int) {
 		m.Own = r.between(max(asked, held), i)
 	} else {
 		m.Agent = nil
+	}
+}
+
+// measureToolStep measures the end of a call, for the author of its first step.
+func (r *recount) measureToolStep(i int) {
+	step := r.body(i).GetPosted().Tool
+	kind, value := toolOutcome(step)
+	first := r.last(i+1, func(n int) bool { return r.history[n].Seq == step.Call })
+	if kind != Kind_KIND_UNSET && first >= 0 {
+		m := r.add(i, kind, value)
+		m.Agent, m.Tool = r.history[first].By.ID.Bytes(), step.Name
 	}
 }
 

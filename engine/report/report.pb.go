@@ -49,6 +49,9 @@ const (
 	Kind_BOT_RESOLVED       Kind = 100 // it has ended while a bot had it; agent: the bot; value: conv.CloseReason
 	Kind_BOT_HANDED_OVER    Kind = 101 // agent: the bot; value: conv.Handover
 	Kind_BOT_RATED          Kind = 102 // only a bot has written; agent: the bot; value: the score
+	Kind_TOOL_CALLED        Kind = 103 // the call of a tool has got its result; agent: the bot; value: see tool.go
+	Kind_TOOL_REJECTED      Kind = 104 // the model's call was not valid; agent and value as above
+	Kind_TOOL_CANCELLED     Kind = 105 // a proposed change was not sent; agent and value as above
 	Kind_OVERFLOWED_OUT     Kind = 80  // queue: the one that it has left
 	Kind_OVERFLOWED_IN      Kind = 81
 	Kind_RULE_ACTED         Kind = 20 // agent: the rule
@@ -81,6 +84,9 @@ var (
 		100: "BOT_RESOLVED",
 		101: "BOT_HANDED_OVER",
 		102: "BOT_RATED",
+		103: "TOOL_CALLED",
+		104: "TOOL_REJECTED",
+		105: "TOOL_CANCELLED",
 		80:  "OVERFLOWED_OUT",
 		81:  "OVERFLOWED_IN",
 		20:  "RULE_ACTED",
@@ -110,6 +116,9 @@ var (
 		"BOT_RESOLVED":       100,
 		"BOT_HANDED_OVER":    101,
 		"BOT_RATED":          102,
+		"TOOL_CALLED":        103,
+		"TOOL_REJECTED":      104,
+		"TOOL_CANCELLED":     105,
 		"OVERFLOWED_OUT":     80,
 		"OVERFLOWED_IN":      81,
 		"RULE_ACTED":         20,
@@ -208,13 +217,14 @@ const (
 	By_LABEL     By = 4
 	By_STYLE     By = 5
 	By_HOUR      By = 6 // of the day
-	By_REASON    By = 7 // why a bot has lost the conversation
+	By_REASON    By = 7 // why a bot has lost the conversation, or how the call of a tool has ended
 	By_TEAM      By = 8 // of the agent, at present
 	By_INBOX     By = 9 // this and the following ones since cluster version 5
 	By_CHANNEL   By = 10
 	By_PRIORITY  By = 11
 	By_POLICY    By = 12
-	By_ATTRIBUTE By = 13 // since cluster version 6
+	By_ATTRIBUTE By = 13 // this and the next since cluster version 6
+	By_TOOL      By = 14
 )
 
 // Enum value maps for By.
@@ -234,6 +244,7 @@ var (
 		11: "PRIORITY",
 		12: "POLICY",
 		13: "ATTRIBUTE",
+		14: "TOOL",
 	}
 	By_value = map[string]int32{
 		"NOTHING":   0,
@@ -250,6 +261,7 @@ var (
 		"PRIORITY":  11,
 		"POLICY":    12,
 		"ATTRIBUTE": 13,
+		"TOOL":      14,
 	}
 )
 
@@ -301,6 +313,7 @@ type Measurement struct {
 	Policy        []byte                 `protobuf:"bytes,15,opt,name=policy,proto3" json:"policy,omitempty"`                                    // empty = none
 	EarlierQueues [][]byte               `protobuf:"bytes,16,rep,name=earlier_queues,json=earlierQueues,proto3" json:"earlier_queues,omitempty"` // of ENTERED
 	ImportedAt    int64                  `protobuf:"varint,17,opt,name=imported_at,json=importedAt,proto3" json:"imported_at,omitempty"`         // of ANSWERED and ABANDONED: when the event was imported; 0 = it happened in this centre
+	Tool          string                 `protobuf:"bytes,18,opt,name=tool,proto3" json:"tool,omitempty"`                                        // of the kinds about tools: its name; empty = the assistant has no such tool
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -461,6 +474,13 @@ func (x *Measurement) GetImportedAt() int64 {
 	return 0
 }
 
+func (x *Measurement) GetTool() string {
+	if x != nil {
+		return x.Tool
+	}
+	return ""
+}
+
 // Progress is what is known of a conversation to measure its next event.
 type Progress struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -500,6 +520,7 @@ type Progress struct {
 	RatingSent     bool                   `protobuf:"varint,2602,opt,name=rating_sent,json=ratingSent,proto3" json:"rating_sent,omitempty"`             // the last request went by e-mail or a messenger, and can still fail
 	Merge          *Measurement           `protobuf:"bytes,2603,opt,name=merge,proto3" json:"merge,omitempty"`                                          // set from a merge into another conversation until it is reopened
 	BeganInWidget  bool                   `protobuf:"varint,2604,opt,name=began_in_widget,json=beganInWidget,proto3" json:"began_in_widget,omitempty"`
+	ToolBot        []byte                 `protobuf:"bytes,2605,opt,name=tool_bot,json=toolBot,proto3" json:"tool_bot,omitempty"` // whose call of a tool is open
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -784,6 +805,13 @@ func (x *Progress) GetBeganInWidget() bool {
 		return x.BeganInWidget
 	}
 	return false
+}
+
+func (x *Progress) GetToolBot() []byte {
+	if x != nil {
+		return x.ToolBot
+	}
+	return nil
 }
 
 // ContactHistory is what is known of a contact to measure its next event.
@@ -1740,7 +1768,7 @@ var File_engine_report_report_proto protoreflect.FileDescriptor
 
 const file_engine_report_report_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/report/report.proto\x12\rparley.report\x1a\x1aengine/centre/centre.proto\x1a\x18engine/msg/agt/agt.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\x81\x04\n" +
+	"\x1aengine/report/report.proto\x12\rparley.report\x1a\x1aengine/centre/centre.proto\x1a\x18engine/msg/agt/agt.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\x9b\x04\n" +
 	"\vMeasurement\x12'\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x13.parley.report.KindR\x04kind\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x10\n" +
@@ -1761,7 +1789,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x06policy\x18\x0f \x01(\fR\x06policy\x12%\n" +
 	"\x0eearlier_queues\x18\x10 \x03(\fR\rearlierQueues\x12\x1f\n" +
 	"\vimported_at\x18\x11 \x01(\x03R\n" +
-	"importedAt\"\x8c\t\n" +
+	"importedAt\x12\x18\n" +
+	"\x04tool\x18\x12 \x01(\tB\x04\x80\xb5\x18\x01R\x04tool\"\xa8\t\n" +
 	"\bProgress\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
@@ -1803,7 +1832,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\vrating_sent\x18\xaa\x14 \x01(\bR\n" +
 	"ratingSent\x121\n" +
 	"\x05merge\x18\xab\x14 \x01(\v2\x1a.parley.report.MeasurementR\x05merge\x12'\n" +
-	"\x0fbegan_in_widget\x18\xac\x14 \x01(\bR\rbeganInWidget\"P\n" +
+	"\x0fbegan_in_widget\x18\xac\x14 \x01(\bR\rbeganInWidget\x12\x1a\n" +
+	"\btool_bot\x18\xad\x14 \x01(\fR\atoolBot\"P\n" +
 	"\x0eContactHistory\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12,\n" +
 	"\x06starts\x18\x02 \x03(\v2\x14.parley.report.StartR\x06starts\"\xac\x01\n" +
@@ -1894,7 +1924,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05value\x18\x03 \x01(\x03R\x05value\x12\x1c\n" +
-	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xbf\x03\n" +
+	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xf7\x03\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -1919,7 +1949,10 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x06MERGED\x10\x10\x12\x10\n" +
 	"\fBOT_RESOLVED\x10d\x12\x13\n" +
 	"\x0fBOT_HANDED_OVER\x10e\x12\r\n" +
-	"\tBOT_RATED\x10f\x12\x12\n" +
+	"\tBOT_RATED\x10f\x12\x0f\n" +
+	"\vTOOL_CALLED\x10g\x12\x11\n" +
+	"\rTOOL_REJECTED\x10h\x12\x12\n" +
+	"\x0eTOOL_CANCELLED\x10i\x12\x12\n" +
 	"\x0eOVERFLOWED_OUT\x10P\x12\x11\n" +
 	"\rOVERFLOWED_IN\x10Q\x12\x0e\n" +
 	"\n" +
@@ -1931,7 +1964,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\bActivity\x12\b\n" +
 	"\x04AWAY\x10\x00\x12\b\n" +
 	"\x04IDLE\x10\x01\x12\b\n" +
-	"\x04BUSY\x10\x02*\xa9\x01\n" +
+	"\x04BUSY\x10\x02*\xb3\x01\n" +
 	"\x02By\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\t\n" +
 	"\x05QUEUE\x10\x01\x12\t\n" +
@@ -1949,7 +1982,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\bPRIORITY\x10\v\x12\n" +
 	"\n" +
 	"\x06POLICY\x10\f\x12\r\n" +
-	"\tATTRIBUTE\x10\rB\x16Z\x14parley/engine/reportb\x06proto3"
+	"\tATTRIBUTE\x10\r\x12\b\n" +
+	"\x04TOOL\x10\x0eB\x16Z\x14parley/engine/reportb\x06proto3"
 
 var (
 	file_engine_report_report_proto_rawDescOnce sync.Once

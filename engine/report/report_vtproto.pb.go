@@ -63,6 +63,15 @@ func (m *Measurement) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 			dAtA[i] = 0xb2
 		}
 	}
+	if len(m.Tool) > 0 {
+		i -= len(m.Tool)
+		copy(dAtA[i:], m.Tool)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Tool)))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x92
+	}
 	if m.ImportedAt != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ImportedAt))
 		i--
@@ -203,6 +212,17 @@ func (m *Progress) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if len(m.ToolBot) > 0 {
+		i -= len(m.ToolBot)
+		copy(dAtA[i:], m.ToolBot)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.ToolBot)))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xa2
+		i--
+		dAtA[i] = 0xea
 	}
 	if m.BeganInWidget {
 		i--
@@ -1560,6 +1580,10 @@ func (m *Measurement) SizeVT() (n int) {
 	if m.ImportedAt != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.ImportedAt))
 	}
+	l = len(m.Tool)
+	if l > 0 {
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
 	if len(m.Wrote) > 0 {
 		for _, b := range m.Wrote {
 			l = len(b)
@@ -1716,6 +1740,10 @@ func (m *Progress) SizeVT() (n int) {
 	}
 	if m.BeganInWidget {
 		n += 4
+	}
+	l = len(m.ToolBot)
+	if l > 0 {
+		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -2545,6 +2573,38 @@ func (m *Measurement) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 18:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Tool", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Tool = string(dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
 		case 390:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Wrote", wireType)
@@ -3546,6 +3606,40 @@ func (m *Progress) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.BeganInWidget = bool(v != 0)
+		case 2605:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ToolBot", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.ToolBot = append(m.ToolBot[:0], dAtA[iNdEx:postIndex]...)
+			if m.ToolBot == nil {
+				m.ToolBot = []byte{}
+			}
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

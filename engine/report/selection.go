@@ -65,7 +65,7 @@ func (s *selector) selectAgents(buffers *Buffers) {
 
 // byClass reports whether the query groups by a field of classOf.
 func (x *Query) byClass() bool {
-	return slices.Contains([]By{By_TOPIC, By_STYLE, By_INBOX, By_CHANNEL, By_PRIORITY, By_POLICY}, x.By)
+	return slices.Contains([]By{By_TOPIC, By_STYLE, By_INBOX, By_CHANNEL, By_PRIORITY, By_POLICY, By_TOOL}, x.By)
 }
 
 // cellOf returns the cell for the rows with some keys, or dropped if the query wants none of them.

@@ -211,7 +211,8 @@ func agentKey(k Kind, agent id.ID) string {
 	switch k {
 	case Kind_PROGRAM_REPLIED:
 		return id.Format(id.APIKey, agent)
-	case Kind_BOT_RESOLVED, Kind_BOT_HANDED_OVER, Kind_BOT_RATED:
+	case Kind_BOT_RESOLVED, Kind_BOT_HANDED_OVER, Kind_BOT_RATED,
+		Kind_TOOL_CALLED, Kind_TOOL_REJECTED, Kind_TOOL_CANCELLED:
 		return id.Format(id.Bot, agent)
 	case Kind_RULE_ACTED, Kind_PROACTIVE_SHOWN:
 		return id.Format(id.Rule, agent)
@@ -233,6 +234,8 @@ func (t *Table) group(m *Measurement) string {
 		return cmp.Or(priorities[m.Priority], "normal")
 	case By_TOPIC:
 		return m.Topic
+	case By_TOOL:
+		return m.Tool
 	case By_STYLE:
 		if m.Ticket {
 			return "ticket"

@@ -141,6 +141,7 @@ func (m *madeCentre) conversation(n int, at time.Time) *madeLog {
 	if m.percent(5) {
 		bot := id.ID{0: 9}.Bytes()
 		l.write(event.System, &conv.Event{Body: &conv.Event_BotAssigned{BotAssigned: &conv.BotAssigned{Bot: bot}}})
+		m.callTool(l, event.Bot(id.FromBytes(bot)))
 		handedOver := &conv.HandedOver{Bot: bot, Why: conv.Handover(m.IntN(4))}
 		l.write(event.System, &conv.Event{Body: &conv.Event_HandedOver{HandedOver: handedOver}})
 	}
@@ -172,6 +173,29 @@ func (m *madeCentre) conversation(n int, at time.Time) *madeLog {
 		l.write(event.System, &conv.Event{Body: &conv.Event_Erased{Erased: &conv.Erase{}}})
 	}
 	return l
+}
+
+// callTool generates a call with any end. An agent ends those that are cancelled.
+func (m *madeCentre) callTool(l *madeLog, bot event.Author) {
+	call, name := uint64(len(l.events)+1), oneOf(m.Rand, "order", "refund")
+	write := func(by event.Author, state conv.ToolState, reason string) {
+		step := &conv.ToolStep{Call: call, Name: name, State: state, Reason: reason}
+		l.write(by, &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{Note: true, Tool: step}}})
+	}
+	switch m.IntN(4) {
+	case 0:
+		write(bot, conv.ToolState_TOOL_REJECTED, oneOf(m.Rand, "invalid_arguments", "repeated"))
+	case 1:
+		agent := event.Agent(madeID(madeAgent, 0))
+		l.write(agent, &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{Text: "Hello"}}})
+		call++
+		write(bot, conv.ToolState_TOOL_PROPOSED, "")
+		write(agent, conv.ToolState_TOOL_CANCELLED, "not_approved")
+	default:
+		write(bot, conv.ToolState_TOOL_RUNNING, "")
+		ends := []conv.ToolState{conv.ToolState_TOOL_DONE, conv.ToolState_TOOL_FAILED, conv.ToolState_TOOL_UNKNOWN}
+		write(bot, oneOf(m.Rand, ends...), "")
+	}
 }
 
 var closedAsMerged = &conv.Event{Body: &conv.Event_Closed{Closed: &conv.Closed{Reason: conv.CloseReason_MERGED}}}

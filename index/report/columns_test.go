@@ -109,7 +109,7 @@ func (m *madeCentre) anyQuery() *report.Query {
 	metric := report.Find(oneOf(m.Rand,
 		"volume", "waiting", "service_level", "abandoned", "first_response", "handling", "messages", "transfers",
 		"satisfaction", "bot_resolved", "bot_handovers", "sla_attainment", "repeat_contacts", "demand", "served",
-		"rating_response", "merged",
+		"rating_response", "merged", "tool_calls", "tool_failures", "tool_rejections", "tool_cancellations",
 	))
 	q := &report.Query{
 		Metric: metric.Name, Viewer: oneOf(m.Rand, supervisor, m.teamLead).Bytes(), Shards: []uint32{1, 2},

@@ -137,7 +137,8 @@ func (w *writer) apply(conversation id.ID, events []journal.Event) error {
 		if err != nil {
 			return err
 		}
-		if h.Kind == postedKind && !p.CountsMessage(h.By) {
+		mayBeToolStep := !h.Public && p.CountsNote(h.By)
+		if h.Kind == postedKind && !p.CountsMessage(h.By) && !mayBeToolStep {
 			continue
 		}
 		e, err := event.Decode(raw.Data, func() event.Message { return &conv.Event{} })

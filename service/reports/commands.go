@@ -33,7 +33,7 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewRead(service.Command{Name: "why", Needs: service.ReportRead, Scope: service.OnConversation,
 			Summary: "Explain to whom a conversation was offered, why not to others, and why it still waits."}, why),
 		service.NewRead(service.Command{Name: "report", Needs: service.ReportRead, Scope: service.ByResult, Query: true,
-			Summary: "Count a figure over time, or by queue, inbox, channel, priority, policy, agent, team, topic, label, attribute or style."}, reportOn),
+			Summary: "Count a figure over time, or by queue, inbox, channel, priority, policy, agent, team, topic, label, attribute, style or tool."}, reportOn),
 		service.NewRead(service.Command{Name: "reports", Needs: service.ReportRead, Scope: service.ByResult, Query: true,
 			Summary: "Count several figures as report does, also for a previous time, and page their groups."}, reportsOn),
 		service.NewRead(service.Command{Name: "states", Needs: service.ReportRead, Scope: service.ByResult, Query: true,

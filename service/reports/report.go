@@ -24,7 +24,7 @@ import (
 var Groups = map[string]report.By{
 	"": report.By_NOTHING, "queue": report.By_QUEUE, "agent": report.By_AGENT, "topic": report.By_TOPIC, "label": report.By_LABEL, "style": report.By_STYLE, "hour": report.By_HOUR,
 	"reason": report.By_REASON, "team": report.By_TEAM, "inbox": report.By_INBOX, "channel": report.By_CHANNEL, "priority": report.By_PRIORITY, "policy": report.By_POLICY,
-	"attribute": report.By_ATTRIBUTE,
+	"attribute": report.By_ATTRIBUTE, "tool": report.By_TOOL,
 }
 
 var units = map[report.Unit]string{report.Count: "count", report.Duration: "duration", report.Share: "share", report.Messages: "messages"}
