@@ -36,6 +36,18 @@ func (api API) call(ctx context.Context, command string, body, ok any) error {
 	}
 }
 
+// list returns the answer to a command that reads a part of the configuration.
+func (api API) list(ctx context.Context, command string) (ok values, _ error) {
+	var data json.RawMessage
+	if err := api.call(ctx, command, protocol.Empty{}, &data); err != nil {
+		return nil, err
+	}
+	if err := json.Unmarshal(data, &ok); err != nil || command != "bots" {
+		return ok, err
+	}
+	return ok, keepSchemas(ok, data)
+}
+
 // object is an object of the configuration.
 type object struct {
 	kind   *kind
@@ -83,14 +95,14 @@ func read(ctx context.Context, api API, atLeast uint64) (*snapshot, error) {
 	for range attempts {
 		answers, same := values{}, true
 		for _, command := range []string{"config", "bots", "embeddings", "rules", "policies"} {
-			var ok values
 			if command == "bots" && answers["bots"] == nil { // so that a key needs no permission for what the centre does not have
 				continue
 			}
 			if command == "embeddings" && answers["search_by_meaning"] == nil {
 				continue
 			}
-			if err := api.call(ctx, command, protocol.Empty{}, &ok); err != nil {
+			ok, err := api.list(ctx, command)
+			if err != nil {
 				return nil, err
 			}
 			same = same && (command == "config" || command == "bots" || ok["version"] == answers["version"])
@@ -191,7 +203,7 @@ func (o *object) body(old *object) values {
 	body := o.kind.shape.forAPI(o.values).(values)
 	for _, f := range o.kind.shape.fields {
 		// A command leaves some fields as they are unless it has them. A variable that is not set leaves its secret as it is.
-		sticks := f.setting != nil && f.setting.Optional() || o.kind.ofInbox && f.form == record
+		sticks := f.sticks || o.kind.ofInbox && f.form == record
 		if sticks && old != nil && old.values[f.name] != nil && o.values[f.name] == nil {
 			body[f.name] = f.unset()
 		} else if part, ok := body[f.name].(values); ok && o.kind.ofInbox && len(part) == 0 {

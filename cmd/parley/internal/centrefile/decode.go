@@ -43,6 +43,8 @@ func (d *decoder) decode(s *shape, key string, n *node) any {
 	switch {
 	case n.empty:
 		d.faults.add(n.position, "%s has no value; a text that begins with # needs quotation marks", key)
+	case s.form == anyObject:
+		return d.jsonObject(s, key, n)
 	case s.form == record && s.short && n.form == text:
 		return d.record(s, &node{position: n.position, pairs: []pair{{n.position, s.fields[0].key, n}}})
 	case s.form == record && n.form == record:

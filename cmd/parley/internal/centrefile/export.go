@@ -139,6 +139,9 @@ func (w *writer) value(s *shape, v any, indent, path string) {
 	case variable:
 		w.WriteString(" ${" + w.variable(path) + "}\n")
 		return
+	case jsonText:
+		w.jsonValue(parseJSON([]byte(v)), indent)
+		return
 	case string:
 		if s.refers == 0 && fitsBlock(v) {
 			w.WriteString(map[bool]string{true: " |\n", false: " |-\n"}[strings.HasSuffix(v, "\n")])
@@ -195,6 +198,8 @@ func (w *writer) line(s *shape, v any, nested bool) string {
 		return "[" + strings.Join(parts, ", ") + "]"
 	case variable:
 		return "(secret)"
+	case jsonText:
+		return w.jsonLine(parseJSON([]byte(v)))
 	case string:
 		return quote(w.text(s, v), nested)
 	case int64:

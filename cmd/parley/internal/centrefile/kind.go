@@ -52,6 +52,8 @@ func listKinds() (all []*kind) {
 	bots.shape.field("timeout_ms").byDefault = int64((*centre.Bot)(nil).Timeout() / time.Millisecond)
 	bots.shape.field("max_turns").byDefault = int64((*centre.Assistant)(nil).TurnLimit())
 	bots.shape.field("daily_tokens").byDefault = (*centre.Assistant)(nil).TokenLimit()
+	tools := bots.shape.field("tools")
+	tools.sticks, tools.elem.field("parameters").byDefault = true, noParameters
 
 	rules := newKind("rules", "rule", "put_rule", id.Rule, nil)
 	policies := newKind("policies", "policy", "put_policy", id.Policy, nil)

@@ -12,6 +12,7 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
 	"github.com/goccy/go-yaml/parser"
+	"github.com/goccy/go-yaml/token"
 
 	"parley/node/config"
 )
@@ -69,6 +70,8 @@ type node struct {
 	items []*node
 	pairs []pair
 	size  int // nodes, with those that aliases stand for
+
+	unquoted bool // so within a jsonText it can be a number, true or false
 }
 
 type pair struct {
@@ -173,7 +176,9 @@ func (c *converter) convert(from ast.Node) *node {
 		c.faults.add(n.position, "there is no anchor &%.60s above this line; a text that begins with * needs quotation marks", name)
 	case *ast.TagNode:
 		if from.Start.Value == "!!str" {
-			return c.convert(from.Value)
+			tagged := *c.convert(from.Value)
+			tagged.unquoted = false
+			return &tagged
 		}
 		c.faults.add(n.position, "the tag %.60s is not supported; a text that begins with ! needs quotation marks", from.Start.Value)
 	case *ast.MappingNode:
@@ -192,7 +197,9 @@ func (c *converter) convert(from ast.Node) *node {
 	case *ast.NullNode, *ast.CommentGroupNode:
 		n.empty = true
 	default:
-		n.text = from.GetToken().Value
+		scalar := from.GetToken()
+		n.text = scalar.Value
+		n.unquoted = scalar.Type != token.SingleQuoteType && scalar.Type != token.DoubleQuoteType
 	}
 	return n
 }

@@ -26,6 +26,11 @@ func keepPasswords(now, old values) (all bool) {
 		case values:
 			inner, _ := old[name].(values)
 			all = keepPasswords(value, inner) && all
+		case []any:
+			for _, entry := range value {
+				inner, _ := entry.(values)
+				all = keepPasswords(inner, withSameURL(old[name], inner)) && all
+			}
 		case string:
 			switch stored, _ := old[name].(string); {
 			case !isURL(name) || !HasRedactedURL(value):
@@ -37,4 +42,21 @@ func keepPasswords(now, old values) (all bool) {
 		}
 	}
 	return all
+}
+
+// withSameURL returns the entry of a list whose redacted URL is that of another entry, or nil. It
+// prefers the one with the same name, because the passwords of two entries can differ.
+func withSameURL(list any, entry values) values {
+	hasURL := func(v values) bool {
+		url, _ := v["url"].(string)
+		return RedactURL(url) == entry["url"]
+	}
+	if entry["url"] == nil {
+		return nil
+	}
+	named := namesake(list, entry)
+	if hasURL(named) {
+		return named
+	}
+	return entryWith(list, hasURL)
 }

@@ -301,10 +301,12 @@ func (w *writer) differences(s *shape, now, old values, prefix string) {
 		oldInner, wasRecord := a.(values)
 		switch {
 		case same(b, a):
+		case f.name == "tools":
+			w.toolDifferences(f, b, a)
 		case isRecord && wasRecord:
 			w.differences(f, inner, oldInner, prefix+f.key+".")
 		case old == nil:
-			fmt.Fprintf(w, "    %s: %s\n", f.key, shorten(w.line(f, b, false), 0))
+			fmt.Fprintf(w, "    %s%s: %s\n", prefix, f.key, shorten(w.line(f, b, false), 0))
 		default:
 			from, to := w.orNone(f, a), w.orNone(f, b)
 			common := 0

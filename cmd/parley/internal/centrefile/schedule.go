@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 
 	"parley/engine/id"
@@ -125,7 +126,11 @@ func (s *scheduler) write(ctx context.Context, c *change, o *object) *protocol.E
 	}
 	if c.isNewBot() {
 		s.bots[o.id] = ok.(*protocol.Credentials).ID
-		s.Notes = append(s.Notes, fmt.Sprintf("The %s is new. If it is a program, get its token and secret in the settings.", s.title(o)))
+		advice := "If it is a program, get its token and secret in the settings."
+		if o.values["tools"] != nil {
+			advice = "Get the secret that signs the calls of its tools in the settings."
+		}
+		s.Notes = append(s.Notes, fmt.Sprintf("The %s is new. %s", s.title(o), advice))
 	}
 	if rule, isRule := ok.(*protocol.PutRuleOK); isRule {
 		for _, w := range rule.Warnings {
@@ -212,12 +217,17 @@ func (s *scheduler) blame(ctx context.Context, c *change, o *object, refusal *pr
 		}
 	}
 	at, n, field := c.node.position, c.node, o.kind.shape
-	for name := range strings.SplitSeq(path, ".") {
+	for part := range strings.SplitSeq(path, ".") {
+		name, index, isEntry := strings.Cut(strings.TrimSuffix(part, "]"), "[") // as in tools[0]
 		if field = field.field(name); field == nil {
 			break
 		}
 		if i := slices.IndexFunc(n.pairs, func(p pair) bool { return p.key == field.key }); i >= 0 {
 			at, n = n.pairs[i].position, n.pairs[i].value
+		}
+		i, _ := strconv.Atoi(index)
+		if isEntry && field.form == list && i < len(n.items) {
+			at, n, field = n.items[i].position, n.items[i], field.elem
 		}
 	}
 	if i, ok := refusal.Details["index"].(int); ok && i < len(n.items) {

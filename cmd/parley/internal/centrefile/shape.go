@@ -1,6 +1,7 @@
 package centrefile
 
 import (
+	"encoding/json"
 	"reflect"
 	"slices"
 	"strings"
@@ -22,10 +23,11 @@ const (
 	secret // a text that the API takes and never returns
 	list
 	record
+	anyObject // a JSON object with any keys
 )
 
-// shape describes a value of the API, and how files have it. A value in memory is a string, an int64, a bool, a variable, a []any or a
-// values, and has the names and ids of the API.
+// shape describes a value of the API, and how files have it. A value in memory is a string, an int64, a bool, a variable, a jsonText, a []any
+// or a values, and has the names and ids of the API.
 type shape struct {
 	form form
 	name string // of the field in the API
@@ -40,6 +42,7 @@ type shape struct {
 	mentions  bool     // a text can mention agents and teams
 	notifies  bool     // a text is a login, or a word that isAudience accepts
 	required  bool
+	sticks    bool            // a command without the field leaves it as it is
 	byDefault any             // has the same meaning as no value; nil = only the zero value has
 	setting   *centre.Setting // nil for a field that is not declared in engine/centre
 
@@ -62,6 +65,9 @@ var (
 
 // shapeOf derives a shape from a type of the protocol.
 func shapeOf(t reflect.Type) *shape {
+	if t == reflect.TypeFor[json.RawMessage]() {
+		return &shape{form: anyObject}
+	}
 	switch t.Kind() {
 	case reflect.Pointer:
 		return shapeOf(t.Elem())
@@ -124,7 +130,7 @@ func fieldsOf(t reflect.Type) (all []*shape) {
 
 // declare adds what engine/centre says about a field.
 func (s *shape) declare(d *centre.Setting) {
-	s.setting, s.doc = d, d.Doc
+	s.setting, s.doc, s.sticks = d, d.Doc, d.Optional()
 	if s.refers = d.Refers; s.form == list && s.elem.form == text {
 		s.elem.refers = d.Refers
 	}
@@ -210,7 +216,10 @@ func (s *shape) unset() any {
 	if s.setting != nil && s.setting.Unset != 0 {
 		return s.setting.Unset
 	}
-	return [...]any{text: "", secret: "", number: int64(0), duration: int64(0), flag: false, list: []any{}, record: values{}}[s.form]
+	return [...]any{
+		text: "", secret: "", number: int64(0), duration: int64(0), flag: false,
+		list: []any{}, record: values{}, anyObject: jsonText(""),
+	}[s.form]
 }
 
 // eachReference calls visit with each id in a value.
