@@ -82,7 +82,7 @@ type ArchivedEvent struct {
 	By     string `json:"by" enum:"customer,agent,bot,third_party,system"`
 	Author string `json:"author,omitempty" doc:"login of the agent, name of the bot, or address of the third party"`
 	Text   string `json:"text,omitempty"`
-	Quoted string `json:"quoted,omitempty" doc:"what an e-mail repeats"`
+	Quoted string `json:"quoted,omitempty" doc:"what an e-mail repeats, or the arguments or the result of a tool"`
 	Files  []File `json:"files,omitempty"`
 	Agent  string `json:"agent,omitempty" doc:"who is assigned or unassigned, or the only agent who reads a note"`
 	Queue  string `json:"queue,omitempty"`

@@ -104,9 +104,14 @@ func (w *writer) sendSetting(ctx context.Context, command string, body, ok any) 
 		w.summary.problem("the embeddings server %s", needsPassword)
 	}
 	err := w.centre.API(ctx, command, body, ok)
-	if isBot && refusedField(err) == "url" {
-		w.summary.problem("bots: %q is disabled until you enter another address: %s", bot.Name, refusedContent(err))
-		bot.URL, bot.Disabled = noAddress, true
+	for isBot {
+		url, of := refusedAddress(&bot.Bot, refusedField(err))
+		if url == nil || *url == noAddress {
+			break
+		}
+		w.summary.problem("bots: %q is disabled until you enter another address%s: %s",
+			bot.Name, of, refusedContent(err))
+		*url, bot.Disabled = noAddress, true
 		err = w.centre.callOnce(ctx, command, bot, ok)
 	}
 	if command == "put_embeddings" && refusedField(err) == "url" {
@@ -117,6 +122,26 @@ func (w *writer) sendSetting(ctx context.Context, command string, body, ok any) 
 		w.version = cmp.Or(v.Version, w.version)
 	}
 	return err
+}
+
+// refusedAddress returns the address that the field of a refusal names, or nil, and the words that
+// say whose it is.
+func refusedAddress(bot *protocol.Bot, field string) (url *string, of string) {
+	switch {
+	case field == "url":
+		return &bot.URL, ""
+	case field == "model.url" && bot.Model != nil:
+		return &bot.Model.URL, " for its model"
+	case bot.Tools == nil:
+		return nil, ""
+	}
+	for i := range *bot.Tools {
+		tool := &(*bot.Tools)[i]
+		if field == fmt.Sprintf("tools[%d].url", i) {
+			return &tool.URL, " for its tool " + tool.Name
+		}
+	}
+	return nil, ""
 }
 
 // refusedField returns the field that a refusal names, or "".
