@@ -40,6 +40,9 @@ func services(c *centre.Config) (all []admin.Service) {
 		case !i.Active():
 		case i.GetBot().GetAssistant() != nil:
 			web("model", i.GetBot().Assistant.Url)
+			for _, tool := range i.GetBot().Assistant.Tools {
+				web("tool", tool.Url)
+			}
 		case i.GetBot() != nil:
 			web("bot", i.Url)
 		case i.GetConnector().GetWhatsapp() != nil:

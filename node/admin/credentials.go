@@ -57,7 +57,7 @@ func (s *Server) pendingCredentials(ctx context.Context, c *centre.Config, keys 
 		all = append(all, one)
 	}
 	for _, i := range c.Integrations {
-		if !i.Deleted && i.Url != "" && i.GetConnector().GetWhatsapp() == nil && i.GetBot().GetAssistant() == nil {
+		if !i.Deleted && signsRequests(i) {
 			add(SigningSecret, i.Ref(), i.Name, i.GetSalts().GetKeyVersion())
 		}
 	}
@@ -72,6 +72,15 @@ func (s *Server) pendingCredentials(ctx context.Context, c *centre.Config, keys 
 		}
 	}
 	return sorted(all), unread
+}
+
+// signsRequests reports whether a receiver needs the signing secret of an integration.
+func signsRequests(i *centre.Integration) bool {
+	assistant := i.GetBot().GetAssistant()
+	if assistant != nil {
+		return len(assistant.Tools) > 0
+	}
+	return i.Url != "" && i.GetConnector().GetWhatsapp() == nil
 }
 
 // newestDisplays returns when an agent has made the newest link for wall displays with each name.

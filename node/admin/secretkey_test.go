@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"parley/engine/agent"
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
@@ -64,4 +65,16 @@ func TestTheStatusNamesWhoIsLeft(t *testing.T) {
 			t.Errorf("when all have acted: %q", got)
 		}
 	})
+}
+
+func TestAnAssistantNeedsANewSigningSecretOnlyForTools(t *testing.T) {
+	assistant := &centre.Assistant{Url: "https://model.test/v1"}
+	bot := &centre.Integration{Kind: &centre.Integration_Bot{Bot: &centre.Bot{Assistant: assistant}}}
+	if signsRequests(bot) {
+		t.Error("it is listed without tools")
+	}
+	assistant.Tools = []*centre.Tool{{Url: "https://shop.test/orders"}}
+	if !signsRequests(bot) {
+		t.Error("it is not listed with a tool")
+	}
 }
