@@ -91,7 +91,7 @@ func (d *dialogue) replay(events []journal.Event, config *centre.Config) {
 		if p == nil || e.IsTombstone() || slices.Contains(d.view.Deleted, e.Seq) || len(p.To) > 0 { // a note to one agent is for fewer people than the conversation
 			continue
 		}
-		if p.AsksRating { // its words would find every conversation of the channel
+		if p.AsksRating || p.Verification != nil { // its words would find every conversation that has one
 			continue
 		}
 		if p.Article != nil && e.By.IsAgent() {
@@ -104,6 +104,9 @@ func (d *dialogue) replay(events []journal.Event, config *centre.Config) {
 			p.Quoted = contactmask.Text(p.Quoted)
 		}
 		text := p.Text
+		if p.Tool != nil { // a search for "running" must not find every call
+			text = p.Tool.Name
+		}
 		if p.Quoted != "" { // agents can unfold what an e-mail repeats, and a forwarded one has nothing else
 			text += "\n" + p.Quoted
 		}

@@ -93,6 +93,30 @@ func TestBlindCopiesAreFoundUnlessTheViewerIsMasked(t *testing.T) {
 	})
 }
 
+func TestACallOfAToolIsFoundByItsDataAndNotByParleysWords(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := aboutBoots(0)
+		for _, p := range []*conv.Posted{
+			{
+				Text: "Tool track: running", Quoted: `{"parcel":"depot","to":"desk@fjordpost.example"}`,
+				Note: true, Tool: &conv.ToolStep{Name: "track"},
+			},
+			{Text: "Please enter the code", Verification: &conv.VerificationStep{}},
+		} {
+			l.write(number('c', 1), &conv.Event{Body: &conv.Event_Posted{Posted: p}})
+		}
+		x := open(t, l, "")
+		defer x.Close()
+		time.Sleep(2 * time.Minute)
+		for word, want := range map[string]uint64{"track": 1, "depot": 1, "fjordpost": 0, "running": 0, "code": 0} {
+			f, err := x.Search(t.Context(), searchOf(maskedAgent, word))
+			if err != nil || f.Total != want {
+				t.Errorf("%s finds %v, %v", word, f, err)
+			}
+		}
+	})
+}
+
 // BenchmarkMaskedSearch compares a page of 50 hits with and without masking. The log is in memory.
 func BenchmarkMaskedSearch(b *testing.B) {
 	x := open(b, aboutBoots(10), "")
