@@ -65,7 +65,11 @@ func variants(m protoreflect.Message, within []protoreflect.MessageDescriptor) [
 func valuesOf(m protoreflect.Message, f protoreflect.FieldDescriptor, within []protoreflect.MessageDescriptor) (all []protoreflect.Value) {
 	switch {
 	case f.Kind() == protoreflect.StringKind:
-		return append(all, protoreflect.ValueOfString("["+string(f.FullName())+"/"+card+"]"))
+		text := "[" + string(f.FullName()) + "/" + card + "]"
+		if f.FullName() == "parley.centre.Tool.parameters" { // answers have it as JSON
+			text = `{"title":"` + text + `"}`
+		}
+		return append(all, protoreflect.ValueOfString(text))
 	case f.Kind() == protoreflect.BytesKind:
 		return append(all, protoreflect.ValueOfBytes(anyID.Bytes()))
 	case f.Kind() == protoreflect.Uint64Kind: // a text may count only with the seq of its event

@@ -138,7 +138,7 @@ func TestSecretsAreNeitherAuditedNorExported(t *testing.T) {
 	}
 	removes(t, events, audited, secret)
 	for _, released := range strings.Fields(`secret keys client_secret token url model.url model.key push.secret smtp.dkim_key
-		smtp.password imap.oauth.refresh_token connector.whatsapp.access_token`) {
+		smtp.password imap.oauth.refresh_token connector.whatsapp.access_token tools[0].url`) {
 		if !slices.Contains(names, released) {
 			t.Errorf("the audit log no longer names %s", released)
 		}
@@ -150,7 +150,7 @@ func TestSecretsAreNeitherAuditedNorExported(t *testing.T) {
 			exported = append(exported, wire.Channel(i))
 		}
 	}
-	addresses := []string{"centre.Assistant.url", "centre.Integration.url"} // administrators edit them
+	addresses := []string{"centre.Assistant.url", "centre.Integration.url", "centre.Tool.url"} // administrators edit them
 	if got := markersIn(t, exported, secret); !slices.Equal(got, addresses) {
 		t.Errorf("the settings have %v", got)
 	}
@@ -186,7 +186,8 @@ var notExported = map[string]string{
 		ctc.Follow.email ctc.Follow.name ctc.Merge.email ctc.Merge.name ctc.TakeOver.email ctc.TakeOver.name`,
 	"copies of other exported text": `conv.Addition.excerpt conv.Banned.reason conv.BotState.summary conv.Invitation.note conv.Posted.template
 		conv.KindSet.subject conv.Started.subject conv.Started.page conv.View.comment
-		conv.ArticleCard.title conv.ArticleCard.url`,
+		conv.ArticleCard.title conv.ArticleCard.url conv.ToolCall.arguments`,
+	"copies of an address that the record or a message of the customer has": "conv.Verification.email conv.ToolCall.email",
 	"headers of e-mails, which name other people": `conv.MailPeople.copies conv.Posted.mail_id
 		conv.View.copied conv.View.copies conv.View.blind_copied`,
 	"copies of the headers of side conversations": "conv.SideThread.subject conv.SideThread.to conv.SideThread.cc",

@@ -103,7 +103,7 @@ type DataMessage struct {
 	From    string `json:"from" enum:"customer,agent,bot,system"`
 	Name    string `json:"name,omitempty" doc:"of the agent (the alias, if there is one) or the bot, the public name of the inbox for system, or the address of somebody in copy who has written in place of the customer"`
 	Text    string `json:"text"`
-	Quoted  string `json:"quoted,omitempty" doc:"what an e-mail repeats: its signature and earlier messages"`
+	Quoted  string `json:"quoted,omitempty" doc:"what an e-mail repeats: its signature and earlier messages. In a note about a tool: the arguments or the result"`
 	Via     string `json:"via,omitempty" enum:"email,api,whatsapp"`
 	Note    bool   `json:"note,omitempty"`
 	Deleted bool   `json:"deleted,omitempty"`
