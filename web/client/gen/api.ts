@@ -3007,7 +3007,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Count a figure over time, or by queue, inbox, channel, priority, policy, agent, team, topic, label, attribute or style.
+         * Count a figure over time, or by queue, inbox, channel, priority, policy, agent, team, topic, label, attribute, style or tool.
          * @description Who: supervisor (report.read).
          */
         post: operations["report"];
@@ -5663,7 +5663,7 @@ export interface components {
             /** @description with side */
             people?: components["schemas"]["MailPeople"];
             queue?: string;
-            /** @description what an e-mail repeats */
+            /** @description what an e-mail repeats, or the arguments or the result of a tool */
             quoted?: string;
             /** @description of a note that is an e-mail to or from a third party; without messages */
             side?: components["schemas"]["Side"];
@@ -6935,7 +6935,7 @@ export interface components {
             original_text?: string;
             /** @description with side */
             people?: components["schemas"]["MailPeople"];
-            /** @description what an e-mail repeats: its signature and earlier messages */
+            /** @description what an e-mail repeats: its signature and earlier messages. In a note about a tool: the arguments or the result */
             quoted?: string;
             /** @description of a note that is an e-mail to or from a third party; without messages */
             side?: components["schemas"]["Side"];
@@ -13708,10 +13708,10 @@ export interface components {
             /** @description of durations and service_level: only the time within the present business hours of the queue counts */
             business_hours?: boolean;
             /**
-             * @description one row for each; policy is the SLA policy, hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent and no team, deflected only queue and hour, repeat_contacts only these and inbox, and occupancy only queue, hour, agent and team
+             * @description one row for each; policy is the SLA policy, hour is that of the day, only the metrics tool_… have a tool, and only bot_resolved, bot_handovers, tool_calls, tool_rejections and tool_cancellations have a reason. volume has no agent and no team, deflected only queue and hour, repeat_contacts only these and inbox, and occupancy only queue, hour, agent and team
              * @enum {string}
              */
-            by?: "queue" | "agent" | "team" | "topic" | "label" | "style" | "hour" | "reason" | "inbox" | "channel" | "priority" | "policy" | "attribute";
+            by?: "queue" | "agent" | "team" | "topic" | "label" | "style" | "hour" | "reason" | "inbox" | "channel" | "priority" | "policy" | "attribute" | "tool";
             /**
              * Format: int64
              * @description 0 to 50: name so many of the counted conversations too
@@ -13727,7 +13727,7 @@ export interface components {
             /** @description with by: only this group; empty: what belongs to none */
             key?: string;
             /** @enum {string} */
-            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "rating_response" | "merged" | "deflected" | "program_replies" | "bot_resolved" | "bot_handovers" | "bot_satisfaction" | "first_reply_target" | "next_reply_target" | "resolution_target" | "sla_attainment" | "rule_runs" | "repeat_contacts" | "occupancy";
+            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "rating_response" | "merged" | "deflected" | "program_replies" | "bot_resolved" | "bot_handovers" | "bot_satisfaction" | "tool_calls" | "tool_failures" | "tool_rejections" | "tool_cancellations" | "first_reply_target" | "next_reply_target" | "resolution_target" | "sla_attainment" | "rule_runs" | "repeat_contacts" | "occupancy";
             /** @description of service_level, satisfaction, sla_attainment and the targets: name the conversations that are in of and not in count instead */
             missed?: boolean;
             /** @description left out: all queues whose conversations one sees */
@@ -13898,7 +13898,7 @@ export interface components {
              * @description this field and those up to business_hours are as in report, and must fit each metric
              * @enum {string}
              */
-            by?: "queue" | "agent" | "team" | "topic" | "label" | "style" | "hour" | "reason" | "inbox" | "channel" | "priority" | "policy" | "attribute";
+            by?: "queue" | "agent" | "team" | "topic" | "label" | "style" | "hour" | "reason" | "inbox" | "channel" | "priority" | "policy" | "attribute" | "tool";
             inbox?: string;
             /** @enum {string} */
             interval?: "15m" | "30m" | "hour" | "day" | "week" | "month";
