@@ -37,7 +37,7 @@ export function Figure({ report, whole, choice, query, at }: Props) {
   const grouped = !timed && choice.by !== 'hours';
   const layout = useLayout('sort', report, choice);
   const { columns, order, attribute } = layout;
-  const [nameOf, labelOf] = [namer(choice.by, zone, attribute), namer(choice.by, zone, attribute, 'label')];
+  const [nameOf, labelOf] = [namer(choice, zone, attribute), namer(choice, zone, attribute, 'label')];
   // The rows of agents and teams count a first response from the assignment, so even a single one differs from the total.
   const differs =
     choice.metric === 'first_response' && ['agent', 'team'].includes(choice.by) && !choice.agent && !choice.team;

@@ -21,6 +21,7 @@ export const REPORT_GROUPS = {
   ],
   agents: ['handling', 'occupancy', 'states'],
   automation: ['deflected', 'bot_resolved', 'bot_handovers', 'bot_satisfaction', 'rule_runs', 'program_replies'],
+  tools: ['tool_calls', 'tool_failures', 'tool_rejections', 'tool_cancellations'],
 } satisfies Record<string, Metric[]>;
 
 /** The parameters of the address that stay when another report is chosen. */

@@ -46,7 +46,7 @@ export function useLayout(name: SortName, { definition: { unit, zone }, rows }: 
     columns.map((c) => c.id),
     choice.by === 'attribute' ? { column: columns[0]!.id, descending: true } : { column: NAME, descending: timed },
   );
-  const nameOf = namer(choice.by, zone, attribute);
+  const nameOf = namer(choice, zone, attribute);
   const placeOf = (row: ReportRow) => {
     if (timed) return row.from;
     if (choice.by === 'hours') return Number(row.key);
@@ -75,7 +75,7 @@ export function ReportTable({ report: { definition, rows }, whole, choice, query
   const { columns, sort, order, attribute } = layout;
   const { zone } = definition;
   const heading = groupHeading(choice, attribute);
-  const nameOf = namer(choice.by, zone, attribute);
+  const nameOf = namer(choice, zone, attribute);
   const first = Math.max(
     0,
     order.findIndex((i) => rowId(query, rows[i]!) === opened.row),

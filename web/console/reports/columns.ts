@@ -7,7 +7,7 @@ import { valueName } from './attributes';
 import { changeOf, type Compared, type ComparedRow } from './comparison';
 import { changeText, signed } from './comparisonText';
 import { list, t } from './locales';
-import { type Choice, heightOf, isInterval, type Metric, ofBots, type ReportRow } from './report';
+import { type Choice, heightOf, isInterval, type Metric, ofBots, ofTools, type ReportRow } from './report';
 import { elapsed, longestOf, type Unit } from './valueText';
 
 /** A column of a report's table and of its CSV file. */
@@ -103,6 +103,12 @@ function presentColumns({ metric, by }: Pick<Choice, 'metric' | 'by'>, unit: Uni
       column('count', (row) => row.count, number, 'answered'),
       column('of', (row) => row.of ?? 0, number, 'asked'),
     ];
+  if (metric === 'tool_failures')
+    return [
+      share,
+      column('count', (row) => row.count, number, 'failedCalls'),
+      column('of', (row) => row.of ?? 0, number, 'calls'),
+    ];
   const all = [
     share,
     counted,
@@ -158,18 +164,19 @@ const FORMATS: Record<string, Formats> = {
 
 /** Returns a function that names a row: by its interval on the clocks of the centre, or by its group. */
 export function namer(
-  by: Choice['by'],
+  { metric, by }: Pick<Choice, 'metric' | 'by'>,
   zone: string,
   attribute: Attribute | undefined,
   form: 'name' | 'label' = 'name',
 ): (row: ReportRow) => string {
   if (by === 'attribute') return ({ key = '' }) => valueName(attribute, key);
+  if (by === 'tool') return ({ key }) => key || t('noSuchTool');
   if (isInterval(by)) {
     const format = new Intl.DateTimeFormat(tag(), { timeZone: zone, ...FORMATS[by]![form === 'name' ? 0 : 1] });
     return (row) => format.format(row.from);
   }
   const words: Partial<Record<string, Record<string, string>>> = {
-    reason: list('reasonNames'),
+    reason: list(ofTools(metric) ? 'toolReasonNames' : 'reasonNames'),
     style: list('styleNames'),
     channel: list('channelsOfReport'),
     priority: list('prioritiesOfReport'),
@@ -198,7 +205,7 @@ export function csvLines(
   const columns = columnsOf(choice, unit, rows).toSorted((a, b) => Number(a.compares ?? 0) - Number(b.compares ?? 0));
   const nameOf = timed
     ? (row: ReportRow) => wallTime(row.from, zone).replace('T', ' ')
-    : namer(choice.by, zone, attribute);
+    : namer(choice, zone, attribute);
   return [
     [
       groupHeading(choice, attribute),

@@ -35,6 +35,10 @@ export const METRICS = [
   'bot_resolved',
   'bot_handovers',
   'bot_satisfaction',
+  'tool_calls',
+  'tool_failures',
+  'tool_rejections',
+  'tool_cancellations',
   'program_replies',
   'occupancy',
   'sla_attainment',
@@ -89,7 +93,7 @@ export const shortOf = (metric: Metric): readonly number[] =>
 
 export type Metric = (typeof METRICS)[number];
 export type Period = (typeof PERIODS)[number];
-export type Shown = (typeof INTERVALS)[number] | (typeof GROUPS)[number] | 'reason' | 'team';
+export type Shown = (typeof INTERVALS)[number] | (typeof GROUPS)[number] | 'reason' | 'team' | 'tool';
 
 /** What the address of the page says. */
 export interface Choice {
@@ -198,7 +202,7 @@ const WITHOUT_AGENT = GROUPS.filter((by) => by !== 'agent');
 
 /**
  * A conversation begins without an agent, a question that an article has solved has only a queue, a repeat contact is
- * counted for a customer, occupancy is a figure of agents, and only bots have reasons.
+ * counted for a customer, occupancy is a figure of agents, and only bots and their tools have reasons.
  */
 const OTHER_GROUPS: Partial<Record<Metric, Shown[]>> = {
   overview: [],
@@ -209,6 +213,10 @@ const OTHER_GROUPS: Partial<Record<Metric, Shown[]>> = {
   deflected: ['hours', 'queue'],
   bot_resolved: ['reason', ...GROUPS],
   bot_handovers: ['reason', ...GROUPS],
+  tool_calls: ['tool', 'reason', ...GROUPS],
+  tool_failures: ['tool', ...GROUPS],
+  tool_rejections: ['tool', 'reason', ...GROUPS],
+  tool_cancellations: ['tool', 'reason', ...GROUPS],
   occupancy: ['hours', 'queue', 'agent'],
 };
 
@@ -221,7 +229,9 @@ export function shownOf(metric: Metric): Shown[] {
   ];
 }
 
-export const ofBots = (metric: Metric): boolean => metric.startsWith('bot_');
+export const ofTools = (metric: Metric): boolean => metric.startsWith('tool_');
+
+export const ofBots = (metric: Metric): boolean => metric.startsWith('bot_') || ofTools(metric);
 
 /** The figures of rules and bots have these in the place of the agent, so no agent has any. */
 export const filtersByAgent = (metric: Metric): boolean =>
@@ -246,7 +256,7 @@ export function choiceOf(search: URLSearchParams, now: number, zone: string): Ch
   const usual = period === 'today' || period === 'yesterday' ? 'hour' : long ? 'month' : 'day';
   const attribute = search.get('attribute') ?? '';
   const groupings = shownOf(metric).filter((by) => by !== 'attribute' || attribute);
-  const by = one(groupings, search.get('by'), usual);
+  const by = one(groupings, search.get('by'), ofTools(metric) ? 'tool' : usual);
   const within = (metric === 'service_level' && LIMITS.find((s) => String(s) === search.get('within'))) || 0;
   const short = shortOf(metric).find((s) => String(s) === search.get('short')) ?? 0;
   const business = TIMED.includes(metric) && search.get('hours') === 'business';
