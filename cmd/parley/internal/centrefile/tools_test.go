@@ -23,7 +23,9 @@ const withTools = assistant + `    tools:
         parameters:
           type: object
           properties:
-            order: {type: string, enum: ["1", "no", "<$${A}>"]}
+            order:
+              type: string
+              enum: ["1", "no", "<$${A}>"]
             amount: {type: number, minimum: 0.10, maximum: 9007199254740993, default: null}
           required: [order]
           additionalProperties: false
@@ -96,8 +98,8 @@ func TestAFaultOfAToolNamesItsLine(t *testing.T) {
 		r.env["PASSWORD"] = "hunter2"
 		for _, c := range []struct{ old, now, want string }{
 			{"type: number", "type: money", `c.yaml:10: bot "Aida": The schema cannot be used`},
-			{"name: hours", "name: refund", `c.yaml:18: bot "Aida": Two tools have the name refund.`},
-			{"public: true", "parameters: [a]", "c.yaml:18: parameters needs keys with values"},
+			{"name: hours", "name: refund", `c.yaml:20: bot "Aida": Two tools have the name refund.`},
+			{"public: true", "parameters: [a]", "c.yaml:20: parameters needs keys with values"},
 		} {
 			_, err := r.tryPlan(r.api, edit(t, withTools, c.old, c.now))
 			contains(t, fmt.Sprint(err), c.want)
