@@ -57,7 +57,9 @@ test.each([
 );
 
 test('the months of an axis have their year', () =>
-  expect(namer({ metric: 'volume', by: 'month' }, 'UTC', undefined, 'label')({ from: Date.UTC(2017, 4), count: 0 })).toBe('May 2017'));
+  expect(
+    namer({ metric: 'volume', by: 'month' }, 'UTC', undefined, 'label')({ from: Date.UTC(2017, 4), count: 0 }),
+  ).toBe('May 2017'));
 
 test('a period of ten years is shown by month', () =>
   expect(choice('figure=volume&period=days&first=2017-01-01&last=2026-12-31').by).toBe('month'));

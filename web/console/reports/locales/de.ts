@@ -181,10 +181,12 @@ export const words = {
     bot_handovers: 'Wie oft Gespräche von einem Bot an eine Warteschlange oder einen Agenten gingen.',
     bot_satisfaction:
       'Gute Bewertungen als Anteil an allen, für Gespräche, die beim Bot endeten und in denen kein Agent schrieb. Sie zählen in keiner anderen Kennzahl.',
-    tool_calls: 'Wie oft Assistenten ihre Tools aufgerufen haben. Ein Aufruf zählt einmal, wenn er endet, auch nach mehreren Versuchen. Zurückgewiesene Aufrufe und abgebrochene Änderungen zählen nicht.',
+    tool_calls:
+      'Wie oft Assistenten ihre Tools aufgerufen haben. Ein Aufruf zählt einmal, wenn er endet, auch nach mehreren Versuchen. Zurückgewiesene Aufrufe und abgebrochene Änderungen zählen nicht.',
     tool_failures: 'Der Anteil der Tool-Aufrufe, die fehlgeschlagen sind oder deren Ergebnis unbekannt ist.',
     tool_rejections: 'Aufrufe, die das Modell verlangt hat und die ungültig waren. Sie wurden nicht ausgeführt.',
-    tool_cancellations: 'Änderungen, die ein Assistent vorgeschlagen hat und die nicht ausgeführt wurden, etwa weil der Kunde abgelehnt hat.',
+    tool_cancellations:
+      'Änderungen, die ein Assistent vorgeschlagen hat und die nicht ausgeführt wurden, etwa weil der Kunde abgelehnt hat.',
     rule_runs: 'Wie oft Regeln ausgeführt wurden.',
     program_replies:
       'Nachrichten, die Programme mit einem API-Schlüssel an Kunden gesendet haben. Sie zählen für keinen Agenten. Nach Agent: das Programm, das sie gesendet hat.',

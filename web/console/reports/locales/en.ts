@@ -173,10 +173,12 @@ export const words = {
     bot_handovers: 'How often conversations went from a bot to a queue or an agent.',
     bot_satisfaction:
       'The share of good ratings among conversations that only a bot answered. These ratings count in no other metric.',
-    tool_calls: 'How often assistants called their tools. A call counts once, when it ends, however many attempts it took. Rejected calls and cancelled changes do not count.',
+    tool_calls:
+      'How often assistants called their tools. A call counts once, when it ends, however many attempts it took. Rejected calls and cancelled changes do not count.',
     tool_failures: 'The share of tool calls that failed or whose result is unknown.',
     tool_rejections: 'Calls that the model asked for and that were not valid, so they did not run.',
-    tool_cancellations: 'Changes that an assistant proposed and that did not run, for example because the customer declined.',
+    tool_cancellations:
+      'Changes that an assistant proposed and that did not run, for example because the customer declined.',
     rule_runs: 'How often rules ran their actions.',
     program_replies:
       'Messages sent to customers with an API key. They count for no agent. Group by agent to see each API key.',

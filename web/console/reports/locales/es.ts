@@ -177,10 +177,12 @@ export const words = {
     bot_handovers: 'Cuántas veces pasaron conversaciones de un bot a una cola o a un agente.',
     bot_satisfaction:
       'Valoraciones buenas como parte de todas, en conversaciones que terminaron con un bot y en las que no escribió ningún agente. No cuentan en ninguna otra cifra.',
-    tool_calls: 'Cuántas veces llamaron los asistentes a sus herramientas. Una llamada cuenta una vez, al terminar, aunque haya necesitado varios intentos. No cuentan las llamadas rechazadas ni los cambios cancelados.',
+    tool_calls:
+      'Cuántas veces llamaron los asistentes a sus herramientas. Una llamada cuenta una vez, al terminar, aunque haya necesitado varios intentos. No cuentan las llamadas rechazadas ni los cambios cancelados.',
     tool_failures: 'La proporción de llamadas a herramientas que fallaron o cuyo resultado se desconoce.',
     tool_rejections: 'Llamadas que pidió el modelo y que no eran válidas, por lo que no se ejecutaron.',
-    tool_cancellations: 'Cambios que propuso un asistente y que no se ejecutaron, por ejemplo porque el cliente los rechazó.',
+    tool_cancellations:
+      'Cambios que propuso un asistente y que no se ejecutaron, por ejemplo porque el cliente los rechazó.',
     rule_runs: 'Cuántas veces han actuado las reglas.',
     program_replies:
       'Mensajes que los programas enviaron a los clientes con una clave de API. No cuentan para ningún agente. Por agente: el programa que los envió.',

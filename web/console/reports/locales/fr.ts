@@ -178,10 +178,12 @@ export const words = {
     bot_handovers: 'Combien de fois des conversations sont passées d’un bot à une file ou à un agent.',
     bot_satisfaction:
       'Part des bonnes évaluations, pour les conversations terminées avec un bot où aucun agent n’a écrit. Elles ne comptent dans aucun autre indicateur.',
-    tool_calls: 'Combien de fois les assistants ont appelé leurs outils. Un appel compte une fois, à sa fin, même après plusieurs tentatives. Les appels rejetés et les modifications annulées ne comptent pas.',
+    tool_calls:
+      'Combien de fois les assistants ont appelé leurs outils. Un appel compte une fois, à sa fin, même après plusieurs tentatives. Les appels rejetés et les modifications annulées ne comptent pas.',
     tool_failures: 'La part des appels d’outils qui ont échoué ou dont le résultat est inconnu.',
     tool_rejections: 'Les appels demandés par le modèle qui n’étaient pas valides et n’ont donc pas été exécutés.',
-    tool_cancellations: 'Les modifications proposées par un assistant qui n’ont pas été exécutées, par exemple parce que le client a refusé.',
+    tool_cancellations:
+      'Les modifications proposées par un assistant qui n’ont pas été exécutées, par exemple parce que le client a refusé.',
     rule_runs: 'Combien de fois des règles ont agi.',
     program_replies:
       'Messages que des programmes ont envoyés aux clients avec une clé API. Ils ne comptent pour aucun conseiller. Par conseiller : le programme qui les a envoyés.',

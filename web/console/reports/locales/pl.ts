@@ -175,10 +175,12 @@ export const words = {
     bot_handovers: 'Ile razy rozmowy przeszły od bota do kolejki lub konsultanta.',
     bot_satisfaction:
       'Odsetek dobrych ocen rozmów zakończonych u bota, w których nie pisał żaden konsultant. Nie liczą się w żadnym innym wskaźniku.',
-    tool_calls: 'Ile razy asystenci wywołali swoje narzędzia. Wywołanie liczy się raz, gdy się kończy, także po kilku próbach. Odrzucone wywołania i anulowane zmiany się nie liczą.',
+    tool_calls:
+      'Ile razy asystenci wywołali swoje narzędzia. Wywołanie liczy się raz, gdy się kończy, także po kilku próbach. Odrzucone wywołania i anulowane zmiany się nie liczą.',
     tool_failures: 'Odsetek wywołań narzędzi, które się nie udały lub których wynik jest nieznany.',
     tool_rejections: 'Wywołania, których zażądał model i które były nieprawidłowe, więc nie zostały wykonane.',
-    tool_cancellations: 'Zmiany zaproponowane przez asystenta, które nie zostały wykonane, na przykład dlatego, że klient odmówił.',
+    tool_cancellations:
+      'Zmiany zaproponowane przez asystenta, które nie zostały wykonane, na przykład dlatego, że klient odmówił.',
     rule_runs: 'Ile razy zadziałały reguły.',
     program_replies:
       'Wiadomości, które programy wysłały do klientów za pomocą klucza API. Nie liczą się żadnemu konsultantowi. Według konsultanta: program, który je wysłał.',
