@@ -37,6 +37,7 @@ func changedIntegration(before, after *centre.Integration) (changes []protocol.A
 			changes = append(changes, protocol.AuditChange{Field: field, From: from[field], To: to[field]})
 		}
 	}
+	changes = append(changes, changedTools(before.GetBot().GetAssistant(), after.GetBot().GetAssistant())...)
 	if before != nil && after.Salts != nil {
 		changes = append(changes, protocol.AuditChange{Field: "secret", Secret: true})
 	}
