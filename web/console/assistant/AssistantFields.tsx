@@ -3,6 +3,7 @@ import type { components } from '../../client/gen/api';
 import { TextField, Tick } from '../integrations/IntegrationForm';
 import { address } from '../root';
 import { t } from './locales';
+import { toolDraft, toolsBody } from './toolDraft';
 
 type Bot = components['schemas']['Bot'];
 
@@ -18,6 +19,7 @@ export const assistantFields = (bot: Bot | undefined) => ({
   turns: String(bot?.max_turns ?? 10),
   tokens: String(bot?.daily_tokens ?? 1_000_000),
   helpsAgents: bot?.helps_agents ?? false,
+  tools: (bot?.tools ?? []).map(toolDraft),
 });
 
 type Fields = ReturnType<typeof assistantFields>;
@@ -35,6 +37,7 @@ export const assistantBody = (f: Fields) => ({
   max_turns: Math.round(Number(f.turns)),
   daily_tokens: Math.round(Number(f.tokens)),
   helps_agents: f.helpsAgents,
+  tools: toolsBody(f.tools),
 });
 
 interface Props {

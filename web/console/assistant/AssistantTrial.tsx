@@ -11,14 +11,23 @@ import { useEditorState } from '../settings/editorContext';
 import { useScrollIntoView } from '../ui/useScrollIntoView';
 import { t } from './locales';
 import { ModelStatus } from './ModelStatus';
+import { ToolStep, ToolText } from './ToolStep';
 import { useModel } from './useModel';
 
 type Result = AnswerOf<'test_assistant'>;
 
-const OUTCOMES = { answer: 'trialAnswer', handover: 'trialHandover', failed: 'trialFailed' } as const;
+const OUTCOMES = {
+  answer: 'trialAnswer',
+  handover: 'trialHandover',
+  failed: 'trialFailed',
+  confirm: 'trialConfirm',
+} as const;
+
+/** The server's default. */
+const SAMPLE_ADDRESS = 'customer@example.org';
 
 /** The tokens that a saved assistant has used today, and a question to try it with. */
-export function AssistantTrial({ id }: { id: string }) {
+export function AssistantTrial({ id, hasTools }: { id: string; hasTools: boolean }) {
   const { config } = useEditorState();
   const inboxes = config?.inboxes ?? [];
   const usage = useSubscription('assistant_usage', { id });
@@ -26,6 +35,7 @@ export function AssistantTrial({ id }: { id: string }) {
   const select = useId();
   const [chosen, setChosen] = useState<string>();
   const [text, setText] = useState('');
+  const [email, setEmail] = useState('');
   const [result, setResult] = useState<Result>();
   const outcome = useScrollIntoView<HTMLDivElement>(result);
   const inbox = chosen ?? (inboxes.find((one) => one.bot === id) ?? inboxes[0])?.id;
@@ -33,12 +43,14 @@ export function AssistantTrial({ id }: { id: string }) {
   const ask = () => {
     if (!ready) return;
     setResult(undefined);
-    model.ask('test_assistant', { id, inbox, text }, (ok) => (setResult(ok), usage.refresh()));
+    model.ask('test_assistant', { id, inbox, text, email }, (ok) => (setResult(ok), usage.refresh()));
   };
   return (
     <section className="integration-part" aria-label={t('tryAssistant')}>
       <h2>{t('tryAssistant')}</h2>
-      <p className="hint">{t('tryAssistantHint')}</p>
+      <p className="hint">
+        {t('tryAssistantHint')} {hasTools && t('trialToolsHint')}
+      </p>
       {inboxes.length > 1 && (
         <div>
           <label className="lbl" htmlFor={select}>
@@ -52,6 +64,17 @@ export function AssistantTrial({ id }: { id: string }) {
             ))}
           </select>
         </div>
+      )}
+      {hasTools && (
+        <TextField
+          type="email"
+          label={t('trialEmail')}
+          hint={t('trialEmailHint')}
+          placeholder={SAMPLE_ADDRESS}
+          maxLength={254}
+          value={email}
+          change={setEmail}
+        />
       )}
       <TextField
         label={t('trialQuestion')}
@@ -85,9 +108,20 @@ export function AssistantTrial({ id }: { id: string }) {
   );
 }
 
-function Outcome({ result: { outcome, text, sources, tokens } }: { result: Result }) {
+function Outcome({ result: { outcome, text, sources, tokens, calls = [] } }: { result: Result }) {
   return (
     <div className="assistant-trial">
+      {calls.length > 0 && (
+        <ol aria-label={t('trialCalls')}>
+          {calls.map((call, i) => (
+            <li key={i}>
+              <ToolStep step={call} />
+              <ToolText kind="arguments" text={call.arguments} />
+              {call.result && <ToolText kind="result" text={call.result} />}
+            </li>
+          ))}
+        </ol>
+      )}
       <b className={outcome === 'failed' ? 't-bad' : undefined}>{t(OUTCOMES[outcome])}</b>
       <div dir="auto" className="trial-text">
         {outcome === 'failed' ? text : createElement(Fragment, null, ...markup<ReactElement>(text, createElement))}

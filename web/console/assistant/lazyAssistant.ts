@@ -1,3 +1,4 @@
+import { loadNamespace } from '../i18n';
 import { useLiveState } from '../session/context';
 import { allows } from '../session/role';
 import { lazyComponent } from '../ui/lazyComponent';
@@ -13,6 +14,11 @@ export const ComposerTools = lazyComponent(
   'assistant',
   () => import('./ComposerTools'),
   (m) => m.ComposerTools,
+);
+export const ToolCall = lazyComponent(
+  'assistant',
+  () => loadNamespace('lists', import('./ToolCall')),
+  (m) => m.ToolCall,
 );
 export const SummaryButton = lazyComponent(
   'assistant',

@@ -1,5 +1,7 @@
 import type { components } from '../../client/gen/api';
 import { assistantBody, AssistantFields, assistantFields, BotKind } from '../assistant/AssistantFields';
+import { withPresentUrls } from '../assistant/toolDraft';
+import { ToolFields } from '../assistant/ToolFields';
 import { IntegrationForm, TextField, Tick } from '../integrations/IntegrationForm';
 import { useDraft } from '../integrations/useDraft';
 import { useLive } from '../session/context';
@@ -8,7 +10,7 @@ import { t } from './locales';
 interface Props {
   /** Undefined for a new one. */
   bot: components['schemas']['Bot'] | undefined;
-  saved: (credentials: components['schemas']['Credentials']) => void;
+  saved: (credentials: components['schemas']['Credentials'], show?: boolean) => void;
 }
 
 const fieldsOf = (bot: Props['bot']) => ({
@@ -37,11 +39,17 @@ export function BotForm({ bot, saved }: Props) {
       disabled: !f.enabled,
     };
     if (!f.isAssistant) return saved(await live.connection.call('put_bot', { ...common, url: f.programUrl }));
-    const { id } = await live.connection.call('put_bot', { ...common, ...assistantBody(f) });
-    saved({ id, secret: '' }); // an assistant needs no credentials
+    const { id, secret } = await live.connection.call('put_bot', { ...common, ...assistantBody(f) });
+    // An assistant needs no token, and the secret only from its first tool on.
+    const firstTools = f.tools.length > 0 && !bot?.tools?.length;
+    saved({ id, secret: firstTools ? secret : '' }, firstTools);
+  };
+  const restore = (version: unknown) => {
+    const earlier = version as NonNullable<Props['bot']>;
+    draft.restore({ ...earlier, tools: withPresentUrls(earlier.tools ?? [], draft.fields.tools) });
   };
   return (
-    <IntegrationForm isNew={!bot} draft={draft} put={put}>
+    <IntegrationForm isNew={!bot} draft={{ ...draft, restore }} put={put}>
       {!bot && <BotKind isAssistant={isAssistant} change={set('isAssistant')} />}
       <TextField
         name="name"
@@ -74,6 +82,7 @@ export function BotForm({ bot, saved }: Props) {
         value={seconds}
         change={set('seconds')}
       />
+      {isAssistant && <ToolFields bot={bot?.id} tools={draft.fields.tools} change={set('tools')} />}
       {bot && (
         <div>
           <Tick checked={enabled} change={set('enabled')}>

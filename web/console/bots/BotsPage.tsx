@@ -26,11 +26,11 @@ export function BotsPage() {
       entries={(list) => list.bots}
       summary={(bot) => <Summary bot={bot} />}
       form={({ entry, saved }) => <BotForm bot={entry} saved={saved} />}
-      details={({ id, name, model }, events) => (
+      details={({ id, name, model, tools = [] }, events) => (
         <>
-          {model && <AssistantTrial id={id} />}
+          {model && <AssistantTrial id={id} hasTools={tools.length > 0} />}
           <Inboxes bot={id} />
-          <Manage id={id} name={name} secret={!model} token={!model} {...events} />
+          <Manage id={id} name={name} secret={!model || tools.length > 0} token={!model} {...events} />
           {!model && <Attempts id={id} testable />}
         </>
       )}

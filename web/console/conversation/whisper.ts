@@ -11,7 +11,7 @@ export function whisper(
 ): { seq: number; name: string; text: string } | undefined {
   for (let i = events.length - 1; i >= 0; i--) {
     const { ev, seq, body } = events[i]!;
-    if (ev !== 'message') continue;
+    if (ev !== 'message' || body.tool) continue;
     const { from, to, text, mentions, deleted } = body;
     if (from.kind === 'agent' && from.id === self) return undefined;
     if (to?.id === self && !deleted) return { seq, name: from.name, text: withNames(text, mentions) };

@@ -5,6 +5,7 @@ import {
   type ReactNode,
   useContext,
   useId,
+  useMemo,
   useRef,
   useState,
 } from 'react';
@@ -26,7 +27,16 @@ import './integrations.css';
 /** A refusal. `fields` are the names of the inputs that it is about, as far as the form has them. */
 type Fault = { text: string; fields: readonly string[] };
 
-const FaultContext = createContext<Fault | null>(null);
+const FaultContext = createContext<{ fault: Fault | null; clear: () => void }>({ fault: null, clear: () => {} });
+
+/**
+ * Returns the refusal of the command's field `name`, or ''. `clear` ends any refusal; a list calls it when it removes
+ * an entry, because that gives the later ones other names.
+ */
+export function useFault(name: string | undefined) {
+  const { fault, clear } = useContext(FaultContext);
+  return { error: name && fault?.fields.includes(name) ? fault.text : '', clear };
+}
 
 interface Props<F> {
   isNew: boolean;
@@ -46,10 +56,13 @@ export function IntegrationForm<F>({ isNew, draft, put, question, children }: Pr
   const [asking, setAsking] = useState(false);
   useHold(draft.changes > 0 ? settingsText('whenSavedOrDiscarded') : '');
   const report = (text: string, about: readonly unknown[]) => {
-    const inputs = [...(box.current?.querySelectorAll('input') ?? [])].filter(({ name }) => about.includes(name));
+    const all = box.current?.querySelectorAll<HTMLElement & { name: string }>('input, textarea, fieldset');
+    const inputs = [...(all ?? [])].filter(({ name }) => about.includes(name));
     setFault({ text, fields: inputs.map(({ name }) => name) });
+    inputs[0]?.closest('details')?.setAttribute('open', '');
     inputs[0]?.focus();
   };
+  const faults = useMemo(() => ({ fault, clear: () => setFault(null) }), [fault]);
   const refused = (refusal: unknown) => {
     report(refusalText(refusal), refusal instanceof Refusal ? [refusal.details?.['field']] : []);
     return false;
@@ -84,7 +97,7 @@ export function IntegrationForm<F>({ isNew, draft, put, question, children }: Pr
       onChange={() => setFault(null)}
       onKeyDown={onKeyDown}
     >
-      <FaultContext value={fault}>{children}</FaultContext>
+      <FaultContext value={faults}>{children}</FaultContext>
       <FormBar>
         {fault?.fields.length === 0 && (
           <p className="fault grow" role="alert">
@@ -121,8 +134,7 @@ type TextProps = { label: string; hint?: string; value: string; change: (value: 
 /** One line of text with its label. It shows a refusal of the command's field `name`. */
 export function TextField({ label, hint, change, ...input }: TextProps & InputHTMLAttributes<HTMLInputElement>) {
   const id = useId();
-  const fault = useContext(FaultContext);
-  const error = input.name && fault?.fields.includes(input.name) ? fault.text : '';
+  const { error } = useFault(input.name);
   return (
     <div className="frow">
       <div className="about">

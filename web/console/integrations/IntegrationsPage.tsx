@@ -22,7 +22,8 @@ export interface FormProps<T, L> {
   /** Undefined for a new one. */
   entry: T | undefined;
   list: L;
-  saved: (credentials: Secrets & { id: string }) => void;
+  /** The credentials of a new entry are shown, and those of another one only with `show`. */
+  saved: (credentials: Secrets & { id: string }, show?: boolean) => void;
 }
 
 interface Props<T, L> {
@@ -102,11 +103,10 @@ export function IntegrationsPage<T extends Entry, L>(props: Props<T, L>) {
   if (id === deletedId) return <Navigate to={path} replace />;
   const fresh = created?.id === id ? created : null;
   if (entries && !entry && id !== 'new' && !fresh) return <Gone what={t('anIntegration')} to={path} icon="link" />;
-  const saved: FormProps<T, L>['saved'] = (credentials) => {
+  const saved: FormProps<T, L>['saved'] = (credentials, show) => {
     refresh();
-    if (entry) return;
-    setCreated(credentials);
-    void navigate(`${path}/${credentials.id}`, { replace: true });
+    if (!entry || show) setCreated(credentials);
+    if (!entry) void navigate(`${path}/${credentials.id}`, { replace: true });
   };
   const events: ManageEvents = {
     replaced: (secrets) => setCreated({ ...fresh, ...secrets, id }),

@@ -169,6 +169,7 @@ export const words = {
     too_many_rules:
       'Es sind höchstens 1.000 Regeln und Richtlinien möglich, 100 davon mit Verzögerung. Löschen Sie zuerst eine',
     no_bot: 'Kein Bot kann dieses Gespräch übernehmen. Sein Posteingang hat keinen aktiven Bot, oder es ist ein Ticket',
+    no_tool_call: 'Dieser Aufruf wartet nicht mehr auf eine Freigabe',
     not_with_bot: 'Der Bot hat dieses Gespräch nicht mehr. Es wurde übergeben oder ist beendet',
     overtaken: 'Das Gespräch hat eine neuere Nachricht als die, auf die geantwortet wird',
     too_many_bot_messages: 'Ein Bot kann 20 Nachrichten senden, bis der Kunde wieder schreibt',
@@ -430,6 +431,7 @@ export const words = {
   youResolved: 'Sie haben es gelöst.',
   resolvedPlain: 'Gelöst.',
   ratingPlanned: 'Bewertungsanfrage geplant: {time}.',
+  codeMailed: 'Ein Bestätigungscode wurde an {to} gesendet.',
   ratingMailed: 'Die Bewertungsanfrage wurde an {to} gesendet.',
   ratingCancelled: 'Die Bewertungsanfrage entfällt.',
   ratingFailed: 'Die Bewertungsanfrage hat den Kunden nicht erreicht.',

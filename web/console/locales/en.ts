@@ -297,6 +297,7 @@ export const words = {
   youResolved: 'You resolved it.',
   resolvedPlain: 'Resolved.',
   ratingPlanned: 'Rating request scheduled: {time}.',
+  codeMailed: 'A verification code was sent to {to}.',
   ratingMailed: 'The rating request was sent to {to}.',
   ratingCancelled: 'The rating request was cancelled.',
   ratingFailed: 'The rating request did not reach the customer.',

@@ -166,6 +166,7 @@ export const words = {
     too_many_rules: 'Un centre peut avoir 1 000 règles et politiques, dont 100 avec un délai. Supprimez-en d’abord une',
     no_bot:
       'Aucun bot ne peut prendre cette conversation. Sa boîte de réception n’a pas de bot actif, ou c’est un ticket',
+    no_tool_call: 'Cet appel n’attend plus d’approbation',
     not_with_bot: 'Le bot n’a plus cette conversation. Elle a été transmise ou est terminée',
     overtaken: 'La conversation contient un message plus récent que celui auquel il est répondu',
     too_many_bot_messages: 'Un bot peut envoyer 20 messages avant que le client écrive de nouveau',
@@ -426,6 +427,7 @@ export const words = {
   youResolved: 'Vous l’avez résolue.',
   resolvedPlain: 'Résolue.',
   ratingPlanned: 'Demande d’évaluation programmée : {time}.',
+  codeMailed: 'Un code de vérification a été envoyé à {to}.',
   ratingMailed: 'La demande d’évaluation a été envoyée à {to}.',
   ratingCancelled: 'La demande d’évaluation a été annulée.',
   ratingFailed: 'La demande d’évaluation n’est pas parvenue au client.',

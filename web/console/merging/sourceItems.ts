@@ -1,5 +1,6 @@
 import type { Event, Row } from '@parley/client';
 import { timeline, type TimelineItem } from '../conversation/timeline/timelineItems';
+import { readOnlyCall } from '../conversation/timeline/toolCalls';
 
 interface Reader {
   id: string;
@@ -30,5 +31,6 @@ export function sourceItems(events: readonly Event[], row: Row, reader: Reader):
   return timeline(own, look)
     .filter(({ kind }) => kind !== 'act' && kind !== 'fold' && kind !== 'started')
     .filter(({ kind }, i, all) => kind !== 'day' || (all[i + 1]?.kind ?? 'day') !== 'day')
+    .map((item) => (item.kind === 'tool' ? readOnlyCall(item, row.conv) : item))
     .map((item) => (item.kind === 'line' ? { ...item, key: `${row.conv} ${item.key}`, readOnly: true } : item));
 }

@@ -9,13 +9,14 @@ export type Message = EventOf<'message'>;
 
 /**
  * Leaves out a note for one agent, which would become readable to the team through the answer that quotes it.
+ * The steps of a tool call are left out too, because their text is only a state.
  * If the events are those of a merged `source`, it also leaves out the messages that its target offers.
  * A note that was relayed before an undo may be another customer's, so it counts as a plain note.
  */
 export function forwardable(events: readonly Event[], source?: Row): Message[] {
   const undone = events.findLast((e) => e.ev === 'unmerged')?.seq ?? 0;
   return messages(source ? withoutCopies(events, source) : events)
-    .filter(({ body }) => !body.to)
+    .filter(({ body }) => !body.to && !body.tool)
     .map((m) => (m.body.note && m.seq < undone ? { ...m, body: { ...m.body, merged_from_conv: undefined } } : m));
 }
 

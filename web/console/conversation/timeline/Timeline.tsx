@@ -198,7 +198,7 @@ export function Timeline({
         style={{ flexDirection: 'column', display: instead ? 'none' : undefined }}
         onWheel={touched}
         onTouchMove={touched}
-        onKeyDown={(e) => (touched(), lineKeys(e, (key) => items.find((i) => i.key === key), live))}
+        onKeyDown={(e) => (touched(), lineKeys(e, (key) => findLine(items, key), live))}
         onPointerMove={(e) => e.buttons > 0 && touched()}
         onPointerDown={touched}
       >
@@ -269,6 +269,10 @@ function newestOwn(items: readonly TimelineItem[]): number {
   return at < 0 ? 0 : at;
 }
 
+/** Finds a message, or the arguments or the result of a call. */
+const findLine = (items: readonly TimelineItem[], key: string) =>
+  items.flatMap((item) => (item.kind === 'tool' ? [item.arguments, item.result] : item)).find((i) => i?.key === key);
+
 /**
  * Keys on a focused message: the up and down arrows move to its neighbours, C copies it, Delete deletes it, and Escape
  * returns to the text field.
@@ -295,7 +299,8 @@ function lineKeys(e: KeyboardEvent<HTMLElement>, find: (key: string) => Timeline
 
 const atEnd = (box: HTMLElement) => box.scrollHeight - box.scrollTop - box.clientHeight < NEAR;
 
-const isFound = (item: TimelineItem, seq: number) => item.kind === 'line' && item.seq === seq;
+const isFound = (item: TimelineItem, seq: number) =>
+  item.kind === 'tool' ? item.seqs.includes(seq) : item.kind === 'line' && item.seq === seq;
 
 /**
  * Decides where a conversation opens: at the message with the seq found, or at the first unread message if that would
@@ -495,7 +500,9 @@ function useBelow(
   useEffect(() => {
     const last = events.at(-1)?.seq ?? 0;
     if (known.current > 0 && !stick.current) {
-      const n = events.filter((e) => e.seq > known.current && e.ev === 'message' && e.body.from.id !== self).length;
+      const n = events.filter(
+        (e) => e.seq > known.current && e.ev === 'message' && e.body.from.id !== self && !e.body.tool,
+      ).length;
       if (n > 0) set((old) => old + n);
     }
     known.current = last;

@@ -16,7 +16,7 @@ import type { Streamed } from '../../../client/streamed';
 import { copyText } from '../../../kit/copy';
 import { onlyEmoji } from '../../../kit/emoji';
 import { markup } from '../../../kit/markup';
-import { Translation } from '../../assistant/lazyAssistant';
+import { ToolCall, Translation } from '../../assistant/lazyAssistant';
 import { DeliveryState, MessageParts, WrittenAt } from '../../channels/lazyChannel';
 import { isAutomatic } from '../../format/author';
 import { day, time } from '../../format/clock';
@@ -92,6 +92,12 @@ function body(item: TimelineItem, conv: string, customer: string, newest: boolea
       return <Activity act={item} />;
     case 'fold':
       return <Fold acts={item.acts} />;
+    case 'tool':
+      return (
+        <Suspense>
+          <ToolCall call={item} conv={conv} time={<Time at={item.at} />} />
+        </Suspense>
+      );
     case 'line':
       return item.side === 'note' ? (
         <Note line={item} conv={conv} />

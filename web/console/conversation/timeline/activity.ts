@@ -386,6 +386,7 @@ function mailed(
   if (state === 'delayed')
     return detail ? { ...act('mail', [...said('mailDelayed', { to }), ` (${detail})`]), tone: 'bad' } : undefined;
   if (state === 'sent' && kind === 'rating') return act('mail', said('ratingMailed', { to }));
+  if (state === 'sent' && kind === 'code') return act('mail', said('codeMailed', { to }));
   if (kind === 'side') return undefined; // its message shows that it was sent
   if (state === 'requested' && kind === 'transcript') return act('mail', said('transcriptAsked', { to }));
   return state === 'sent'

@@ -18,6 +18,7 @@ import { t } from '../../i18n';
 import { refusal } from '../../session/errorText';
 import { withNames } from '../mentions';
 import { activity, type ActivityItem, Routing } from './activity';
+import { joinToolCalls, type ToolCallItem, type ToolNote } from './toolCalls';
 
 /** The state of an own message; `stored` means on disk on a majority of replicas. */
 export type SendState = 'sending' | 'stored' | 'undeliverable' | 'delivered' | 'seen' | 'failed';
@@ -53,6 +54,8 @@ export interface Line {
   people?: Extract<Event, { ev: 'message' }>['body']['people'];
   /** Of a note that is an e-mail to or from a third party: its side conversation. */
   thread?: EventOf<'message'>['body']['side'];
+  /** Of a note that is a step in the call of a tool. */
+  tool?: ToolNote;
   /** What has become of an e-mail to a third party; undefined for an imported one. */
   mailReports?: EventOf<'mail'>['body'][];
   /** It is the first message of an e-mail whose original is stored. */
@@ -88,6 +91,7 @@ export const translatable = (line: Line) =>
 export type TimelineItem =
   | Line
   | ActivityItem
+  | ToolCallItem
   | { kind: 'fold'; key: string; acts: ActivityItem[] }
   | { kind: 'day'; key: string; at: number }
   | { kind: 'merged'; key: string; conv: string; number: number }
@@ -164,7 +168,7 @@ export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
   items.push(...waiting(look, keys));
   group(items);
   states(items, look.row, events);
-  return fold(items);
+  return fold(joinToolCalls(items));
 }
 
 /** Whether a merge brought another conversation into this one, and was not undone. */
@@ -247,6 +251,7 @@ function itemOf(
         originalText: hidden ? undefined : body.original_text,
         quoted: hidden ? undefined : quoted,
         doubt,
+        ...(body.tool && { tool: body.tool }),
         ...(body.side && { thread: body.side, mailReports: body.side.incoming || imported ? undefined : [] }),
         people: hidden && !people?.in_copy ? undefined : people,
         ...(!hidden && body.additions && { additions: body.additions }),

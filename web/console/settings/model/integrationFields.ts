@@ -22,6 +22,7 @@ const ofIntegrations = () => ({
   'assistant.max_tokens': assistant('maxTokens'),
   'assistant.extra_body': assistant('extraBody'),
   'assistant.helps_agents': assistant('helpsAgents'),
+  tools: assistant('assistantTools'),
 });
 
 const LABELS: Record<string, () => Record<string, string>> = {
@@ -46,9 +47,26 @@ const LABELS: Record<string, () => Record<string, string>> = {
   }),
 };
 
+const TOOL_FIELDS = {
+  description: 'toolDescription',
+  parameters: 'toolParameters',
+  public: 'toolPublic',
+  changes: 'toolChanges',
+  approval: 'toolApproval',
+} as const;
+
+/** Labels a field such as `tools.refund.approval`. An address is a secret, whose path has the position of its tool. */
+function toolLabel(path: string): string | undefined {
+  const position = /^tools\[(\d+)\]\.url$/.exec(path)?.[1];
+  if (position) return assistant('urlOfTool', { n: Number(position) + 1 });
+  const [list, name = '', field = ''] = path.split('.');
+  if (list !== 'tools' || !(field in TOOL_FIELDS)) return undefined;
+  return assistant('fieldOfTool', { name, field: assistant(TOOL_FIELDS[field as keyof typeof TOOL_FIELDS]) });
+}
+
 /** Returns the label that a field of an integration or of the sign-in has in its form. */
 export const integrationLabel = (kind: string | undefined, name: string): string | undefined =>
-  LABELS[kind ?? '']?.()[name];
+  LABELS[kind ?? '']?.()[name] ?? toolLabel(name);
 
 /** Formats a value of such a field. `other` is the other side of its change, because a switch that is off has no value. */
 export function integrationValue(name: string, value: unknown, other: unknown): string {

@@ -1,0 +1,48 @@
+import { useState } from 'react';
+import type { ToolCallItem } from '../conversation/timeline/toolCalls';
+import { useLive, useLiveState } from '../session/context';
+import { errorText } from '../session/errorText';
+import { allows } from '../session/role';
+import { Confirm } from '../ui/Confirm';
+import { t } from './locales';
+import { ToolText } from './ToolStep';
+
+/** Approves or declines a change. Approval has no key and asks first, in a sheet that Enter cancels. */
+export function ToolReview({ call, conv, decided }: { call: ToolCallItem; conv: string; decided: () => void }) {
+  const live = useLive();
+  const { id, role } = live.session.agent;
+  const decides = useLiveState((s) => role !== 'agent' || s.rows.get(conv)?.owner?.id === id);
+  const [asking, setAsking] = useState(false);
+  const [busy, setBusy] = useState(false);
+  if (!decides || !allows('conversation.reply')) return <p>{t('toolWhoDecides')}</p>;
+  const review = (approve: boolean) => {
+    setBusy(true);
+    live.connection
+      .call('review_tool_call', { conv, call: call.step.call, approve })
+      .then(decided, (error: unknown) => live.toast(errorText(error), { bad: true }))
+      .finally(() => setBusy(false));
+  };
+  const args = call.arguments?.deleted ? '' : (call.arguments?.text ?? '');
+  return (
+    <div className="tool-review">
+      <span>{t('toolCustomerConfirmed')}</span>
+      <button type="button" className="btn sm pri" disabled={busy || args === ''} onClick={() => setAsking(true)}>
+        {t('approveToolCall')}
+      </button>
+      <button type="button" className="btn sm" disabled={busy} onClick={() => review(false)}>
+        {t('declineToolCall')}
+      </button>
+      {asking && (
+        <Confirm
+          title={t('approveToolCallNamed', { name: call.step.name ?? '' })}
+          action={t('approveToolCall')}
+          run={() => review(true)}
+          close={() => setAsking(false)}
+        >
+          <ToolText kind="arguments" text={args} />
+          <p>{t('approveToolCallHint')}</p>
+        </Confirm>
+      )}
+    </div>
+  );
+}

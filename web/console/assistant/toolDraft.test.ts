@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import { loadNamespace } from '../i18n';
+import { newParameter, toolDraft, type ToolDraft, toolsBody, withKeyword, withPresentUrls } from './toolDraft';
+
+await loadNamespace('assistant');
+
+const parameters = {
+  type: 'object',
+  $defs: { item: { type: 'string' } },
+  properties: {
+    order: { type: 'string', pattern: '^\\d+$', title: 'Order' },
+    items: { type: 'array', items: { $ref: '#/$defs/item' } },
+    anything: true,
+  },
+  required: ['items', 'elsewhere', 'order'],
+  additionalProperties: false,
+};
+const tool = { name: 'refund', description: 'Refunds.', url: 'https://shop.example/refund', parameters };
+const sent = (draft: ToolDraft) => toolsBody([draft])[0]!;
+
+test('a schema that is not edited is sent as it was', () => {
+  expect(JSON.stringify(sent(toolDraft(tool)).parameters)).toBe(JSON.stringify(parameters));
+});
+
+test('an edit keeps the keywords that the form does not know', () => {
+  const draft = toolDraft(tool);
+  const [order, , anything] = draft.parameters;
+  draft.parameters = [
+    { ...order!, name: 'number', schema: withKeyword(order!.schema, 'title', '') },
+    anything!,
+    { ...newParameter(), name: 'reason', required: false },
+  ];
+  expect(sent(draft).parameters).toEqual({
+    ...parameters,
+    properties: { number: { type: 'string', pattern: '^\\d+$' }, anything: true, reason: { type: 'string' } },
+    required: ['number', 'elsewhere'],
+  });
+});
+
+test.each(['', ' ', 'order'])('a parameter with the name %j is refused at its field', (name) => {
+  const draft = toolDraft(tool);
+  draft.parameters.push({ ...newParameter(), name });
+  expect(() => sent(draft)).toThrow(expect.objectContaining({ details: { field: 'tools[0].parameters[3].name' } }));
+});
+
+test('only a change needs approval', () => {
+  expect(sent({ ...toolDraft(tool), approval: true }).approval).toBe(false);
+});
+
+test('an earlier version gets the present addresses', () => {
+  const earlier = ['gone', 'refund'].map((name) => ({ ...tool, name, url: '' }));
+  expect(withPresentUrls(earlier, [toolDraft(tool)]).map(({ url }) => url)).toEqual(['', tool.url]);
+});
