@@ -1,28 +1,20 @@
 // An administrator sets up the assistant and tries it. It answers a customer, hands over, and helps the agent (F87).
 import assert from 'node:assert/strict';
-import { createServer } from 'node:http';
 import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { centre } from './lib/centre.mjs';
 import { until } from './lib/listen.mjs';
 import { administrator } from './lib/rest.mjs';
+import { scriptedModel } from './lib/toolScene.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
 let place;
 /** What the model writes, in this order. */
 const script = [];
-const model = createServer((request, response) => {
-  request.resume().on('end', async () => {
-    const content = await script.shift();
-    const chunk = (delta, finish_reason) => `data: ${JSON.stringify({ choices: [{ delta, finish_reason }] })}\n\n`;
-    response.writeHead(200, { 'Content-Type': 'text/event-stream' });
-    response.write(chunk({ content }, null) + chunk({}, 'stop'));
-    response.end('data: {"choices":[],"usage":{"total_tokens":120}}\n\ndata: [DONE]\n\n');
-  });
-});
+let model;
 
 before(async () => {
-  await new Promise((listens) => model.listen(0, '127.0.0.1', listens));
+  model = await scriptedModel(script);
   place = await centre();
 });
 after(() => (model.close(), place.close()));
@@ -51,7 +43,7 @@ test('ci: the assistant is set up, answers from an article, and helps the agent'
   await page.goto(`${place.demo.base}/settings/bots/new`);
   await page.getByRole('radio', { name: /^Assistant/ }).check();
   await page.getByLabel('Name', { exact: true }).fill('Ada');
-  await page.getByLabel('Address of the model’s server').fill(`http://127.0.0.1:${model.address().port}/v1`);
+  await page.getByLabel('Address of the model’s server').fill(model.url);
   await page.getByLabel('Model', { exact: true }).fill('small');
   await page.getByLabel('API key of the server').fill('sk-secret');
   await page.getByLabel('Help agents').check();

@@ -8,7 +8,9 @@ import { build } from './lib/build.mjs';
 import { centre } from './lib/centre.mjs';
 import { GUIDE_PICTURES, guideScene } from './lib/guidePictures.mjs';
 import { startPagetest } from './lib/pagetest.mjs';
+import { administrator } from './lib/rest.mjs';
 import { sideScene } from './lib/sideScene.mjs';
+import { confirmRefund, scriptedModel, shop } from './lib/toolScene.mjs';
 
 const out = join(dirname(fileURLToPath(import.meta.url)), '..', '..', 'docs', 'pictures');
 const only = process.argv.slice(2);
@@ -114,7 +116,60 @@ async function sidePicture() {
   }
 }
 
-const unknown = only.filter((name) => name !== 'readme' && name !== 'side-conversation' && !(name in GUIDE_PICTURES));
+/** These pictures need a demo of their own, because the assistant answers all its customers. */
+async function toolPictures() {
+  const script = [];
+  const [place, model, orders] = await Promise.all([centre(), scriptedModel(script), shop()]);
+  try {
+    const boss = await administrator(place.demo);
+    const order = { type: 'string', title: 'Order', description: 'The number of the order' };
+    const amount = { type: 'number', title: 'Amount', description: 'In euros' };
+    const tools = [
+      {
+        name: 'look_up_order',
+        description: 'Returns the status of one of the customer’s orders.',
+        url: `${orders.url}/order`,
+        parameters: { type: 'object', properties: { order }, required: ['order'] },
+      },
+      {
+        name: 'refund_order',
+        description: 'Refunds an order that was lost or has arrived damaged.',
+        url: `${orders.url}/refund`,
+        parameters: {
+          type: 'object',
+          title: 'Refund an order',
+          properties: { order, amount },
+          required: ['order', 'amount'],
+        },
+        changes: true,
+        approval: true,
+      },
+    ];
+    const { id: bot } = await boss.call('put_bot', { name: 'Ada', model: { url: model.url, name: 'small' }, tools });
+    if (wanted('assistant-tools')) {
+      const { people } = await (await fetch(`${place.demo.base}/demo/state`)).json();
+      const { url } = people.find((p) => p.role === 'administrator');
+      const { page, context } = await place.agent(0, { url, viewport: { width: 1280, height: 1240 } });
+      await page.goto(`${place.demo.base}/settings/bots/${bot}`);
+      await page.locator('summary', { hasText: 'refund_order' }).click();
+      await page.getByLabel('Address of the tool').last().fill('https://shop.example.org/parley/refund');
+      await page.locator('.tool-fields').evaluate((element) => element.scrollIntoView());
+      await saveWebP(page, 'assistant-tools');
+      await context.close();
+    }
+    if (!wanted('tool-call')) return;
+    for (const inbox of (await boss.call('config')).inboxes) await boss.call('put_inbox', { ...inbox, bot });
+    const { marta } = await confirmRefund(place, boss, script);
+    await saveWebP(marta.page, 'tool-call');
+  } finally {
+    model.close();
+    orders.close();
+    await place.close();
+  }
+}
+
+const NAMES = ['readme', 'side-conversation', 'assistant-tools', 'tool-call', ...Object.keys(GUIDE_PICTURES)];
+const unknown = only.filter((name) => !NAMES.includes(name));
 if (unknown.length > 0) throw new Error(`there is no picture ${unknown.join(', ')}`);
 
 mkdirSync(out, { recursive: true });
@@ -122,6 +177,7 @@ const built = build();
 try {
   if (wanted('readme')) await readmePictures();
   if (wanted('side-conversation')) await sidePicture();
+  if (wanted('assistant-tools') || wanted('tool-call')) await toolPictures();
   const names = Object.keys(GUIDE_PICTURES).filter(wanted);
   if (names.length > 0) await guidePictures(names);
 } finally {
