@@ -35,6 +35,8 @@ type benchCmd struct {
 	Restore  benchRestoreCmd  `cmd:"" help:"Measure how soon many conversations are served again from a continuous backup."`
 	Articles benchArticlesCmd `cmd:"" help:"Measure how often questions find their article: in the widget, for the assistant, and on the article page."`
 
+	Assistant benchAssistantCmd `cmd:"" help:"Measure a centre's assistant with its model: answers, handovers, calls of tools, time and tokens."`
+
 	Floor benchFloorCmd `cmd:"" hidden:"" help:"Run the reference relay."`
 	Hold  benchHoldCmd  `cmd:"" hidden:"" help:"Keep customers connected, for the scenario idle."`
 

@@ -42,13 +42,11 @@ func (c *benchArticlesCmd) Run(ctx context.Context, s streams) error {
 }
 
 func (c *benchArticlesCmd) measure(ctx context.Context, s streams) error {
-	if c.Language != "" {
-		tag, err := language.Parse(c.Language)
-		if err != nil {
-			return usageError{fmt.Errorf("--language must be a tag such as de or pt-BR, not %q", c.Language)}
-		}
-		c.Language = tag.String()
+	tag, err := languageFlag(c.Language)
+	if err != nil {
+		return err
 	}
+	c.Language = tag
 	if err := c.files().Check(); err != nil {
 		return err
 	}
@@ -79,6 +77,18 @@ func (c *benchArticlesCmd) measure(ctx context.Context, s streams) error {
 		report.Sets = append(report.Sets, result)
 	}
 	return c.files().Write(s.Out, s.Err, report)
+}
+
+// languageFlag returns the usual form of the tag in --language, which may be empty.
+func languageFlag(given string) (string, error) {
+	if given == "" {
+		return "", nil
+	}
+	tag, err := language.Parse(given)
+	if err != nil {
+		return "", usageError{fmt.Errorf("--language must be a tag such as de or pt-BR, not %q", given)}
+	}
+	return tag.String(), nil
 }
 
 // embeddings returns the server that the flags name after trying it, or nil.

@@ -13,6 +13,29 @@ import (
 	"parley/gateway/protocol"
 )
 
+// FindInbox returns the inbox with a name or an id.
+func FindInbox(inboxes []protocol.InboxConfig, inbox string) (*protocol.InboxConfig, error) {
+	at := slices.IndexFunc(inboxes, func(i protocol.InboxConfig) bool {
+		return i.ID == inbox || fold(i.Name) == fold(inbox)
+	})
+	if at < 0 {
+		return nil, fmt.Errorf("the centre has no inbox %q; its inboxes are %s", inbox, InboxNames(inboxes))
+	}
+	return &inboxes[at], nil
+}
+
+// InboxNames lists inboxes for an error.
+func InboxNames(inboxes []protocol.InboxConfig) string {
+	var names []string
+	for _, i := range inboxes {
+		names = append(names, strconv.Quote(i.Name))
+	}
+	return strings.Join(names, ", ")
+}
+
+// ErrNoArticles is the error of FromCentre if it finds none.
+var ErrNoArticles = errors.New("the centre has no published articles for these customers")
+
 // FromCentre reads the published articles for an inbox, which is given by its name or id, and says what they are. The inbox may be empty if
 // the customers of all inboxes have the same articles. Nothing in the centre changes.
 func FromCentre(ctx context.Context, api centrefile.API, inbox string) (source string, all []Article, _ error) {
@@ -20,18 +43,14 @@ func FromCentre(ctx context.Context, api centrefile.API, inbox string) (source s
 	if err := api(ctx, "config", protocol.Empty{}, &config); err != nil {
 		return "", nil, err
 	}
-	var names []string
-	for _, i := range config.Inboxes {
-		names = append(names, strconv.Quote(i.Name))
-	}
 	source = "the centre's published articles"
 	find := protocol.FindArticles{Limit: articles.MaxFound}
 	if inbox != "" {
-		at := slices.IndexFunc(config.Inboxes, func(i protocol.InboxConfig) bool { return i.ID == inbox || fold(i.Name) == fold(inbox) })
-		if at < 0 {
-			return "", nil, fmt.Errorf("the centre has no inbox %q; its inboxes are %s", inbox, strings.Join(names, ", "))
+		found, err := FindInbox(config.Inboxes, inbox)
+		if err != nil {
+			return "", nil, err
 		}
-		source, find.Inbox = "the published articles for the inbox "+names[at], config.Inboxes[at].ID
+		source, find.Inbox = "the published articles for the inbox "+strconv.Quote(found.Name), found.ID
 	}
 	for more := true; more; {
 		var ok protocol.ArticlesOK
@@ -39,8 +58,8 @@ func FromCentre(ctx context.Context, api centrefile.API, inbox string) (source s
 			return "", nil, err
 		}
 		for _, a := range ok.Articles {
-			if a.Inbox != "" && inbox == "" && len(names) > 1 {
-				return "", nil, fmt.Errorf("the inboxes have different articles; choose one with --inbox: %s", strings.Join(names, ", "))
+			if a.Inbox != "" && inbox == "" && len(config.Inboxes) > 1 {
+				return "", nil, fmt.Errorf("the inboxes have different articles; choose one with --inbox: %s", InboxNames(config.Inboxes))
 			}
 			article := Article{ID: a.ID, Title: a.Title, Text: a.Text, Language: a.Language}
 			if a.Questions != nil {
@@ -52,7 +71,7 @@ func FromCentre(ctx context.Context, api centrefile.API, inbox string) (source s
 		more = ok.More && len(ok.Articles) > 0
 	}
 	if len(all) == 0 {
-		return "", nil, errors.New("the centre has no published articles for these customers")
+		return "", nil, ErrNoArticles
 	}
 	return source, all, nil
 }

@@ -18,12 +18,21 @@ import (
 	"parley/engine/spelling"
 )
 
-// ReadQuestions reads a table with the columns question and article, or sets in JSON, which may have their own articles.
+// ReadQuestions reads a table with the columns question and article, and optionally handover, tool
+// and arguments, or sets in JSON, which may have their own articles.
 func ReadQuestions(file string) ([]Set, error) {
 	sets, err := read(file, func(text string) (s Set, _ error) {
-		rows, err := readTable(text, []column{{"question", "questions", "text", "query"}, {"article", "articles", "article title", "article id", "title", "id"}}, 2)
+		rows, err := readTable(text, []column{
+			{"question", "questions", "text", "query"},
+			{"article", "articles", "article title", "article id", "title", "id"},
+			{"handover"}, {"tool"}, {"arguments"},
+		}, 2)
 		for _, r := range rows {
-			s.Questions = append(s.Questions, Question{Text: r.cells[0], Article: r.cells[1], place: fmt.Sprintf("%s:%d", file, r.line)})
+			s.Questions = append(s.Questions, Question{
+				Text: r.cells[0], Article: r.cells[1],
+				Handover: Cell(r.cells[2]), Tool: r.cells[3], Arguments: Cell(r.cells[4]),
+				place: fmt.Sprintf("%s:%d", file, r.line),
+			})
 		}
 		return s, err
 	})

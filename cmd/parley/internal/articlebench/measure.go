@@ -44,7 +44,7 @@ func Measure(ctx context.Context, s Set, o Options) (Result, error) {
 	if len(s.Articles) > articles.MaxArticles {
 		return Result{}, fmt.Errorf("there are %d articles, and a centre can have %d", len(s.Articles), articles.MaxArticles)
 	}
-	wanted, err := s.expected(o.Language)
+	wanted, err := s.Expected(o.Language, nil)
 	if err != nil {
 		return Result{}, err
 	}
@@ -82,7 +82,7 @@ func (b *knowledgeBase) measure(ctx context.Context, s Set, wanted []int, o Opti
 			miss.Suggested = append(miss.Suggested, s.Articles[i].Title)
 		}
 		if wanted[n] == none {
-			if r.Unanswerable.add(len(got.widget) > 0) {
+			if r.Unanswerable.Add(len(got.widget) > 0) {
 				r.Missed = append(r.Missed, miss)
 			}
 			continue
@@ -92,7 +92,7 @@ func (b *knowledgeBase) measure(ctx context.Context, s Set, wanted []int, o Opti
 			share *Share
 			found []int
 		}{{"widget", &r.Widget, got.widget}, {"assistant", &r.Assistant, got.assistant}, {"page", &r.Page, got.page}} {
-			if !place.share.add(slices.Contains(place.found, wanted[n])) {
+			if !place.share.Add(slices.Contains(place.found, wanted[n])) {
 				miss.Article, miss.MissedBy = s.Articles[wanted[n]].Title, append(miss.MissedBy, place.name)
 			}
 		}
@@ -101,7 +101,7 @@ func (b *knowledgeBase) measure(ctx context.Context, s Set, wanted []int, o Opti
 		}
 	}
 	o.Progress(stage, len(s.Questions), len(s.Questions))
-	r.Search = quantiles(times)
+	r.Search = Quantiles(times)
 	return r, nil
 }
 

@@ -51,8 +51,8 @@ type Share struct {
 	Percent float64 `json:"percent"` // 0 without questions
 }
 
-// add counts a question, and returns whether it is in the share.
-func (s *Share) add(in bool) bool {
+// Add counts a question, and returns whether it is in the share.
+func (s *Share) Add(in bool) bool {
 	if s.Of++; in {
 		s.Count++
 	}
@@ -68,7 +68,8 @@ type Miss struct {
 	Suggested []string `json:"suggested"`           // the titles that the widget shows
 }
 
-func quantiles(times []time.Duration) bench.Quantiles {
+// Quantiles sorts times, of which there is at least one, and returns their quantiles.
+func Quantiles(times []time.Duration) bench.Quantiles {
 	slices.Sort(times)
 	at := func(q float64) float64 { return float64(times[int(q*float64(len(times)))].Microseconds()) / 1000 }
 	return bench.Quantiles{P50: at(0.5), P99: at(0.99), P999: at(0.999)}
@@ -97,17 +98,18 @@ func (r *Report) Write(w io.Writer) {
 func (s Result) hasMisses() bool { return len(cmp.Or(s.WithMeaning, &s.Ranking).Missed) > 0 }
 
 func (r *Ranking) write(w io.Writer, listMissed bool) {
-	r.Widget.write(w, "among the widget's three suggestions")
-	r.Assistant.write(w, "among the articles that the model gets")
-	r.Page.write(w, "among the first ten on the article page")
-	r.Unanswerable.write(w, "no article, but a suggestion (less is better)")
+	r.Widget.Write(w, "among the widget's three suggestions")
+	r.Assistant.Write(w, "among the articles that the model gets")
+	r.Page.Write(w, "among the first ten on the article page")
+	r.Unanswerable.Write(w, "no article, but a suggestion (less is better)")
 	fmt.Fprintf(w, "  %-46s p50 %.2f  p99 %.2f ms\n", "time of a search", r.Search.P50, r.Search.P99)
 	if listMissed {
 		r.writeMissed(w)
 	}
 }
 
-func (s Share) write(w io.Writer, name string) {
+// Write prints the share as a line of a report.
+func (s Share) Write(w io.Writer, name string) {
 	if s.Of == 0 {
 		fmt.Fprintf(w, "  %-46s no such questions\n", name)
 		return

@@ -3,6 +3,7 @@ package articlebench
 
 import (
 	"cmp"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"path"
@@ -28,7 +29,23 @@ type Question struct {
 	Text    string `json:"text"`
 	Article string `json:"article"` // the id, the title or the address of the article that answers it; empty = none does
 
+	// What else an assistant should do. Only `parley bench assistant` reads these.
+	Handover  Cell   `json:"handover"`
+	Tool      string `json:"tool"`
+	Arguments Cell   `json:"arguments"`
+
 	place string // in its file, for errors
+}
+
+// Cell is the text of a cell in a table. In JSON it may be any value.
+type Cell string
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (c *Cell) UnmarshalJSON(data []byte) error {
+	if json.Unmarshal(data, (*string)(c)) != nil {
+		*c = Cell(data)
+	}
+	return nil
 }
 
 // Set is a knowledge base with questions.
@@ -62,9 +79,10 @@ const (
 	maxFaults   = 20     // that an error lists
 )
 
-// expected returns the index of each question's article. Of articles with the same title, that in the customers' language is meant. The
-// error lists the questions that cannot be measured.
-func (s *Set) expected(language string) ([]int, error) {
+// Expected returns the index of each question's article, or -1. Of articles with the same title,
+// that in the customers' language is meant. The error lists the questions that cannot be measured,
+// also those that check refuses. check may be nil.
+func (s *Set) Expected(language string, check func(*Question) error) ([]int, error) {
 	byID, byTitle := map[string][]int{}, map[string][]int{}
 	for i, a := range s.Articles {
 		byID[a.ID] = append(byID[a.ID], i)
@@ -96,6 +114,12 @@ func (s *Set) expected(language string) ([]int, error) {
 			faults = append(faults, fmt.Errorf("%s: %d articles are named %.200q; give the id of one, or --language", q.place, len(named), q.Article))
 		default:
 			wanted[n] = named[0]
+		}
+		if check == nil {
+			continue
+		}
+		if err := check(&q); err != nil {
+			faults = append(faults, fmt.Errorf("%s: %w", q.place, err))
 		}
 	}
 	if len(faults) > maxFaults {
