@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"regexp"
 	"strings"
 	"time"
 
@@ -34,6 +35,9 @@ func (e *Error) Error() string { return e.Reason }
 // maxErrorBody is how many bytes of a refusal are read.
 const maxErrorBody = 16 << 10
 
+// exceededContext matches the type of llama.cpp's error and the code of OpenAI's.
+var exceededContext = regexp.MustCompile(`"(?:exceed_context_size_error|context_length_exceeded)"`)
+
 // refusal reads an answer with another status than 200.
 func refusal(resp *http.Response, now time.Time) *Error {
 	body, _ := io.ReadAll(io.LimitReader(resp.Body, maxErrorBody)) // the status is enough
@@ -44,6 +48,9 @@ func refusal(resp *http.Response, now time.Time) *Error {
 		var about struct{ Param string }
 		_ = json.Unmarshal(c.Error, &about) // the error may be a string
 		e.Detail, e.param = c.errorText(), about.Param
+	}
+	if exceededContext.Match(body) { // only the reason is logged, and the status does not tell what to change
+		e.Reason = "the prompt is longer than the context of the model"
 	}
 	e.retryAfter = outgoing.RetryAfter(resp.Header, now)
 	e.temporary = e.Status >= 500 || e.Status == http.StatusTooManyRequests && !strings.Contains(string(body), "insufficient_quota")
