@@ -54,16 +54,16 @@ keycloak() {
   ln -sf "../keycloak-$1/bin/kc.sh" bin/programs/
 }
 
-# embedding_model NAME downloads a model of sentence-transformers from Hugging Face, and converts it for llama.cpp.
-embedding_model() {
-  local file=bin/models/$1.gguf
+# model KIND OWNER/NAME downloads an embedding or a chat model from Hugging Face, and converts it for llama.cpp.
+model() {
+  local file=bin/models/${2#*/}.gguf
   [ ! -e "$file" ] || return 0
-  echo "setup: installing $1"
+  echo "setup: installing $2"
   python3 -c 'import ensurepip' 2>/dev/null || debian python3-venv
   python3 -m venv bin/python
   bin/python/bin/pip install -q gguf==0.19.0 huggingface_hub==2.9.0 safetensors==0.8.0
   mkdir -p bin/models
-  bin/python/bin/python tools/embedding-model.py "sentence-transformers/$1" "$file.part"
+  bin/python/bin/python "tools/$1-model.py" "$2" "$file.part"
   mv "$file.part" "$file"
 }
 
@@ -91,6 +91,8 @@ conda_forge kube-apiserver kubernetes-server=1.34.3
 conda_forge kube-controller-manager kubernetes-server=1.34.3
 conda_forge kubectl kubernetes-client=1.34.3
 conda_forge llama-server 'llama.cpp=9222=cpu*'
-embedding_model all-MiniLM-L6-v2
-embedding_model paraphrase-multilingual-MiniLM-L12-v2
+model embedding sentence-transformers/all-MiniLM-L6-v2
+model embedding sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2
+model chat HuggingFaceTB/SmolLM2-135M-Instruct
+model chat HuggingFaceTB/SmolLM2-1.7B-Instruct
 keycloak 26.4.0 9fe5f9213ecf83f24b53b27409f3e0f20e10edce36aaa0828778a57c80f07a87

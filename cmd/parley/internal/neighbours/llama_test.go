@@ -23,12 +23,13 @@ const (
 )
 
 // startLlama starts llama.cpp with a model of tools/setup.sh, and returns the base of its API.
-func startLlama(t *testing.T, model string) (*server, string) {
+func startLlama(t *testing.T, model string, args ...string) (*server, string) {
 	t.Helper()
 	port := freePorts(t, 1)[0]
 	file := filepath.Join(repository, "bin", "models", model+".gguf")
-	s := startServer(t, exec.Command("llama-server", "--embeddings", "--model", file,
-		"--threads", "1", "--host", "127.0.0.1", "--port", port))
+	cmd := exec.Command("llama-server", "--model", file, "--host", "127.0.0.1", "--port", port)
+	cmd.Args = append(cmd.Args, args...)
+	s := startServer(t, cmd)
 	url := "http://127.0.0.1:" + port + "/v1"
 	s.await(t, func() error {
 		resp, err := http.Get(url + "/health")
@@ -50,7 +51,7 @@ func TestMeaningFindsMoreThanWords(t *testing.T) {
 	must(t, err)
 	for _, model := range []string{englishModel, multilingualModel} {
 		t.Run(model, func(t *testing.T) {
-			_, url := startLlama(t, model)
+			_, url := startLlama(t, model, "--embeddings", "--threads", "1")
 			cmd := exec.Command(path, "bench", "articles", "--questions", shopSet,
 				"--embeddings", url, "--model", model, "--json", "-")
 			cmd.Stderr = t.Output()
@@ -69,7 +70,7 @@ func TestMeaningFindsMoreThanWords(t *testing.T) {
 
 func TestAGermanQuestionFindsItsEnglishArticleAtEachNode(t *testing.T) {
 	testlevel.Proof(t)
-	llama, url := startLlama(t, multilingualModel)
+	llama, url := startLlama(t, multilingualModel, "--embeddings", "--threads", "1")
 	const config = "outgoing: {allow: 127.0.0.1}"
 	first := startNode(t, config, "--name=a", "--join=")
 	keys := filepath.Join(first.Data, "keys")
