@@ -18,6 +18,7 @@ var otherJSON = map[string]string{
 	`{"id":"cnv_…-7`:           "HookChannelReply",
 	`{"reason":`:               "ChannelRefusal",
 	`{"type":"panel.requested`: "HookPanelRequested",
+	`{"type":"tool.called`:     "HookToolCalled",
 	`{"zone":`:                 "Hours",
 	`{"id":"evt_`:              "", // a webhook, whose row is abridged
 	`{"text":"A refund"`:       "", // a part of an event

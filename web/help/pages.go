@@ -8,13 +8,13 @@ var folders = []struct {
 }{
 	{"start", "Start", []string{index, "tour", "install", "limitations"}},
 	{"guides", "Guides", []string{
-		"agents", "supervisors", "administration", "brands", "automation", "assistant",
+		"agents", "supervisors", "administration", "brands", "automation", "assistant", "tools",
 		"articles", "finding-articles", "email", "side-conversations", "merging", "ratings",
 		"whatsapp", "simulation", "staffing",
 		"sign-in", "roles", "privacy", "redaction", "changing-settings",
 		"centre-files", "moving", "chatwoot-zendesk", "tables",
 	}},
-	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "go-client", "webhooks", "bots", "channels", "panels"}},
+	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "go-client", "webhooks", "bots", "channels", "panels", "tools"}},
 	{"operate", "Operate", []string{
 		"operations", "cluster", "upgrading", "keys", "sizing", "overload", "tracing", "kubernetes", "network",
 		"backup", "attachments", "alerts", "losses", "repair", "troubleshooting",
