@@ -4,7 +4,6 @@ package audit
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/msg/cfg"
 	"parley/engine/sensitive"
@@ -98,7 +98,8 @@ func takeSecrets(e *cfg.Event) map[string]string {
 	return all
 }
 
-// replaceSecrets replaces each secret that is set in an object, which may be nil.
+// replaceSecrets replaces each secret that is set in an object, which may be nil. Of all lists, only that of
+// tools contains any.
 func replaceSecrets(m protoreflect.Message, prefix string, replace func(path, secret string) string) {
 	if m == nil {
 		return
@@ -108,7 +109,11 @@ func replaceSecrets(m protoreflect.Message, prefix string, replace func(path, se
 			replaceSecrets(inner, prefix+string(f.Name())+".", replace)
 		} else if f.IsList() && f.Message() != nil {
 			for i := range v.List().Len() {
-				replaceSecrets(v.List().Get(i).Message(), fmt.Sprintf("%s%s[%d].", prefix, f.Name(), i), replace)
+				item := v.List().Get(i).Message()
+				tool, isTool := item.Interface().(*centre.Tool)
+				if isTool {
+					replaceSecrets(item, prefix+"tools."+tool.Name+".", replace)
+				}
 			}
 		} else if sensitive.Of(f) == sensitive.Class_SECRET {
 			m.Set(f, protoreflect.ValueOfString(replace(prefix+string(f.Name()), v.String())))

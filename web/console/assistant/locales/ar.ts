@@ -97,7 +97,6 @@ export const words = {
   parameterRequired: 'مطلوب',
   schemaKept: 'حدده برنامج ويبقى كما هو:',
   fieldOfTool: 'الأداة {name}: {field}',
-  urlOfTool: 'عنوان الأداة {n}',
   trialToolsHint: 'ترسل الاستعلامات إلى أنظمتك، ولا ترسل التغييرات.',
   trialEmail: 'البريد الإلكتروني للعميل التجريبي',
   trialEmailHint: 'تتلقاه الأدوات بوصفه عنوانًا مؤكدًا.',

@@ -102,7 +102,6 @@ export const words = {
   parameterRequired: 'Erforderlich',
   schemaKept: 'Von einem Programm gesetzt, bleibt erhalten:',
   fieldOfTool: 'Werkzeug {name}: {field}',
-  urlOfTool: 'Adresse von Werkzeug {n}',
   trialToolsHint: 'Abfragen gehen dabei an Ihre Systeme, Änderungen nicht.',
   trialEmail: 'E-Mail-Adresse des Beispielkunden',
   trialEmailHint: 'Werkzeuge erhalten sie als bestätigte Adresse.',

@@ -101,7 +101,6 @@ export const words = {
   parameterRequired: 'Required',
   schemaKept: 'Set by a program, and kept:',
   fieldOfTool: 'Tool {name}: {field}',
-  urlOfTool: 'Address of tool {n}',
   trialToolsHint: 'It sends lookups to your systems, but no changes.',
   trialEmail: 'E-mail address of the sample customer',
   trialEmailHint: 'Tools get it as a verified address.',

@@ -101,7 +101,6 @@ export const words = {
   parameterRequired: 'Obligatorio',
   schemaKept: 'Definido por un programa; se conserva:',
   fieldOfTool: 'Herramienta {name}: {field}',
-  urlOfTool: 'Dirección de la herramienta {n}',
   trialToolsHint: 'Envía consultas a tus sistemas, pero no cambios.',
   trialEmail: 'Correo del cliente de ejemplo',
   trialEmailHint: 'Las herramientas lo reciben como dirección verificada.',

@@ -102,7 +102,6 @@ export const words = {
   parameterRequired: 'Obligatoire',
   schemaKept: 'Défini par un programme, et conservé :',
   fieldOfTool: 'Outil {name} : {field}',
-  urlOfTool: 'Adresse de l’outil {n}',
   trialToolsHint: 'Il envoie les consultations à vos systèmes, mais aucune modification.',
   trialEmail: 'Adresse e-mail du client d’exemple',
   trialEmailHint: 'Les outils la reçoivent comme adresse vérifiée.',

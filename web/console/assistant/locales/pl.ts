@@ -100,7 +100,6 @@ export const words = {
   parameterRequired: 'Wymagany',
   schemaKept: 'Ustawione przez program, pozostaje:',
   fieldOfTool: 'Narzędzie {name}: {field}',
-  urlOfTool: 'Adres narzędzia {n}',
   trialToolsHint: 'Wysyła do Twoich systemów odczyty, ale nie zmiany.',
   trialEmail: 'Adres e-mail przykładowego klienta',
   trialEmailHint: 'Narzędzia dostają go jako zweryfikowany adres.',

@@ -76,7 +76,7 @@ test.each([
   ['bot', { field: 'assistant.max_turns', from: 5, to: 8 }, ['Answers in a conversation', '5', '8']],
   ['bot', { field: 'tools', to: 'refund' }, ['Tools', 'none', 'refund']],
   ['bot', { field: 'tools.refund.approval', from: true }, ['Tool refund: An agent has to approve it too', 'yes', 'no']],
-  ['bot', { field: 'tools[0].url', secret: true }, ['Address of tool 1', '', expect.any(String)]],
+  ['bot', { field: 'tools.refund.url', secret: true }, ['Tool refund: Address of the tool', '', expect.any(String)]],
   ['sign_in', { field: 'client_id', to: 'parley' }, ['Client ID', 'none', 'parley']],
 ])('a change of a %s has the words of its form: %j', (kind, change, want) => {
   const entry = { at: 0, kind: 'rights', by: { kind: 'operator' }, object: { kind }, changes: [change] } as Entry;

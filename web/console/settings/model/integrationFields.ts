@@ -49,16 +49,15 @@ const LABELS: Record<string, () => Record<string, string>> = {
 
 const TOOL_FIELDS = {
   description: 'toolDescription',
+  url: 'toolUrl',
   parameters: 'toolParameters',
   public: 'toolPublic',
   changes: 'toolChanges',
   approval: 'toolApproval',
 } as const;
 
-/** Labels a field such as `tools.refund.approval`. An address is a secret, whose path has the position of its tool. */
+/** Labels a field such as `tools.refund.approval`. */
 function toolLabel(path: string): string | undefined {
-  const position = /^tools\[(\d+)\]\.url$/.exec(path)?.[1];
-  if (position) return assistant('urlOfTool', { n: Number(position) + 1 });
   const [list, name = '', field = ''] = path.split('.');
   if (list !== 'tools' || !(field in TOOL_FIELDS)) return undefined;
   return assistant('fieldOfTool', { name, field: assistant(TOOL_FIELDS[field as keyof typeof TOOL_FIELDS]) });
