@@ -20,8 +20,8 @@ var (
 	unfinished = regexp.MustCompile(`[ *]*(?:[\[【][^\]】\n]{0,24}(?:[\]】](?:\*+|\([^\s)]*)?)?|\b[A-Z]{1,8})?$`)
 )
 
-// callText matches a call that the server has left in the text, or that the model has imitated.
-var callText = regexp.MustCompile(`<\|?tool_call|\[TOOL_CALLS\]|<function=|\{\s*"(?:name|type)"\s*:`)
+// callText matches a call that the server has left in the text, or a call or a result that the model has imitated.
+var callText = regexp.MustCompile(`<\|?tool_(?:call|response)|\[TOOL_CALLS\]|<function=|\{\s*"(?:name|type)"\s*:`)
 
 // documentMarks matches headings and tables, which models copy from articles despite the prompt.
 var documentMarks = regexp.MustCompile(`(?m)^(?:#{1,6} |\| ?:?--)`)
