@@ -82,7 +82,11 @@ func TestTombstonesLeadToTheSameState(t *testing.T) {
 		body := proto.CloneOf(e.Body.(*conv.Event))
 		ty.Redact(body)
 		const code = `reason:"muted"` // of a request for a rating
-		if got := texts(body); got != "" && got != code {
+		rest := proto.CloneOf(body)
+		if rest.GetPosted() != nil {
+			rest.GetPosted().Tool = nil // it has a name from the configuration, and a code
+		}
+		if got := texts(rest); got != "" && got != code {
 			t.Errorf("event %d still has %s", e.Seq, got)
 		}
 		stone := *e

@@ -254,7 +254,7 @@ func TestNoChangeIsSentWithoutItsPressAndNoUnknownResultIsLost(t *testing.T) {
 			},
 			"take": func(t *rapid.T) {
 				status := m.s.View().Status
-				if status == conv.Status_NEW || status == conv.Status_BOT {
+				if (status == conv.Status_NEW || status == conv.Status_BOT) && conversation.Sought(m.s).IsZero() {
 					m.takes(sue)
 					m.observe(t)
 				}

@@ -296,7 +296,9 @@ func TestAnUnknownChangeIsNotRepeatedAfterAReturnToTheBot(t *testing.T) {
 		c := r.ask(1, "Cancel 7", ot.Call("cancel", order7))
 		r.press(c, 0)
 		r.after(10 * time.Second)
-		done[any](r.rig, r.admin, "set_status", protocol.SetStatus{Conv: c, Status: "bot"})
+		r.Connect(gatewaytest.Ana)
+		r.Assign(refOf(c).ID, gatewaytest.Ana)
+		done[any](r.rig, r.ana, "set_status", protocol.SetStatus{Conv: c, Status: "bot"})
 		r.after(time.Second)
 		r.write(c, "Cancel 7", ot.Call("cancel", order7), ot.Say("[CHAT] It is being checked."))
 		if history := r.history(r.admin, c); r.row(c).Status != "bot" || !strings.Contains(history, `"repeated"`) {
@@ -511,7 +513,7 @@ func TestSettingsOfTools(t *testing.T) {
 		} {
 			b := r.settings()
 			change(&(*b.Tools)[1])
-			if w := r.call(r.admin, "put_bot", b); w.Code != http.StatusBadRequest || !strings.Contains(w.Body.String(), want) {
+			if w := r.call(r.admin, "put_bot", b); w.Code != http.StatusUnprocessableEntity || !strings.Contains(w.Body.String(), want) {
 				t.Errorf("%s: %d %s", want, w.Code, w.Body)
 			}
 		}

@@ -119,6 +119,9 @@ func Webhook(body []byte) error {
 	if h.Type == protocol.HookTest {
 		return Schema("HookWebhookTest", body)
 	}
+	if h.Type == protocol.ToolCalled {
+		return Schema("HookToolCalled", body)
+	}
 	return Schema("Hook", body)
 }
 
