@@ -9942,14 +9942,14 @@ func (x *ToolStep) GetTookMs() int64 {
 	return 0
 }
 
-// ToolCall is the state of a call that is open, or whose unknown result no agent has seen.
+// ToolCall is the state of a call that is open, or of a change without success that no agent has seen.
 type ToolCall struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // seq of its first step
 	At            int64                  `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"` // of that step. It tells the call from the one that had its id before a backup was restored
 	Bot           []byte                 `protobuf:"bytes,3,opt,name=bot,proto3" json:"bot,omitempty"`
 	Name          string                 `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
-	Arguments     string                 `protobuf:"bytes,5,opt,name=arguments,proto3" json:"arguments,omitempty"` // a JSON object; empty = they were masked or deleted
+	Arguments     string                 `protobuf:"bytes,5,opt,name=arguments,proto3" json:"arguments,omitempty"` // a JSON object; empty = masked, deleted, or of another customer
 	Changes       bool                   `protobuf:"varint,6,opt,name=changes,proto3" json:"changes,omitempty"`
 	State         ToolState              `protobuf:"varint,7,opt,name=state,proto3,enum=parley.conv.ToolState" json:"state,omitempty"`
 	Since         int64                  `protobuf:"varint,8,opt,name=since,proto3" json:"since,omitempty"` // when it has got that state
