@@ -36,6 +36,7 @@ func (d *draft) customerPost(p *conv.Post) error {
 		d.moveOn(p)
 		return nil
 	}
+	oldButton := d.isOldButton(p)
 	d.emitAs(d.fromCustomer(p), event.Author{}, d.in.Key)
 	d.answer()
 	d.noteForward(p)
@@ -55,6 +56,9 @@ func (d *draft) customerPost(p *conv.Post) error {
 	case d.lost:
 		d.giveUpOwner()
 		d.seekReturn()
+	}
+	if oldButton {
+		d.refuseOldButton()
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"strings"
@@ -166,9 +167,18 @@ func (d *draft) toolVerdict(a *entity.Answered, sent *hook.Delivery) {
 		d.handOverWithFact(resultFact(d.toolCall), toolUnknownText)
 	case result.State == conv.ToolState_TOOL_FAILED && call.Changes:
 		d.handOverWithFact(resultFact(d.toolCall), toolFailedText)
+	case call.Changes: // the model may fail, or go on to another call without a word
+		d.continueTurn()
+		d.tellCustomer(event.System, d.render(centre.CustomerReader, toolDoneText)+" "+d.titleOf(call))
 	default:
 		d.continueTurn()
 	}
+}
+
+// titleOf returns what customers read for the tool of a call.
+func (d *draft) titleOf(call *conv.ToolCall) string {
+	tool := d.env.Config.Assistant(idOf(call.Bot)).Tool(call.Name)
+	return clip(cmp.Or(tool, &centre.Tool{Name: call.Name}).Title(), MaxChoiceLabel)
 }
 
 // resultFact describes a change that needs an agent. The arguments stay in their note, so that
@@ -187,10 +197,7 @@ func resultFact(call *conv.ToolCall) string {
 func (d *draft) handOverWithFact(fact, text string) {
 	actor := d.actor
 	d.actor = event.Bot(idOf(d.bot.Id))
-	message := &conv.Posted{Text: d.render(centre.CustomerReader, text)}
-	if d.checkReply(message) == nil {
-		d.emit(&conv.Event{Body: &conv.Event_Posted{Posted: message}})
-	}
+	d.tellCustomer(d.actor, d.render(centre.CustomerReader, text))
 	d.emit(posted(&conv.Post{Text: fact, Note: true}))
 	d.handOver(conv.Handover_HANDOVER_BOT, id.ID{})
 	d.actor = actor
@@ -218,7 +225,7 @@ func (d *draft) settleToolCall(before *core) {
 			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolCustomerChanged)
 		case d.ended():
 			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolEnded)
-			if !call.Seen {
+			if !call.Seen || d.isMerged() { // who merges means to go on with the customer
 				d.followUp(call, fmt.Sprintf("The customer has confirmed `%s`, but the conversation "+
 					"has ended before an agent could approve it. It was not done.", call.Name))
 			}
@@ -240,14 +247,10 @@ func (d *draft) followUp(call *conv.ToolCall, fact string) {
 
 	key := d.env.Self.ID
 	binary.BigEndian.PutUint64(key[8:], binary.BigEndian.Uint64(key[8:])^call.Id)
-	subject := call.Name
-	tool := d.env.Config.Assistant(idOf(call.Bot)).Tool(call.Name)
-	if tool != nil {
-		subject = clip(tool.Title(), MaxChoiceLabel)
-	}
 	d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Start{Start: &ctc.Start{
-		Inbox: d.inbox.Bytes(), Name: d.name, Email: d.email, Language: d.language, Topic: d.topic,
-		Kind: conv.Kind_KIND_TICKET, Subject: subject, Key: key.Bytes(),
+		Inbox: d.inbox.Bytes(), Name: d.name, Email: cmp.Or(call.Email, d.email),
+		Language: d.language, Topic: d.topic,
+		Kind: conv.Kind_KIND_TICKET, Subject: d.titleOf(call), Key: key.Bytes(),
 		Message: &conv.Post{Text: fact, Note: true},
 		Created: &conv.Creation{
 			Agent: call.Bot, Queue: d.home().Bytes(), Origin: d.asLink(),

@@ -139,15 +139,34 @@ func (d *draft) answerProposal(p *conv.Post) {
 	}
 }
 
-// cancelProposal tells the customer that nothing was changed, whatever the model writes next. After
-// a "no" that is the whole answer.
+// isOldButton reports whether a message, which is not yet applied, presses a button of a call that
+// has ended. A press that arrives before the model has written about its call does not count, because
+// an answer to it would overtake that text.
+func (c *core) isOldButton(p *conv.Post) bool {
+	return IsToolValue(p.Value) && c.toolCall == nil && !c.bot.GetOwes()
+}
+
+// refuseOldButton answers in the model's place, which would repeat its text about the last call.
+func (d *draft) refuseOldButton() {
+	if d.withBot() {
+		d.tellCustomer(event.Bot(idOf(d.bot.Id)), d.render(centre.CustomerReader, oldButtonText))
+	}
+}
+
+// cancelProposal tells the customer that the change was not made, whatever the model writes next.
+// After a "no" that is the whole answer.
 func (d *draft) cancelProposal(reason string) {
 	by := event.System
 	if reason == ToolDeclined {
 		by = event.Bot(idOf(d.toolCall.Bot))
 	}
 	d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, reason)
-	message := &conv.Posted{Text: d.render(centre.CustomerReader, toolDeclinedText)}
+	d.tellCustomer(by, d.render(centre.CustomerReader, toolCancelledText))
+}
+
+// tellCustomer sends an automatic text, unless the channel would refuse it.
+func (d *draft) tellCustomer(by event.Author, text string) {
+	message := &conv.Posted{Text: text}
 	if d.checkReply(message) == nil {
 		d.emitAs(&conv.Event{Body: &conv.Event_Posted{Posted: message}}, by, id.ID{})
 	}

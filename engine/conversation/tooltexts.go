@@ -38,17 +38,41 @@ Nie
 [ar]
 لا`
 
-const toolDeclinedText = `Nothing was changed.
+const toolDoneText = `Done:
 [de]
-Es wurde nichts geändert.
+Erledigt:
 [es]
-No se ha cambiado nada.
+Hecho:
 [fr]
-Rien n’a été modifié.
+C’est fait :
 [pl]
-Nic nie zostało zmienione.
+Gotowe:
 [ar]
-لم يتغير شيء.`
+تم:`
+
+const toolCancelledText = `This change was not made.
+[de]
+Diese Änderung wurde nicht vorgenommen.
+[es]
+Este cambio no se ha realizado.
+[fr]
+Cette modification n’a pas été effectuée.
+[pl]
+Ta zmiana nie została wprowadzona.
+[ar]
+لم يُجرَ هذا التغيير.`
+
+const oldButtonText = `That button has expired or was already used.
+[de]
+Diese Schaltfläche ist abgelaufen oder wurde schon verwendet.
+[es]
+Ese botón ha caducado o ya se ha usado.
+[fr]
+Ce bouton a expiré ou a déjà été utilisé.
+[pl]
+Ten przycisk wygasł lub został już użyty.
+[ar]
+انتهت صلاحية هذا الزر أو استُخدم من قبل.`
 
 const toolApprovalText = `A person has to approve this first, and will answer you here.
 [de]
