@@ -10,6 +10,9 @@ import (
 	"parley/integration/mail/text"
 )
 
+// codeWaitIn replaces waitIn for a code, which a customer awaits in a chat.
+const codeWaitIn = 20 * time.Second
+
 // composeCode writes the e-mail with a verification code, or returns nil if that cannot be entered
 // any more.
 func (s *Sender) composeCode(c *centre.Config, inbox id.ID, v *conv.View, m *conv.Mail) *text.Mail {

@@ -109,7 +109,11 @@ func (s *Sender) do(ctx context.Context, source id.Ref, seq uint64, e entity.Sen
 	if m.Kind == conv.MailKind_HURRY { // it has only hurried the others
 		return &conv.Mail{}, nil
 	}
-	waiting, cancel := context.WithTimeout(ctx, waitIn)
+	patience := waitIn
+	if m.Kind == conv.MailKind_CODE {
+		patience = codeWaitIn
+	}
+	waiting, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	refusedIn := map[time.Time]bool{} // outages, by their beginning
 	for {
@@ -190,7 +194,7 @@ func (s *Sender) verdict(err error, m *conv.Mail, source id.Ref) error {
 		return entity.Refuse(conversation.MailRefused, detail)
 	case ofServer && f.final():
 		return entity.Refuse(conversation.MailRejected, detail)
-	case s.Now().Sub(requested) > giveUp:
+	case s.Now().Sub(requested) > giveUp, m.Kind == conv.MailKind_CODE: // a customer waits for a code
 		return entity.Refuse(conversation.MailGivenUp, detail)
 	}
 	p, waits := errors.AsType[*postponed](err)
