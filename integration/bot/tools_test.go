@@ -209,6 +209,15 @@ func TestAModelThatCallsForEverIsStopped(t *testing.T) {
 	})
 }
 
+func TestWithoutToolsACallIsAHandoverAndJSONIsText(t *testing.T) {
+	withAssistant(t, func(r *assistantRig) {
+		const example = `Send {"name": "Cy"}.`
+		c := r.ask(1, "Hello", ot.Say("[CHAT] "+example))
+		r.write(c, "Where is 7?", ot.Call("track", order7), ot.Say("Asks for 7."))
+		r.shows(c, "new", example, "note: Asks for 7.")
+	})
+}
+
 func TestAHugeResultIsCut(t *testing.T) {
 	withTools(t, func(r *toolRig) {
 		r.shopAnswers(ot.JSON(http.StatusOK, "\x00\xff"+strings.Repeat("ä", 5<<20)))
@@ -242,11 +251,19 @@ func TestAChangeIsSentOnceAfterItsPress(t *testing.T) {
 		}
 		r.shopAnswers(ot.Cut, ot.JSON(http.StatusOK, "Cancelled"))
 		r.press(c, 0, ot.Say("[DONE] It is cancelled."))
-		r.press(c, 0, ot.Call("cancel", order7), ot.Say("[CHAT] It was cancelled before."))
+		r.press(c, 0)
+		r.write(c, "Cancel 7", ot.Call("cancel", order7), ot.Say("[CHAT] It was cancelled before."))
 		r.shows(c, "bot", "note: Tool cancel: proposed", confirm7, "note: Tool cancel: running", "note: Tool cancel: done",
-			"It is cancelled.", "note: Tool cancel: rejected (repeated)", "It was cancelled before.")
-		if got := r.shopGot(2); got[0].Key != got[1].Key {
-			t.Errorf("the keys are %s and %s", got[0].Key, got[1].Key)
+			"It is cancelled.", "That button has expired or was already used.",
+			"note: Tool cancel: rejected (repeated)", "It was cancelled before.")
+		if history := r.history(r.customer, c); !strings.Contains(history, "Done: Cancel") {
+			t.Errorf("the customer reads %s", history)
+		}
+		r.write(c, "And 8", ot.Call("cancel", `{"order":"8"}`))
+		r.press(c, 0, ot.Say("That too."))
+		got := r.shopGot(3)
+		if got[0].Key != got[1].Key || got[1].Key == got[2].Key {
+			t.Errorf("the keys are %s, %s and %s", got[0].Key, got[1].Key, got[2].Key)
 		}
 	})
 }
@@ -280,7 +297,7 @@ func TestTheModelCannotClaimAChangeThatWasNotConfirmed(t *testing.T) {
 		c := r.ask(1, "Cancel 7", ot.Call("track", order7), ot.Call("cancel", order7))
 		r.write(c, "Yes", ot.Say("It is cancelled."), ot.Say("Wants to cancel."))
 		history := r.history(r.customer, c)
-		if strings.Contains(history, "is cancelled") || !strings.Contains(history, "Nothing was changed.") {
+		if strings.Contains(history, "is cancelled") || !strings.Contains(history, "This change was not made.") {
 			t.Errorf("the customer reads %s", history)
 		}
 		messages := r.model.Requests()[2].Messages
@@ -417,6 +434,63 @@ func TestACodeVerifiesTheCustomer(t *testing.T) {
 		}
 		if !strings.HasPrefix(r.prompt(), "user: Where is 7?\nassistant: orders") {
 			t.Errorf("the model got\n%s", r.prompt())
+		}
+	})
+}
+
+func TestACodeCountsBeforeAFurtherMessageAndReachesNoModel(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		c := r.ask(1, "Where is 7?", ot.Call("orders", order7))
+		r.write(c, "cy@example.org")
+		code := r.code(c)
+		r.write(c, "One moment", ot.Steps(ot.Pause(3*time.Second), ot.Say("[CHAT] Fine.")))
+		done[any](r.rig, r.customer, "send", protocol.Send{Conv: c, Text: code})
+		r.write(c, "There it is", ot.Call("orders", order7), ot.Say("Shipped."), ot.Say("Asked for 7."))
+		r.after(time.Minute)
+		r.shopGot(1)
+		done[any](r.rig, r.admin, "summarize", protocol.Summarize{Conv: c})
+		if !strings.Contains(r.prompt(), "Tool: orders") {
+			t.Errorf("the summary is made of\n%s", r.prompt())
+		}
+		for _, request := range r.model.Requests() {
+			if strings.Contains(request.Raw, code) || strings.Contains(request.Raw, "cy@") {
+				t.Errorf("the model got %s", request.Raw)
+			}
+		}
+	})
+}
+
+func TestAMergeOfRecordsDoesNotChangeWhomAToolGets(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		other := r.row(r.ask(1, "Hello", ot.Say("[CHAT] Hello."))).Contact
+		c := r.ask(2, "Hello", ot.Say("[CHAT] Hello."))
+		own := r.row(c).Contact
+		done[any](r.rig, r.admin, "merge_contacts", map[string]string{"contact": other, "with": own})
+		r.after(time.Second)
+		r.write(c, "Where is 7?", ot.Call("track", order7), ot.Say("Shipped."))
+		if got := r.shopGot(1)[0].Customer.ID; got != own || r.row(c).Contact != other {
+			t.Errorf("the shop got %s of %s, which was %s", got, r.row(c).Contact, own)
+		}
+	})
+}
+
+func TestAMergedChangeThatAwaitsApprovalMakesATicketForTheVerifiedAddress(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		c := r.ask(1, "Where is 7?", ot.Call("orders", order7))
+		r.write(c, "cy@example.org")
+		r.write(c, r.code(c), ot.Call("refund", order7))
+		r.press(c, 0)
+		r.Connect(gatewaytest.Ana)
+		r.Assign(refOf(c).ID, gatewaytest.Ana)
+		ticket := map[string]string{
+			"contact": r.row(c).Contact, "email": "cy@example.org", "inbox": inbox, "subject": "Order", "text": "Hello",
+		}
+		target := done[protocol.StartOK](r.rig, r.admin, "ticket", ticket).Conv
+		done[any](r.rig, r.admin, "merge_conversations", map[string]string{"conv": c, "into": target})
+		r.after(time.Second)
+		links := r.row(c).Linked
+		if len(links) != 1 || r.Conversation(refOf(links[0].Conv).ID).Email != "cy@example.org" {
+			t.Errorf("the links are %+v, and the team reads %s", links, r.history(r.admin, c))
 		}
 	})
 }

@@ -88,7 +88,8 @@ func (a *Assistant) Answer(ctx context.Context, all []Line, progress func(text s
 		// Parsing a long text for each token would take seconds.
 		if !a.Messaging && (len(raw) < parsed || len(raw) > parsed+parsed/50) {
 			visible, parsed = "", len(raw)
-			if sourced || len(articles) > 0 && citation.MatchString(raw) {
+			cited := len(articles) > 0 && citation.MatchString(raw)
+			if (sourced || cited) && !a.hasCallText(raw) {
 				visible = partial(raw, known)
 			}
 		}
@@ -98,9 +99,10 @@ func (a *Assistant) Answer(ctx context.Context, all []Line, progress func(text s
 	switch {
 	case err != nil:
 		return Reply{Articles: articles}, err
+	case len(a.Tools) == 0: // its lines have no calls, so these could not be counted
 	case got.Call != nil && len(callsOfTurns(lines, 1)) < maxCalls:
 		return Reply{Outcome: Called, Call: a.check(got.Call, all), Articles: articles}, nil
-	case got.Call != nil || callText.MatchString(got.Text):
+	case got.Call != nil || a.hasCallText(got.Text):
 		got.Text = ""
 	}
 	return a.judge(ctx, parse(got.Text, known), lines, articles, progress)

@@ -23,6 +23,11 @@ var (
 // callText matches a call that the server has left in the text, or a call or a result that the model has imitated.
 var callText = regexp.MustCompile(`<\|?tool_(?:call|response)|\[TOOL_CALLS\]|<function=|\{\s*"(?:name|type)"\s*:`)
 
+// hasCallText is false without tools, because articles can have such JSON too.
+func (a *Assistant) hasCallText(raw string) bool {
+	return len(a.Tools) > 0 && callText.MatchString(raw)
+}
+
 // documentMarks matches headings and tables, which models copy from articles despite the prompt.
 var documentMarks = regexp.MustCompile(`(?m)^(?:#{1,6} |\| ?:?--)`)
 
@@ -72,7 +77,7 @@ func (o *output) sources(articles []Article) (cited []Article) {
 
 // partial returns what a customer may see of an incomplete text.
 func partial(raw string, known addresses) string {
-	if o := parse(raw[:unfinished.FindStringIndex(raw)[0]], known); !o.handover && !callText.MatchString(raw) {
+	if o := parse(raw[:unfinished.FindStringIndex(raw)[0]], known); !o.handover {
 		return o.text
 	}
 	return ""

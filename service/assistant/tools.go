@@ -28,9 +28,12 @@ type Call struct {
 	Result    string // the body of the answer
 }
 
-// answered reports whether the tool has given a result, or has said why it has none.
+// answered reports whether the tool has given a result, or a lookup has said why it has none.
 func (c *Call) answered() bool {
-	return c != nil && (c.Step.State == conv.ToolState_TOOL_DONE || c.Step.Reason == conversation.ToolRefused)
+	if c == nil {
+		return false
+	}
+	return c.Step.State == conv.ToolState_TOOL_DONE || c.Step.Reason == conversation.ToolRefused && !c.Step.Changes
 }
 
 func (a *Assistant) tool(name string) *centre.Tool {
@@ -79,6 +82,9 @@ func (a *Assistant) check(f *openai.Function, lines []Line) *Call {
 
 // Result returns what the model reads as the result of a call that has ended.
 func (a *Assistant) Result(c *Call) string {
+	if c.Step.State == conv.ToolState_TOOL_UNKNOWN {
+		return "It is not known whether this was done. A colleague checks it."
+	}
 	switch c.Step.Reason {
 	case "":
 		return cmp.Or(c.Result, "OK")

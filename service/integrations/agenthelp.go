@@ -36,13 +36,16 @@ func (svc *Service) assist(ctx context.Context, x *service.Exec, r *service.Read
 		return nil, protocol.NewError(protocol.NoAssistant)
 	}
 	events, err := publicEvents(ctx, x.Env, v)
+	if err == nil && v.Bot != nil {
+		events, err = withToolSteps(ctx, x.Env, v, events)
+	}
 	run := svc.runAssistant(bot, v)
 	run.silence = centre.MaxModelTime // the agent decides how long to wait
 	return &assisted{run, v, linesOf(x.Env, v, events)}, err
 }
 
 func noMessages() *protocol.Error {
-	return service.Invalid("conv").Say("This conversation has no message that the customer can read. Notes are never sent to a model.")
+	return service.Invalid("conv").Say("This conversation has no message that the customer can read. The notes of agents are never sent to a model.")
 }
 
 func (svc *Service) draftReply(ctx context.Context, x *service.Exec, b *protocol.DraftReply) (*protocol.DraftReplyOK, *protocol.Error) {
@@ -115,7 +118,7 @@ func (a *assisted) message(ctx context.Context, seq uint64) (string, *protocol.E
 			return text, nil
 		}
 	}
-	return "", service.Invalid("seq").Say("This is no message that the customer can read. Notes are never sent to a model.")
+	return "", service.Invalid("seq").Say("This is no message that the customer can read. The notes of agents are never sent to a model.")
 }
 
 // customerLanguage asks the model in which language the customer writes. If it cannot tell, that of the conversation is used.

@@ -13,6 +13,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/entity"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
@@ -42,7 +43,9 @@ const (
 func (svc *Service) SendToolCall(ctx context.Context, bot *centre.Integration, v *conv.View) (*conv.ToolResult, error) {
 	call := v.ToolCall
 	tool := bot.GetBot().GetAssistant().Tool(call.Name)
-	customer, err := ProvenCustomer(ctx, svc.Backend, v)
+	unmerged := event.Clone(v)
+	unmerged.Record = nil // an agent's merge proves nothing about the other record
+	customer, err := ProvenCustomer(ctx, svc.Backend, unmerged)
 	if err != nil {
 		return nil, err
 	}

@@ -83,21 +83,37 @@ func (t *turn) command(ctx context.Context, c *conv.Command) *protocol.Error {
 // enteredCode matches six digits, which may be written in two groups.
 var enteredCode = regexp.MustCompile(`\b\d{3}[ -]?\d{3}\b`)
 
-// verificationInput returns the step for an address or a code in the customer's last message, or nil
-// if the message is for the model. Once the model has written since the question, only a
+// verificationInput returns the step for the last address or code in the customer's unanswered
+// messages, or nil if they are for the model. Once the model has written since the question, only a
 // message that is nothing but a code counts, and only while that can be entered.
 func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 	v := t.view.Verification
-	latest := slices.IndexFunc(events, func(e event.Event) bool { return e.Seq == t.view.Bot.Latest })
-	if v.GetAsked() == 0 || latest < 0 || !events[latest].By.IsCustomer() {
+	if v.GetAsked() == 0 {
 		return nil
 	}
 	asked := !slices.ContainsFunc(events, func(e event.Event) bool { return e.Seq > v.Asked && e.By.IsBot() })
 	if !asked && !conversation.AwaitsCode(v, t.svc.Now().UnixMilli()) {
 		return nil
 	}
-	text := conversation.OwnWords(postedOf(&events[latest]))
-	step := &conv.Verify{Input: events[latest].Seq}
+	for _, e := range slices.Backward(events) {
+		if e.By.IsBot() {
+			break
+		}
+		step := t.inputIn(&e, asked)
+		if step != nil {
+			return step
+		}
+	}
+	return nil
+}
+
+// inputIn returns the step for one event, or nil. asked says that the question was the bot's last message.
+func (t *turn) inputIn(e *event.Event, asked bool) *conv.Verify {
+	if !e.By.IsCustomer() || postedOf(e) == nil {
+		return nil
+	}
+	v, text := t.view.Verification, conversation.OwnWords(postedOf(e))
+	step := &conv.Verify{Input: e.Seq}
 
 	words := strings.Fields(text)
 	for _, word := range words {

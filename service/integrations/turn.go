@@ -60,8 +60,8 @@ func (svc *Service) AnswerTurn(ctx context.Context, bot *centre.Integration, v *
 		if bad != nil {
 			return bad
 		}
+		t.History = linesOf(svc.Env, v, events)
 	}
-	t.History = linesOf(svc.Env, v, events)
 	if input != nil {
 		return t.outcome(ctx, t.verify(ctx, input))
 	}
@@ -94,7 +94,7 @@ func (t *turn) decide(ctx context.Context, events []event.Event) (assistant.Repl
 			return t.Answer(writing, lines, func(text string) { t.progress(writing, text) })
 		}
 	}
-	summary, _ := t.Summarize(writing, t.History, "", nil) // a handover needs no summary
+	summary, _ := t.Summarize(writing, linesOf(t.svc.Env, t.view, events), "", nil) // a handover needs no summary
 	return assistant.Reply{Outcome: assistant.HandedOver, Text: summary}, nil
 }
 
