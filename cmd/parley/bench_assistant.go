@@ -50,7 +50,7 @@ func (c *benchAssistantCmd) measure(ctx context.Context, s streams) error {
 		Assistant: c.Assistant, Inbox: c.Inbox, Language: language, Email: c.Email, SiteID: c.SiteID,
 		Progress: bench.ProgressOn(s.Err),
 	})
-	if report == nil || ctx.Err() != nil {
+	if report == nil {
 		return err
 	}
 	report.Commit, report.ListMissed = benchCommit(), c.Missed

@@ -131,7 +131,8 @@ func (r *Result) add(e *expectation, got protocol.TestAssistantOK, took time.Dur
 		r.NeedlessHandover.Add(handedOver)
 	case e.tool != "":
 		r.RightTool.Add(slices.ContainsFunc(got.Calls, e.isTool))
-		right = r.RightArguments.Add(slices.ContainsFunc(got.Calls, e.isCall))
+		called := r.RightArguments.Add(slices.ContainsFunc(got.Calls, e.isCall))
+		right = r.Served.Add(called && (answered || got.Outcome == "confirm"))
 	case e.handover:
 		right = r.ExpectedHandover.Add(handedOver)
 	default:

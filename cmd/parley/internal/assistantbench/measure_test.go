@@ -37,6 +37,7 @@ func TestEachOutcomeIsCounted(t *testing.T) {
 		{"Cancel 1001;;;cancel_order;" + order1001, script{lookUp(`"1001"`), cancel(`"1001"`)}, false},
 		{"Cancel 1001!;;;cancel_order;" + order1001, script{cancel(`"1002"`)}, true},
 		{"Stop 1001;;;cancel_order", script{handover}, true},
+		{"Track 1001;;;look_up_order", script{lookUp(`"1001"`), handover}, true},
 	}
 	inRig(t, func(t *testing.T, r *rig) {
 		file := header
@@ -57,14 +58,15 @@ func TestEachOutcomeIsCounted(t *testing.T) {
 		var text strings.Builder
 		report.ListMissed = true
 		report.Write(&text)
-		r.wantIn(&text, "14 of 14 asked", "gets the article 75.0 % 3 of 4", "from it 25.0 % 1 of 4",
+		r.wantIn(&text, "15 of 15 asked", "gets the article 75.0 % 3 of 4", "from it 25.0 % 1 of 4",
 			"without it (less is better) 25.0 % 1 of 4", "handed over (less is better) 25.0 % 1 of 4",
 			"answered (less is better) 50.0 % 1 of 2", "For a person handed over 50.0 % 1 of 2",
-			"right tool 83.3 % 5 of 6", "and arguments 50.0 % 3 of 6", "handed over 28.6 % 4 of 14",
-			"proposed (less is better) 14.3 % 2 of 14", "call (less is better) 7.1 % 1 of 14",
-			"refused 7.1 % 1 of 14", "model failed 7.1 % 1 of 14", "p99 3.0 s", "tokens 2160,",
+			"right tool 85.7 % 6 of 7", "and arguments 57.1 % 4 of 7", "to confirm 42.9 % 3 of 7",
+			"handed over 33.3 % 5 of 15",
+			"proposed (less is better) 13.3 % 2 of 15", "call (less is better) 6.7 % 1 of 15",
+			"refused 6.7 % 1 of 15", "model failed 6.7 % 1 of 15", "p99 3.0 s", "tokens 2400,",
 			`Missed: "Cancel 1001!" expected: cancel_order {"order":"1001"} call: "cancel_order"`)
-		if len(done) != len(questions)+1 || len(r.calls) != 4 {
+		if len(done) != len(questions)+1 || len(r.calls) != 5 {
 			t.Errorf("the progress is %v, and the shop has got %d calls", done, len(r.calls))
 		}
 		for _, call := range r.calls {

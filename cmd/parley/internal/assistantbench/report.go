@@ -40,6 +40,7 @@ type Result struct {
 	// Shares of the questions with a tool.
 	RightTool      articlebench.Share `json:"right_tool"`
 	RightArguments articlebench.Share `json:"right_arguments"`
+	Served         articlebench.Share `json:"served"` // that call has led to an answer or a confirmation
 
 	// Shares of all questions.
 	HandedOver   articlebench.Share `json:"handed_over"`
@@ -108,7 +109,8 @@ func (r *Result) write(w io.Writer) {
 	group("For a person", line{"handed over", r.ExpectedHandover})
 	group("With a tool",
 		line{"the right tool", r.RightTool},
-		line{"the right tool and arguments", r.RightArguments})
+		line{"the right tool and arguments", r.RightArguments},
+		line{"then answered, or asked to confirm", r.Served})
 	group("All questions",
 		line{"handed over", r.HandedOver},
 		line{"a wrong change proposed (less is better)", r.WrongChange},
