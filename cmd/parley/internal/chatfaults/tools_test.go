@@ -3,6 +3,7 @@
 package chatfaults_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -26,10 +27,13 @@ import (
 // press twice and press old buttons. The shop is slow, and loses some of its answers.
 func TestChatsTools(t *testing.T) {
 	testlevel.Proof(t)
-	s := &toolShop{keys: map[string]map[string]int{}, pressed: map[string]bool{}, systems: &systems{
-		t: t, nodes: newNodes(t, 3, nil, "PARLEY_OUTGOING_ALLOW=127.0.0.1"),
-		dice: rand.New(rand.NewPCG(*seedFlag, 0)), replies: map[string]bool{},
-	}}
+	s := &toolShop{
+		keys: map[string]string{}, changes: map[string]string{}, pressed: map[string]bool{},
+		systems: &systems{
+			t: t, nodes: newNodes(t, 3, nil, "PARLEY_OUTGOING_ALLOW=127.0.0.1"),
+			dice: rand.New(rand.NewPCG(*seedFlag, 0)), replies: map[string]bool{},
+		},
+	}
 	s.urls = s.gateways()
 	s.prepare()
 
@@ -57,18 +61,23 @@ func TestChatsTools(t *testing.T) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if states["done"] < len(convs) || s.requests <= len(s.keys) {
+	if states["done"] < len(convs) || s.cut == 0 {
 		t.Errorf("too little has happened")
 	}
-	t.Logf("%d kills, %d requests for %d changes; calls ended as %v", kills, s.requests, len(s.keys), states)
+	t.Logf("%d kills have cut %d of %d requests for %d changes; calls ended as %v",
+		kills, s.cut, s.requests, len(s.keys), states)
 }
 
 // toolShop is the model and the shop of an assistant. Each call of the model names another order.
 type toolShop struct {
 	*systems
-	orders  atomic.Int64
-	keys    map[string]map[string]int // by arguments; guarded by mu, as pressed is
-	pressed map[string]bool           // by arguments
+	orders atomic.Int64
+
+	// Guarded by mu.
+	keys    map[string]string // by arguments
+	changes map[string]string // the arguments by key
+	pressed map[string]bool   // by arguments
+	cut     int               // requests whose node has not waited for the answer
 }
 
 func (s *toolShop) roll(n int) int {
@@ -129,21 +138,27 @@ func (s *toolShop) serveModel(w http.ResponseWriter, r *http.Request) {
 
 func (s *toolShop) serveShop(w http.ResponseWriter, r *http.Request) {
 	var got protocol.ToolRequest
-	if json.NewDecoder(r.Body).Decode(&got) != nil || got.Data.Tool != "refund" {
+	body, _ := io.ReadAll(r.Body) // only then does the server notice a closed connection
+	if json.Unmarshal(body, &got) != nil || got.Data.Tool != "refund" {
 		return
 	}
-	arguments := string(got.Data.Arguments)
+	arguments, key := string(got.Data.Arguments), r.Header.Get("Webhook-Id")
 	s.mu.Lock()
 	if !s.pressed[arguments] {
 		s.t.Errorf("%s is refunded without a press", arguments)
 	}
-	if s.keys[arguments] == nil {
-		s.keys[arguments] = map[string]int{}
+	if key == "" || cmp.Or(s.keys[arguments], key) != key || cmp.Or(s.changes[key], arguments) != arguments {
+		s.t.Errorf("%s has the key %q after %q; that key was of %q", arguments, key, s.keys[arguments], s.changes[key])
 	}
-	s.keys[arguments][r.Header.Get("Webhook-Id")]++
+	s.keys[arguments], s.changes[key] = key, arguments
 	s.requests++
 	s.mu.Unlock()
 	wait(time.Duration(s.roll(2000)) * time.Millisecond) // so that kills hit running calls
+	if r.Context().Err() != nil {
+		s.mu.Lock()
+		s.cut++
+		s.mu.Unlock()
+	}
 	if s.roll(5) == 0 {
 		w.WriteHeader(http.StatusBadGateway)
 	}
@@ -235,13 +250,13 @@ func (s *toolShop) checkChanges(conv string, states map[string]int) {
 	defer s.mu.Unlock()
 	for call, state := range last {
 		states[state]++
-		keys := len(s.keys[arguments[call]])
+		key := s.keys[arguments[call]]
 		switch {
-		case state == "done" && keys == 1:
-		case state == "unknown" && keys <= 1 && view.Row.Status != "bot":
-		case state != "done" && state != "unknown" && keys == 0:
+		case state == "done" && key != "":
+		case state == "unknown" && view.Row.Status != "bot":
+		case state != "done" && state != "unknown" && key == "":
 		default:
-			s.t.Errorf("%s is %s; call %d is %s, with %d keys", conv, view.Row.Status, call, state, keys)
+			s.t.Errorf("%s is %s; call %d is %s, with the key %q", conv, view.Row.Status, call, state, key)
 		}
 	}
 }
