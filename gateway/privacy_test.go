@@ -53,6 +53,7 @@ var unmarked = []string{"Started.greeting", "Started.proactive", "Started.langua
 	"ArticleCard.title", "ArticleCard.url", // of a published article
 	"RatingRequest.via", "RatingRequest.reason", "RatingState.excluded", "RatingState.language",
 	"Posted.detected_language",
+	"ToolStep.name", "ToolStep.reason", // of notes by an assistant, which integration/bot tests
 }
 
 // Customers and agents act at random, and every text that they write has a marker. Customers never receive a private one, nor one of

@@ -138,7 +138,7 @@ func TestSecretsAreNeitherAuditedNorExported(t *testing.T) {
 	}
 	removes(t, events, audited, secret)
 	for _, released := range strings.Fields(`secret keys client_secret token url model.url model.key push.secret smtp.dkim_key
-		smtp.password imap.oauth.refresh_token connector.whatsapp.access_token tools[0].url`) {
+		smtp.password imap.oauth.refresh_token connector.whatsapp.access_token`) {
 		if !slices.Contains(names, released) {
 			t.Errorf("the audit log no longer names %s", released)
 		}

@@ -21,7 +21,11 @@ func checkStory(t *testing.T, monday time.Time, report func(protocol.Report) []p
 	}
 	field, _ := reflect.TypeFor[protocol.Report]().FieldByName("Metric")
 	for metric := range strings.SplitSeq(field.Tag.Get("enum"), ",") {
-		if rows := ofWeek(0, protocol.Report{Metric: metric}); len(rows) != 1 || rows[0].Count == 0 {
+		if strings.HasPrefix(metric, "tool_") { // the demo has no model
+			continue
+		}
+		rows := ofWeek(0, protocol.Report{Metric: metric})
+		if len(rows) != 1 || rows[0].Count == 0 {
 			t.Errorf("%s is empty: %+v", metric, rows)
 		}
 	}
