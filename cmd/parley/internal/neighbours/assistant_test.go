@@ -21,7 +21,7 @@ import (
 
 const (
 	tinyChatModel = "SmolLM2-135M-Instruct"
-	chatTemplate  = "testdata/smollm2.jinja"
+	chatTemplate  = shopExample + "/smollm2.jinja"
 	// shopExample has model-labelled questions. They are too few to rank models.
 	shopExample = repository + "/examples/shop"
 )
