@@ -61,7 +61,7 @@ func TestChatsTools(t *testing.T) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if states["done"] < len(convs) || s.cut == 0 {
+	if states["done"] < len(convs) || states["unknown"] == 0 || s.cut == 0 {
 		t.Errorf("too little has happened")
 	}
 	t.Logf("%d kills have cut %d of %d requests for %d changes; calls ended as %v",
@@ -77,6 +77,7 @@ type toolShop struct {
 	keys    map[string]string // by arguments
 	changes map[string]string // the arguments by key
 	pressed map[string]bool   // by arguments
+	first   string            // the arguments of the first change, which never gets a clear answer
 	cut     int               // requests whose node has not waited for the answer
 }
 
@@ -152,6 +153,8 @@ func (s *toolShop) serveShop(w http.ResponseWriter, r *http.Request) {
 	}
 	s.keys[arguments], s.changes[key] = key, arguments
 	s.requests++
+	s.first = cmp.Or(s.first, arguments)
+	unclear := arguments == s.first
 	s.mu.Unlock()
 	wait(time.Duration(s.roll(2000)) * time.Millisecond) // so that kills hit running calls
 	if r.Context().Err() != nil {
@@ -159,7 +162,7 @@ func (s *toolShop) serveShop(w http.ResponseWriter, r *http.Request) {
 		s.cut++
 		s.mu.Unlock()
 	}
-	if s.roll(5) == 0 {
+	if unclear || s.roll(5) == 0 {
 		w.WriteHeader(http.StatusBadGateway)
 	}
 }
