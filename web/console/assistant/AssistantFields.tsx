@@ -3,7 +3,7 @@ import type { components } from '../../client/gen/api';
 import { TextField, Tick } from '../integrations/IntegrationForm';
 import { address } from '../root';
 import { t } from './locales';
-import { toolDraft, toolsBody } from './toolDraft';
+import { toolDraft } from './toolDraft';
 
 type Bot = components['schemas']['Bot'];
 
@@ -24,7 +24,7 @@ export const assistantFields = (bot: Bot | undefined) => ({
 
 type Fields = ReturnType<typeof assistantFields>;
 
-/** The part of `put_bot` that makes a bot an assistant. */
+/** The part of `put_bot` that makes a bot an assistant, without its tools. */
 export const assistantBody = (f: Fields) => ({
   model: {
     url: f.url,
@@ -37,7 +37,6 @@ export const assistantBody = (f: Fields) => ({
   max_turns: Math.round(Number(f.turns)),
   daily_tokens: Math.round(Number(f.tokens)),
   helps_agents: f.helpsAgents,
-  tools: toolsBody(f.tools),
 });
 
 interface Props {

@@ -1,6 +1,14 @@
 import { expect, test } from 'vitest';
 import { loadNamespace } from '../i18n';
-import { newParameter, toolDraft, type ToolDraft, toolsBody, withKeyword, withPresentUrls } from './toolDraft';
+import {
+  editedTools,
+  newParameter,
+  toolDraft,
+  type ToolDraft,
+  toolsBody,
+  withKeyword,
+  withPresentUrls,
+} from './toolDraft';
 
 await loadNamespace('assistant');
 
@@ -45,6 +53,19 @@ test.each(['', ' ', 'order'])('a parameter with the name %j is refused at its fi
 
 test('only a change needs approval', () => {
   expect(sent({ ...toolDraft(tool), approval: true }).approval).toBe(false);
+});
+
+test('tools that are not edited are not sent', () => {
+  expect(editedTools([toolDraft(tool)], undefined, [toolDraft(tool)])).toBeUndefined();
+  expect(editedTools([], [toolDraft(tool)], [toolDraft(tool)])).toEqual([]);
+});
+
+test('an edit does not undo what someone else has changed', () => {
+  const refund = toolDraft({ ...tool, changes: true });
+  const mine = [refund, toolDraft({ ...tool, name: 'cancel' })];
+  expect(() => editedTools(mine, [refund], [{ ...refund, approval: true }])).toThrow(/someone else/);
+  // The answer to an earlier attempt was lost.
+  expect(editedTools(mine, [refund], mine)).toHaveLength(2);
 });
 
 test('an earlier version gets the present addresses', () => {

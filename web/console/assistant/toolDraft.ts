@@ -76,6 +76,12 @@ function schemaOf({ schema, parameters }: ToolDraft): Keywords {
   };
 }
 
+function toolOf(draft: ToolDraft): Tool {
+  const { name, description, url, changes } = draft;
+  const approval = changes && draft.approval;
+  return { name, description, url, public: draft.public, changes, approval, parameters: schemaOf(draft) };
+}
+
 /** Returns the tools of `put_bot`. It throws a Refusal for a parameter that has no name of its own. */
 export function toolsBody(drafts: readonly ToolDraft[]): Tool[] {
   return drafts.map((draft, i) => {
@@ -85,10 +91,25 @@ export function toolsBody(drafts: readonly ToolDraft[]): Tool[] {
       const field = `tools[${i}].parameters[${bad}].name`;
       throw new Refusal({ code: 'invalid', message: t('parameterNeedsName'), details: { field } });
     }
-    const { name, description, url, changes } = draft;
-    const approval = changes && draft.approval;
-    return { name, description, url, public: draft.public, changes, approval, parameters: schemaOf(draft) };
+    return toolOf(draft);
   });
+}
+
+/**
+ * Returns the tools of `put_bot`, or undefined if they were not edited, which keeps the stored ones. `before` is what
+ * the edit began with. The list is saved as a whole, so it throws a Refusal if someone else has changed it since then.
+ */
+export function editedTools(
+  drafts: readonly ToolDraft[],
+  before: readonly ToolDraft[] | undefined,
+  stored: readonly ToolDraft[],
+): Tool[] | undefined {
+  if (!before) return undefined;
+  const isStored = (tools: readonly ToolDraft[]) =>
+    JSON.stringify(tools.map(toolOf)) === JSON.stringify(stored.map(toolOf));
+  if (!isStored(before) && !isStored(drafts))
+    throw new Refusal({ code: 'invalid', message: t('toolsChangedMeanwhile') });
+  return toolsBody(drafts);
 }
 
 /** Gives the tools of an earlier version, which has no addresses, those of the present tools of the same name. */

@@ -1,9 +1,9 @@
 import type { components } from '../../client/gen/api';
 import { assistantBody, AssistantFields, assistantFields, BotKind } from '../assistant/AssistantFields';
-import { withPresentUrls } from '../assistant/toolDraft';
+import { editedTools, withPresentUrls } from '../assistant/toolDraft';
 import { ToolFields } from '../assistant/ToolFields';
 import { IntegrationForm, TextField, Tick } from '../integrations/IntegrationForm';
-import { useDraft } from '../integrations/useDraft';
+import { type Put, useDraft } from '../integrations/useDraft';
 import { useLive } from '../session/context';
 import { t } from './locales';
 
@@ -31,7 +31,7 @@ export function BotForm({ bot, saved }: Props) {
     fields: { name, programUrl, seconds, enabled, isAssistant },
     set,
   } = draft;
-  const put = async (f: typeof draft.fields) => {
+  const put: Put<typeof draft.fields> = async (f, { stored, before }) => {
     const common = {
       id: bot?.id,
       name: f.name,
@@ -39,7 +39,8 @@ export function BotForm({ bot, saved }: Props) {
       disabled: !f.enabled,
     };
     if (!f.isAssistant) return saved(await live.connection.call('put_bot', { ...common, url: f.programUrl }));
-    const { id, secret } = await live.connection.call('put_bot', { ...common, ...assistantBody(f) });
+    const tools = editedTools(f.tools, before.tools, stored.tools);
+    const { id, secret } = await live.connection.call('put_bot', { ...common, ...assistantBody(f), tools });
     // An assistant needs no token, and the secret only from its first tool on.
     const firstTools = f.tools.length > 0 && !bot?.tools?.length;
     saved({ id, secret: firstTools ? secret : '' }, firstTools);

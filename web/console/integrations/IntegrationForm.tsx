@@ -21,7 +21,7 @@ import { t as settingsText } from '../settings/locales';
 import { useHold } from '../shell/Upgrade';
 import { Confirm } from '../ui/Confirm';
 import { t } from './locales';
-import type { Draft } from './useDraft';
+import type { Draft, Put } from './useDraft';
 import './integrations.css';
 
 /** A refusal. `fields` are the names of the inputs that it is about, as far as the form has them. */
@@ -41,7 +41,7 @@ export function useFault(name: string | undefined) {
 interface Props<F> {
   isNew: boolean;
   draft: Draft<F>;
-  put: (fields: F) => Promise<unknown>;
+  put: Put<F>;
   /** What has to be confirmed before the draft is saved. */
   question?: { title: string; text: string } | undefined;
   children: ReactNode;

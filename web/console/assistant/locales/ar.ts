@@ -58,6 +58,7 @@ export const words = {
   addTool: 'إضافة أداة',
   newTool: 'أداة جديدة',
   removeTool: 'إزالة الأداة',
+  toolsChangedMeanwhile: 'لم يتم الحفظ لأن شخصًا آخر غيّر الأدوات. أعد تحميل الصفحة وأجرِ تغييراتك مرة أخرى.',
   toolIsLookup: 'استعلام',
   toolIsChange: 'تغيير',
   toolHasApproval: 'بموافقة',

@@ -63,6 +63,8 @@ export const words = {
   addTool: 'Werkzeug hinzufügen',
   newTool: 'Neues Werkzeug',
   removeTool: 'Werkzeug entfernen',
+  toolsChangedMeanwhile:
+    'Nicht gespeichert, weil jemand anderes die Werkzeuge geändert hat. Laden Sie die Seite neu und wiederholen Sie Ihre Änderungen.',
   toolIsLookup: 'Abfrage',
   toolIsChange: 'Änderung',
   toolHasApproval: 'Mit Freigabe',

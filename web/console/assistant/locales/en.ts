@@ -62,6 +62,8 @@ export const words = {
   addTool: 'Add a tool',
   newTool: 'New tool',
   removeTool: 'Remove the tool',
+  toolsChangedMeanwhile:
+    'Not saved, because someone else has changed the tools. Reload the page and make your changes again.',
   toolIsLookup: 'Lookup',
   toolIsChange: 'Change',
   toolHasApproval: 'With approval',

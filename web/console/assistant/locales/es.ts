@@ -62,6 +62,8 @@ export const words = {
   addTool: 'Añadir herramienta',
   newTool: 'Nueva herramienta',
   removeTool: 'Quitar la herramienta',
+  toolsChangedMeanwhile:
+    'No se ha guardado porque otra persona ha cambiado las herramientas. Recarga la página y repite tus cambios.',
   toolIsLookup: 'Consulta',
   toolIsChange: 'Cambio',
   toolHasApproval: 'Con aprobación',

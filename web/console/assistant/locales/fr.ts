@@ -63,6 +63,8 @@ export const words = {
   addTool: 'Ajouter un outil',
   newTool: 'Nouvel outil',
   removeTool: 'Retirer l’outil',
+  toolsChangedMeanwhile:
+    'Non enregistré, car une autre personne a modifié les outils. Rechargez la page et refaites vos modifications.',
   toolIsLookup: 'Consultation',
   toolIsChange: 'Modification',
   toolHasApproval: 'Avec approbation',

@@ -61,6 +61,8 @@ export const words = {
   addTool: 'Dodaj narzędzie',
   newTool: 'Nowe narzędzie',
   removeTool: 'Usuń narzędzie',
+  toolsChangedMeanwhile:
+    'Nie zapisano, ponieważ ktoś inny zmienił narzędzia. Odśwież stronę i wprowadź zmiany ponownie.',
   toolIsLookup: 'Odczyt',
   toolIsChange: 'Zmiana',
   toolHasApproval: 'Z zatwierdzeniem',
