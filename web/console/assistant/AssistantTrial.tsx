@@ -43,7 +43,9 @@ export function AssistantTrial({ id, hasTools }: { id: string; hasTools: boolean
   const ask = () => {
     if (!ready) return;
     setResult(undefined);
-    model.ask('test_assistant', { id, inbox, text, email }, (ok) => (setResult(ok), usage.refresh()));
+    // A node of the previous release refuses `email`.
+    const customer = hasTools && email !== '' ? { email } : {};
+    model.ask('test_assistant', { id, inbox, text, ...customer }, (ok) => (setResult(ok), usage.refresh()));
   };
   return (
     <section className="integration-part" aria-label={t('tryAssistant')}>
