@@ -125,7 +125,7 @@ export const words = {
     no_such_tool: 'ليست لدى المساعد هذه الأداة',
     invalid_arguments: 'الوسائط غير صالحة',
     masked_arguments: 'تحتوي الوسائط على بيانات يخفيها صندوق الوارد',
-    repeated: 'سبق إجراء هذا التغيير',
+    repeated: 'سبق إرسال هذا التغيير',
     declined: 'رفض العميل',
     not_approved: 'لم تتم الموافقة',
     other_message: 'كتب العميل شيئًا آخر',

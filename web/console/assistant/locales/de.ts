@@ -131,7 +131,7 @@ export const words = {
     no_such_tool: 'Der Assistent hat kein solches Werkzeug',
     invalid_arguments: 'Die Argumente sind ungültig',
     masked_arguments: 'Die Argumente enthalten Daten, die der Posteingang schwärzt',
-    repeated: 'Diese Änderung wurde schon gemacht',
+    repeated: 'Diese Änderung wurde schon gesendet',
     declined: 'Der Kunde hat abgelehnt',
     not_approved: 'Nicht freigegeben',
     other_message: 'Der Kunde hat etwas anderes geschrieben',

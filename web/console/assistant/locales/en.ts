@@ -130,7 +130,7 @@ export const words = {
     no_such_tool: 'The assistant has no such tool',
     invalid_arguments: 'The arguments are not valid',
     masked_arguments: 'The arguments contain data that the inbox masks',
-    repeated: 'This change was made before',
+    repeated: 'This change was sent before',
     declined: 'The customer said no',
     not_approved: 'It was not approved',
     other_message: 'The customer wrote something else',

@@ -130,7 +130,7 @@ export const words = {
     no_such_tool: 'El asistente no tiene esa herramienta',
     invalid_arguments: 'Los argumentos no son válidos',
     masked_arguments: 'Los argumentos contienen datos que la bandeja oculta',
-    repeated: 'Este cambio ya se hizo',
+    repeated: 'Este cambio ya se envió',
     declined: 'El cliente dijo que no',
     not_approved: 'No se aprobó',
     other_message: 'El cliente escribió otra cosa',

@@ -131,7 +131,7 @@ export const words = {
     no_such_tool: 'L’assistant n’a pas cet outil',
     invalid_arguments: 'Les arguments ne sont pas valides',
     masked_arguments: 'Les arguments contiennent des données que la boîte masque',
-    repeated: 'Cette modification a déjà été faite',
+    repeated: 'Cette modification a déjà été envoyée',
     declined: 'Le client a refusé',
     not_approved: 'Non approuvé',
     other_message: 'Le client a écrit autre chose',

@@ -129,7 +129,7 @@ export const words = {
     no_such_tool: 'Asystent nie ma takiego narzędzia',
     invalid_arguments: 'Argumenty są nieprawidłowe',
     masked_arguments: 'Argumenty zawierają dane maskowane przez skrzynkę',
-    repeated: 'Ta zmiana została już wykonana',
+    repeated: 'Ta zmiana została już wysłana',
     declined: 'Klient odmówił',
     not_approved: 'Nie zatwierdzono',
     other_message: 'Klient napisał coś innego',

@@ -237,7 +237,7 @@ export const words = {
     no_such_tool: 'الأداة غير موجودة',
     invalid_arguments: 'معاملات غير صالحة',
     masked_arguments: 'معاملات يحجبها صندوق الوارد',
-    repeated: 'سبق إجراء التغيير',
+    repeated: 'سبق إرسال التغيير',
     declined: 'رفضه العميل',
     not_approved: 'لم يوافق عليه موظف',
     other: 'لا رد، أو سبب آخر',

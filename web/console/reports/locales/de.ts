@@ -249,7 +249,7 @@ export const words = {
     no_such_tool: 'Das Tool gibt es nicht',
     invalid_arguments: 'Ungültige Argumente',
     masked_arguments: 'Argumente, die der Posteingang maskiert',
-    repeated: 'Die Änderung wurde schon ausgeführt',
+    repeated: 'Die Änderung wurde schon gesendet',
     declined: 'Vom Kunden abgelehnt',
     not_approved: 'Von einem Agenten nicht freigegeben',
     other: 'Keine Antwort oder anderer Grund',

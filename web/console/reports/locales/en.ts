@@ -240,7 +240,7 @@ export const words = {
     no_such_tool: 'The tool does not exist',
     invalid_arguments: 'Invalid arguments',
     masked_arguments: 'Arguments that the inbox masks',
-    repeated: 'The change was already made',
+    repeated: 'The change was sent before',
     declined: 'Declined by the customer',
     not_approved: 'Not approved by an agent',
     other: 'No answer, or another cause',

@@ -245,7 +245,7 @@ export const words = {
     no_such_tool: 'La herramienta no existe',
     invalid_arguments: 'Argumentos no válidos',
     masked_arguments: 'Argumentos que la bandeja de entrada enmascara',
-    repeated: 'El cambio ya se había hecho',
+    repeated: 'El cambio ya se había enviado',
     declined: 'Rechazado por el cliente',
     not_approved: 'No aprobado por un agente',
     other: 'Sin respuesta u otra causa',

@@ -246,7 +246,7 @@ export const words = {
     no_such_tool: 'L’outil n’existe pas',
     invalid_arguments: 'Arguments non valides',
     masked_arguments: 'Arguments que la boîte de réception masque',
-    repeated: 'La modification a déjà été faite',
+    repeated: 'La modification a déjà été envoyée',
     declined: 'Refusée par le client',
     not_approved: 'Non approuvée par un conseiller',
     other: 'Pas de réponse, ou autre cause',

@@ -243,7 +243,7 @@ export const words = {
     no_such_tool: 'Narzędzie nie istnieje',
     invalid_arguments: 'Nieprawidłowe argumenty',
     masked_arguments: 'Argumenty, które skrzynka maskuje',
-    repeated: 'Zmiana została już wykonana',
+    repeated: 'Zmiana została już wysłana',
     declined: 'Odrzucona przez klienta',
     not_approved: 'Niezatwierdzona przez konsultanta',
     other: 'Brak odpowiedzi lub inna przyczyna',
