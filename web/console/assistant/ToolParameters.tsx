@@ -77,7 +77,7 @@ function Parameter({ field, parameter: { name, required, schema }, titled, chang
         dir="ltr"
         spellCheck={false}
         value={name}
-        change={(typed) => change({ name: typed.trim() })}
+        change={(typed) => change({ name: typed })}
       />
       <div>
         <label className="lbl" htmlFor={id}>

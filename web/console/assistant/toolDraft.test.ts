@@ -45,10 +45,15 @@ test('an edit keeps the keywords that the form does not know', () => {
   });
 });
 
-test.each(['', ' ', 'order'])('a parameter with the name %j is refused at its field', (name) => {
+test.each(['', ' ', 'order', 'order '])('a parameter with the name %j is refused at its field', (name) => {
   const draft = toolDraft(tool);
   draft.parameters.push({ ...newParameter(), name });
   expect(() => sent(draft)).toThrow(expect.objectContaining({ details: { field: 'tools[0].parameters[3].name' } }));
+});
+
+test('a typed name is trimmed when it is sent', () => {
+  const draft = { ...toolDraft(), parameters: [{ ...newParameter(), name: ' order number ' }] };
+  expect(sent(draft).parameters).toMatchObject({ properties: { 'order number': {} }, required: ['order number'] });
 });
 
 test('only a change needs approval', () => {

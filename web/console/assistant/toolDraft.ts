@@ -64,7 +64,15 @@ export function otherKeywords(schema: Keywords | boolean, shown: readonly string
   return others.length > 0 ? JSON.stringify(Object.fromEntries(others)) : '';
 }
 
-function schemaOf({ schema, parameters }: ToolDraft): Keywords {
+/** Returns the parameters without the spaces around typed names. A stored name stays as it is. */
+function trimmed({ schema, parameters }: ToolDraft): ParameterDraft[] {
+  const stored = parametersOf(schema).map((p) => p.name);
+  return parameters.map((p) => (stored.includes(p.name) ? p : { ...p, name: p.name.trim() }));
+}
+
+function schemaOf(draft: ToolDraft): Keywords {
+  const { schema } = draft;
+  const parameters = trimmed(draft);
   const stored = parametersOf(schema);
   if (JSON.stringify(parameters) === JSON.stringify(stored)) return schema;
   const withoutRow = requiredOf(schema).filter((name) => !stored.some((p) => p.name === name));
@@ -85,7 +93,7 @@ function toolOf(draft: ToolDraft): Tool {
 /** Returns the tools of `put_bot`. It throws a Refusal for a parameter that has no name of its own. */
 export function toolsBody(drafts: readonly ToolDraft[]): Tool[] {
   return drafts.map((draft, i) => {
-    const names = draft.parameters.map((p) => p.name);
+    const names = trimmed(draft).map((p) => p.name);
     const bad = names.findIndex((name, j) => name.trim() === '' || names.indexOf(name) < j);
     if (bad >= 0) {
       const field = `tools[${i}].parameters[${bad}].name`;
