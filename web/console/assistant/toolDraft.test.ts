@@ -75,5 +75,8 @@ test('an edit does not undo what someone else has changed', () => {
 
 test('an earlier version gets the present addresses', () => {
   const earlier = ['gone', 'refund'].map((name) => ({ ...tool, name, url: '' }));
-  expect(withPresentUrls(earlier, [toolDraft(tool)]).map(({ url }) => url)).toEqual(['', tool.url]);
+  const urls = (typed: ToolDraft[]) => withPresentUrls(earlier, typed, [tool]).map(({ url }) => url);
+  expect(urls([{ ...toolDraft(tool), url: 'https://typed.example' }])).toEqual(['', 'https://typed.example']);
+  // The tool was removed from the draft.
+  expect(urls([])).toEqual(['', tool.url]);
 });

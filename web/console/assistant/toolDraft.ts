@@ -120,6 +120,12 @@ export function editedTools(
   return toolsBody(drafts);
 }
 
-/** Gives the tools of an earlier version, which has no addresses, those of the present tools of the same name. */
-export const withPresentUrls = (earlier: readonly Tool[], present: readonly ToolDraft[]): Tool[] =>
-  earlier.map((tool) => ({ ...tool, url: present.find(({ name }) => name === tool.name)?.url ?? '' }));
+/** Gives the tools of an earlier version, which has no addresses, those of the typed or stored tools of the same name. */
+export function withPresentUrls(
+  earlier: readonly Tool[],
+  typed: readonly ToolDraft[],
+  stored: readonly Tool[],
+): Tool[] {
+  const present = [...typed, ...stored].filter(({ url }) => url);
+  return earlier.map((tool) => ({ ...tool, url: present.find(({ name }) => name === tool.name)?.url ?? '' }));
+}

@@ -47,7 +47,8 @@ export function BotForm({ bot, saved }: Props) {
   };
   const restore = (version: unknown) => {
     const earlier = version as NonNullable<Props['bot']>;
-    draft.restore({ ...earlier, tools: withPresentUrls(earlier.tools ?? [], draft.fields.tools) });
+    const tools = withPresentUrls(earlier.tools ?? [], draft.fields.tools, bot?.tools ?? []);
+    draft.restore({ ...earlier, tools });
   };
   return (
     <IntegrationForm isNew={!bot} draft={{ ...draft, restore }} put={put}>
