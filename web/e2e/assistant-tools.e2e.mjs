@@ -105,7 +105,6 @@ test('ci: a change that is set up in the form is confirmed, approved and sent on
   await change.getByText('Done').waitFor();
   assert.deepEqual(refunds(), [{ amount: 49, order: '4711' }]);
   assert.equal(await calls.count(), 2);
-  await change.getByRole('button', { name: /^Tool call/ }).press('Enter');
   await change.getByText('{"refund":"R-88"}').waitFor();
   await change.getByText('Approved by Marta Kowalczyk').waitFor();
   await look(marta, 'done', change);

@@ -9,13 +9,16 @@ import { t } from './locales';
 import { ToolReview } from './ToolReview';
 import { ToolStep, ToolText } from './ToolStep';
 
-/** The line of a call in the timeline. It opens to arguments and result, and is open while it awaits approval. */
+/**
+ * The line of a call in the timeline. It opens to arguments and result. A call that awaits approval is open, and stays
+ * so afterwards to show the result.
+ */
 export function ToolCall({ call, conv, time }: { call: ToolCallItem; conv: string; time: ReactNode }) {
-  const [opened, setOpened] = useState(false);
+  const [open, setOpen] = useState(false);
   const head = useRef<HTMLButtonElement>(null);
   const { step, reviewer } = call;
   const awaiting = step.state === 'awaiting_approval';
-  const open = opened || awaiting;
+  if (awaiting && !open) setOpen(true);
   return (
     <div className={`tool-call ${awaiting ? 'awaiting' : ''} ${step.state === 'unknown' ? 'unknown' : ''}`}>
       <button
@@ -25,7 +28,7 @@ export function ToolCall({ call, conv, time }: { call: ToolCallItem; conv: strin
         data-line={call.key}
         aria-expanded={open}
         aria-disabled={awaiting}
-        onClick={() => setOpened(!open)}
+        onClick={() => setOpen(!open)}
       >
         <Icon name={open ? 'cdown' : 'cright'} />
         <span className="vh">{t('toolCall')} </span>
