@@ -124,3 +124,83 @@ test('ci: a change that is set up in the form is confirmed, approved and sent on
   await change.getByText(/deleted/).waitFor();
   assert.doesNotMatch(await change.textContent(), /4711/);
 });
+
+test('a change is declined, fails or stays unknown, and the form keeps a colleague’s change', async (t) => {
+  const own = await centre();
+  t.after(() => own.close());
+  const boss = await administrator(own.demo);
+  const properties = { order: { type: 'string', title: 'Order' }, amount: { type: 'number', title: 'Amount in EUR' } };
+  const parameters = { type: 'object', title: 'Refund an order', properties };
+  const lookup = { name: 'look_up_order', description: 'Finds an order.', url: `${orders.url}/order`, public: true };
+  let bot;
+  const putRefund = async (path, approval) => {
+    const refund = { ...lookup, name: 'refund_order', url: orders.url + path, parameters, changes: true, approval };
+    const settings = { id: bot, name: 'Ada', model: { url: model.url, name: 'small' }, tools: [lookup, refund] };
+    ({ id: bot } = await boss.call('put_bot', settings));
+  };
+  await putRefund('/refund', true);
+  for (const inbox of (await boss.call('config')).inboxes) await boss.call('put_inbox', { ...inbox, bot });
+  const marta = await own.agent(0, { viewport: { width: 1280, height: 860 } });
+  await marta.presence('Online');
+  const change = marta.page.locator('.tool-call');
+  const confirm = async (name) => {
+    const anna = await own.visitor();
+    script.push(REFUND);
+    await anna.open();
+    await anna.begin({ name: 'Anna Vogel', email: `${name}@example.org`, text: 'Refund order 4711, please.' });
+    const press = anna.frame.getByRole('button', { name: /^Refund an order/ });
+    await press.waitFor();
+    if (name === 'masked') await look(anna, 'widget', press);
+    await press.click();
+    await marta.accept();
+    await anna.with('Marta Kowalczyk');
+    await look(anna, `widget-${name}`, anna.box);
+  };
+
+  await confirm('masked');
+  const { page: supervisor } = await own.supervisor();
+  await supervisor.goto(marta.page.url());
+  await supervisor.locator('.tool-text').getByRole('button', { name: 'Mask text' }).click();
+  await supervisor.getByLabel('Text to mask').fill('4711');
+  await supervisor.getByRole('button', { name: 'Mask permanently' }).click();
+  await change.getByText(/can only be declined/).waitFor();
+  assert.ok(await change.getByRole('button', { name: 'Approve' }).isDisabled());
+  await look(marta, 'masked', change);
+  await change.getByRole('button', { name: 'Decline' }).click();
+  await change.getByText('Declined by Marta Kowalczyk').waitFor();
+  await look(marta, 'declined', change);
+
+  await putRefund('/refuse', false);
+  await confirm('failed');
+  await change.getByText('The other system refused it').waitFor();
+  await look(marta, 'failed', change);
+
+  await putRefund('/broken', false);
+  await confirm('unknown');
+  await change.getByText(/^This may or may not have been done/).waitFor();
+  await look(marta, 'unknown', change);
+
+  const state = await (await fetch(`${own.demo.base}/demo/state`)).json();
+  const admin = await own.agent(0, { url: state.people.find((p) => p.role === 'administrator').url });
+  const { page } = admin;
+  const button = (name) => page.getByRole('button', { name, exact: true });
+  const stored = async () =>
+    (await boss.call('bots')).bots.find(({ id }) => id === bot).tools.map(({ name, approval }) => [name, !!approval]);
+  await page.goto(`${own.demo.base}/settings/bots/${bot}`);
+  const tools = page.locator('.tool-fields details');
+  await tools.getByText('look_up_order', { exact: true }).click();
+  await button('Remove the tool').click();
+  await look(admin, 'removed', button('Add a tool'));
+  await button('Save').click();
+  await page.getByText('Saved', { exact: true }).waitFor();
+  assert.deepEqual(await stored(), [['refund_order', false]]);
+
+  await tools.getByText('refund_order', { exact: true }).click();
+  await tools.getByLabel('What it does').fill('Refunds an order.');
+  await putRefund('/refund', true);
+  await button('Save').click();
+  const refusal = page.getByText(/^Not saved, because someone else has changed the tools/);
+  await refusal.waitFor();
+  await look(admin, 'conflict', refusal);
+  assert.deepEqual((await stored()).at(-1), ['refund_order', true]);
+});

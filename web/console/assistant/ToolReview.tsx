@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { BLOCK } from '../../client/masked';
 import type { ToolCallItem } from '../conversation/timeline/toolCalls';
 import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
@@ -22,17 +23,19 @@ export function ToolReview({ call, conv, decided }: { call: ToolCallItem; conv: 
       .then(decided, (error: unknown) => live.toast(errorText(error), { bad: true }))
       .finally(() => setBusy(false));
   };
-  const args = call.arguments?.deleted ? '' : (call.arguments?.text ?? '');
+  // The server cannot send arguments that were deleted or masked, and would cancel the change.
+  const removed = call.arguments?.deleted || call.arguments?.text.includes(BLOCK);
+  const args = removed ? '' : (call.arguments?.text ?? '');
   return (
     <div className="tool-review">
-      <span>{t('toolCustomerConfirmed')}</span>
+      <span>{t(removed ? 'toolArgumentsRemoved' : 'toolCustomerConfirmed')}</span>
       <button type="button" className="btn sm pri" disabled={busy || args === ''} onClick={() => setAsking(true)}>
         {t('approveToolCall')}
       </button>
       <button type="button" className="btn sm" disabled={busy} onClick={() => review(false)}>
         {t('declineToolCall')}
       </button>
-      {asking && (
+      {asking && !removed && (
         <Confirm
           title={t('approveToolCallNamed', { name: call.step.name ?? '' })}
           action={t('approveToolCall')}

@@ -30,11 +30,13 @@ const toolCall = (name, given) => ({ index: 0, id: 'call', function: { name, arg
 export const LOOKUP = toolCall('look_up_order', { order: '4711' });
 export const REFUND = toolCall('refund_order', { order: '4711', amount: 49 });
 
-/** The other side of the tools. `requests` has what it got. */
+/** The other side of the tools. `requests` has what it got. `/refuse` and `/broken` fail. */
 export async function shop() {
   const requests = [];
   const server = await serve(({ data }, response, { url: path, headers }) => {
     requests.push({ path, headers, data });
+    if (path === '/broken') return response.writeHead(500).end();
+    if (path === '/refuse') return response.writeHead(422).end('{"error":"The order was refunded before."}');
     response.writeHead(200, { 'Content-Type': 'application/json' });
     response.end(JSON.stringify(path === '/refund' ? { refund: 'R-88' } : { status: 'lost', street: 'Hafenweg 3' }));
   });

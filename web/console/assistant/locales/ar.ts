@@ -144,6 +144,7 @@ export const words = {
   toolUnknownHint: 'لا يُعرف هل تم ذلك. تحقق في النظام الآخر قبل أن تكرره أو تخبر العميل.',
   toolFollowedUp: 'أُنشئت تذكرة مرتبطة لهذا الاستدعاء.',
   toolCustomerConfirmed: 'أكد العميل هذا التغيير.',
+  toolArgumentsRemoved: 'تم حجب الوسائط أو حذفها، لذلك لا يمكن إلا رفض هذا التغيير.',
   toolWhoDecides: 'يمكن للموظف المسؤول أو لمشرف الموافقة عليه.',
   approveToolCall: 'موافقة',
   declineToolCall: 'رفض',

@@ -151,6 +151,7 @@ export const words = {
     'Es ist unklar, ob das ausgeführt wurde. Prüfen Sie es im anderen System, bevor Sie es wiederholen oder dem Kunden antworten.',
   toolFollowedUp: 'Für diesen Aufruf wurde ein verknüpftes Ticket erstellt.',
   toolCustomerConfirmed: 'Der Kunde hat diese Änderung bestätigt.',
+  toolArgumentsRemoved: 'Die Argumente wurden geschwärzt oder gelöscht. Diese Änderung kann nur noch abgelehnt werden.',
   toolWhoDecides: 'Der zugewiesene Agent oder ein Supervisor kann das freigeben.',
   approveToolCall: 'Freigeben',
   declineToolCall: 'Ablehnen',

@@ -150,6 +150,7 @@ export const words = {
     'This may or may not have been done. Check in the other system before you repeat it or tell the customer.',
   toolFollowedUp: 'A linked ticket was created for this call.',
   toolCustomerConfirmed: 'The customer has confirmed this change.',
+  toolArgumentsRemoved: 'The arguments were masked or deleted, so this change can only be declined.',
   toolWhoDecides: 'The assigned agent or a supervisor can approve it.',
   approveToolCall: 'Approve',
   declineToolCall: 'Decline',

@@ -149,6 +149,7 @@ export const words = {
   toolUnknownHint: 'No se sabe si se hizo. Compruébalo en el otro sistema antes de repetirlo o de informar al cliente.',
   toolFollowedUp: 'Se creó un ticket vinculado para esta llamada.',
   toolCustomerConfirmed: 'El cliente confirmó este cambio.',
+  toolArgumentsRemoved: 'Los argumentos se han ocultado o eliminado, así que este cambio solo se puede rechazar.',
   toolWhoDecides: 'Puede aprobarlo el agente asignado o un supervisor.',
   approveToolCall: 'Aprobar',
   declineToolCall: 'Rechazar',

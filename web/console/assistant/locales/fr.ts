@@ -151,6 +151,7 @@ export const words = {
     'On ne sait pas si cela a été fait. Vérifiez dans l’autre système avant de recommencer ou d’informer le client.',
   toolFollowedUp: 'Un ticket lié a été créé pour cet appel.',
   toolCustomerConfirmed: 'Le client a confirmé cette modification.',
+  toolArgumentsRemoved: 'Les arguments ont été masqués ou supprimés. Cette modification peut seulement être refusée.',
   toolWhoDecides: 'Le conseiller attribué ou un superviseur peut l’approuver.',
   approveToolCall: 'Approuver',
   declineToolCall: 'Refuser',

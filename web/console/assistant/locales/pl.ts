@@ -149,6 +149,7 @@ export const words = {
     'Nie wiadomo, czy to wykonano. Sprawdź w drugim systemie, zanim to powtórzysz lub odpowiesz klientowi.',
   toolFollowedUp: 'Dla tego wywołania utworzono powiązane zgłoszenie.',
   toolCustomerConfirmed: 'Klient potwierdził tę zmianę.',
+  toolArgumentsRemoved: 'Argumenty zostały zamaskowane lub usunięte, więc tę zmianę można tylko odrzucić.',
   toolWhoDecides: 'Może to zatwierdzić przypisany konsultant lub kierownik.',
   approveToolCall: 'Zatwierdź',
   declineToolCall: 'Odrzuć',
