@@ -172,12 +172,13 @@ test('a change is declined, fails or stays unknown, and the form keeps a colleag
 
   await putRefund('/refuse', false);
   await confirm('failed');
-  await change.getByText('The other system refused it').waitFor();
+  await change.getByText(/The order was refunded before/).waitFor();
   await look(marta, 'failed', change);
 
   await putRefund('/broken', false);
   await confirm('unknown');
   await change.getByText(/^This may or may not have been done/).waitFor();
+  await change.getByText('{"amount":49,"order":"4711"}').waitFor();
   await look(marta, 'unknown', change);
 
   const state = await (await fetch(`${own.demo.base}/demo/state`)).json();

@@ -11,14 +11,15 @@ import { ToolStep, ToolText } from './ToolStep';
 
 /**
  * The line of a call in the timeline. It opens to arguments and result. A call that awaits approval is open, and stays
- * so afterwards to show the result.
+ * so afterwards to show the result. A change that has failed or is unknown starts open.
  */
 export function ToolCall({ call, conv, time }: { call: ToolCallItem; conv: string; time: ReactNode }) {
-  const [open, setOpen] = useState(false);
+  const [opened, setOpened] = useState<boolean>();
   const head = useRef<HTMLButtonElement>(null);
   const { step, reviewer } = call;
   const awaiting = step.state === 'awaiting_approval';
-  if (awaiting && !open) setOpen(true);
+  if (awaiting && !opened) setOpened(true);
+  const open = opened ?? (step.changes === true && (step.state === 'failed' || step.state === 'unknown'));
   return (
     <div className={`tool-call ${awaiting ? 'awaiting' : ''} ${step.state === 'unknown' ? 'unknown' : ''}`}>
       <button
@@ -28,7 +29,7 @@ export function ToolCall({ call, conv, time }: { call: ToolCallItem; conv: strin
         data-line={call.key}
         aria-expanded={open}
         aria-disabled={awaiting}
-        onClick={() => setOpen(!open)}
+        onClick={() => setOpened(!open)}
       >
         <Icon name={open ? 'cdown' : 'cright'} />
         <span className="vh">{t('toolCall')} </span>
