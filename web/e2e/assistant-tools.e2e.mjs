@@ -88,8 +88,7 @@ test('ci: a change that is set up in the form is confirmed, approved and sent on
 
   const { anna, marta } = await confirmRefund(place, boss, script);
   ({ page } = marta);
-  const calls = page.locator('.tool-call');
-  const change = calls.filter({ hasText: 'refund_order' });
+  const change = page.locator('.tool-call', { hasText: 'refund_order' });
   const refunds = () => orders.requests.filter(({ path }) => path === '/refund').map(({ data }) => data.arguments);
   await change.getByText('{"amount":49,"order":"4711"}').waitFor();
   await look(marta, 'awaiting', change);
@@ -104,7 +103,7 @@ test('ci: a change that is set up in the form is confirmed, approved and sent on
   await question.getByRole('button', { name: 'Approve' }).click();
   await change.getByText('Done').waitFor();
   assert.deepEqual(refunds(), [{ amount: 49, order: '4711' }]);
-  assert.equal(await calls.count(), 2);
+  assert.equal(await change.count(), 1);
   await change.getByText('{"refund":"R-88"}').waitFor();
   await change.getByText('Approved by Marta Kowalczyk').waitFor();
   await look(marta, 'done', change);
