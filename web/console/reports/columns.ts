@@ -176,7 +176,7 @@ export function namer(
     return (row) => format.format(row.from);
   }
   const words: Partial<Record<string, Record<string, string>>> = {
-    reason: list(ofTools(metric) ? 'toolReasonNames' : 'reasonNames'),
+    reason: ofTools(metric) ? { ...list('toolReasonNames'), other: t('otherToolReason') } : list('reasonNames'),
     style: list('styleNames'),
     channel: list('channelsOfReport'),
     priority: list('prioritiesOfReport'),

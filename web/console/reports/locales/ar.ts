@@ -240,8 +240,8 @@ export const words = {
     repeated: 'سبق إرسال التغيير',
     declined: 'رفضه العميل',
     not_approved: 'لم يوافق عليه موظف',
-    other: 'لا رد، أو سبب آخر',
   },
+  otherToolReason: 'لا رد، أو سبب آخر',
   styleNames: {
     live: 'مباشر',
     live_return: 'مباشر مع مهلة لإعادة الفتح',

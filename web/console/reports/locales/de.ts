@@ -252,8 +252,8 @@ export const words = {
     repeated: 'Die Änderung wurde schon gesendet',
     declined: 'Vom Kunden abgelehnt',
     not_approved: 'Von einem Agenten nicht freigegeben',
-    other: 'Keine Antwort oder anderer Grund',
   },
+  otherToolReason: 'Keine Antwort oder anderer Grund',
   styleNames: {
     live: 'Live',
     live_return: 'Live mit Frist zum Wiederöffnen',

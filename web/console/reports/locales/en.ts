@@ -243,8 +243,8 @@ export const words = {
     repeated: 'The change was sent before',
     declined: 'Declined by the customer',
     not_approved: 'Not approved by an agent',
-    other: 'No answer, or another cause',
   } as Record<string, string>,
+  otherToolReason: 'No answer, or another cause',
   styleNames: {
     live: 'Live',
     live_return: 'Live with reopen window',

@@ -248,8 +248,8 @@ export const words = {
     repeated: 'El cambio ya se había enviado',
     declined: 'Rechazado por el cliente',
     not_approved: 'No aprobado por un agente',
-    other: 'Sin respuesta u otra causa',
   },
+  otherToolReason: 'Sin respuesta u otra causa',
   styleNames: {
     live: 'En vivo',
     live_return: 'En vivo con plazo de reapertura',

@@ -249,8 +249,8 @@ export const words = {
     repeated: 'La modification a déjà été envoyée',
     declined: 'Refusée par le client',
     not_approved: 'Non approuvée par un conseiller',
-    other: 'Pas de réponse, ou autre cause',
   },
+  otherToolReason: 'Pas de réponse, ou autre cause',
   styleNames: {
     live: 'En direct',
     live_return: 'En direct avec délai de réouverture',

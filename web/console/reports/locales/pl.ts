@@ -246,8 +246,8 @@ export const words = {
     repeated: 'Zmiana została już wysłana',
     declined: 'Odrzucona przez klienta',
     not_approved: 'Niezatwierdzona przez konsultanta',
-    other: 'Brak odpowiedzi lub inna przyczyna',
   },
+  otherToolReason: 'Brak odpowiedzi lub inna przyczyna',
   styleNames: {
     live: 'Na żywo',
     live_return: 'Na żywo z czasem na wznowienie',
