@@ -1,88 +1,15 @@
-import {
-  type ArticleCard,
-  type Choice,
-  type Event,
-  type EventOf,
-  type FileRef,
-  type Item as Waiting,
-  type Named,
-  Refusal,
-  type Row,
-  type Who,
-} from '@parley/client';
-import type { Addition } from '../../channels/additions';
-import { deliveries, type Delivery, PENDING } from '../../channels/delivery';
+import { type Event, type EventOf, type Item as Waiting, Refusal, type Row, type Who } from '@parley/client';
+import { deliveries, PENDING } from '../../channels/delivery';
 import { authorName } from '../../format/author';
 import { type Day, dayOf } from '../../format/clock';
 import { t } from '../../i18n';
 import { refusal } from '../../session/errorText';
 import { withNames } from '../mentions';
 import { activity, type ActivityItem, Routing } from './activity';
-import { joinToolCalls, type ToolCallItem, type ToolNote } from './toolCalls';
+import type { Line, SendState } from './line';
+import { joinToolCalls, type ToolCallItem } from './toolCalls';
 
-/** The state of an own message; `stored` means on disk on a majority of replicas. */
-export type SendState = 'sending' | 'stored' | 'undeliverable' | 'delivered' | 'seen' | 'failed';
-
-export interface Line {
-  kind: 'line';
-  key: string;
-  /** 0 until the server has numbered it. */
-  seq: number;
-  at: number;
-  side: 'in' | 'out' | 'note';
-  who: Who;
-  own: boolean;
-  text: string;
-  /** What the channel has added to the text. */
-  additions?: Addition[];
-  files: FileRef[];
-  article?: ArticleCard;
-  /** The buttons that the customer gets. */
-  choices?: Choice[];
-  deleted?: boolean;
-  /** Of a note: the only agent who reads it. */
-  to?: Named;
-  /** How the customer has written, if not in the chat. */
-  via?: 'email';
-  /** What an agent has written before it was translated. */
-  originalText?: string;
-  /** What the e-mail repeats. */
-  quoted?: string;
-  /** Why the e-mail is not part of the conversation to whose address it went. */
-  doubt?: 'other_sender' | 'forged';
-  /** The addresses of an e-mail, or of a reply with copies. */
-  people?: Extract<Event, { ev: 'message' }>['body']['people'];
-  /** Of a note that is an e-mail to or from a third party: its side conversation. */
-  thread?: EventOf<'message'>['body']['side'];
-  /** Of a note that is a step in the call of a tool. */
-  tool?: ToolNote;
-  /** What has become of an e-mail to a third party; undefined for an imported one. */
-  mailReports?: EventOf<'mail'>['body'][];
-  /** It is the first message of an e-mail whose original is stored. */
-  original?: boolean;
-  /** It follows a message of the same author within two minutes. */
-  cont: boolean;
-  /** The last message of such a group, which has avatar and time. */
-  tail: boolean;
-  /** Only for own messages, and only if it is worth showing. */
-  state?: SendState;
-  /** Of a stored reply in a messaging channel; it replaces `state`. */
-  delivery?: Delivery;
-  /** An imported reply that did not reach the customer. Its state is always shown. */
-  undelivered?: boolean;
-  /** It is in a messaging channel, whose customer keeps it when it is deleted. */
-  inChannel?: boolean;
-  /** When the customer has written it, if it arrived much later. */
-  writtenAt?: number;
-  /** The number of the merged conversation to which the customer has sent it; 0 if it is unknown. */
-  mergedFrom?: number;
-  /** It is shown inside another conversation, where it cannot be changed. */
-  readOnly?: boolean;
-  /** Why it failed. */
-  error?: string;
-  /** It is not sent yet, and has actions. */
-  hasActions?: boolean;
-}
+export type { Line, SendState };
 
 /** Whether the assistant can translate a message for the agent. A model gets no notes. */
 export const translatable = (line: Line) =>

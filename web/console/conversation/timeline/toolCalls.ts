@@ -1,7 +1,4 @@
-import type { EventOf } from '@parley/client';
-import type { Line, TimelineItem } from './timelineItems';
-
-export type ToolNote = NonNullable<EventOf<'message'>['body']['tool']>;
+import type { Line, ToolNote } from './line';
 
 /** The loaded notes of one call of a tool. */
 export interface ToolCallItem {
@@ -23,18 +20,20 @@ export interface ToolCallItem {
   readOnly?: boolean;
 }
 
+const isStep = (item: { kind: string }): item is Line & { tool: ToolNote } =>
+  item.kind === 'line' && (item as Line).tool !== undefined;
+
 /**
  * Replaces the notes of each call by one item. It stands at the latest note, so that a late result is seen, and
  * loading an earlier page does not move it.
  */
-export function joinToolCalls(items: TimelineItem[]): TimelineItem[] {
+export function joinToolCalls<T extends { kind: string }>(items: T[]): (T | ToolCallItem)[] {
   const calls = new Map<number, ToolCallItem>();
   for (const item of items)
-    if (item.kind === 'line' && item.tool)
-      calls.set(item.tool.call, withNote(calls.get(item.tool.call), item, item.tool));
+    if (isStep(item)) calls.set(item.tool.call, withNote(calls.get(item.tool.call), item, item.tool));
   if (calls.size === 0) return items;
-  return items.flatMap((item): TimelineItem[] => {
-    if (item.kind !== 'line' || !item.tool) return [item];
+  return items.flatMap((item): (T | ToolCallItem)[] => {
+    if (!isStep(item)) return [item];
     const call = calls.get(item.tool.call)!;
     return call.seqs.at(-1) === item.seq ? [call] : [];
   });
