@@ -54,5 +54,8 @@ func (c *benchAssistantCmd) measure(ctx context.Context, s streams) error {
 		return err
 	}
 	report.Commit, report.ListMissed = benchCommit(), c.Missed
+	if ctx.Err() != nil { // the report says how many questions were asked
+		err = nil
+	}
 	return errors.Join(err, c.files().Write(s.Out, s.Err, report))
 }

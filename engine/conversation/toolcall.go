@@ -184,12 +184,11 @@ func (d *draft) titleOf(call *conv.ToolCall) string {
 // resultFact describes a change that needs an agent. The arguments stay in their note, so that
 // masking them there leaves no copy.
 func resultFact(call *conv.ToolCall) string {
-	result := "its result is unknown"
+	result := "its result is unknown. Check in the other system whether it was done before you repeat it"
 	if call.State == conv.ToolState_TOOL_FAILED {
 		result = "the other system has refused it"
 	}
-	return fmt.Sprintf("The customer has confirmed `%s`, but %s. "+
-		"Check in that system whether it was done before you repeat it.", call.Name, result)
+	return fmt.Sprintf("The customer has confirmed `%s`, but %s.", call.Name, result)
 }
 
 // handOverWithFact hands the conversation over in the name of its bot, with a summary and an

@@ -200,13 +200,16 @@ func TestInvalidCallsReachNoTool(t *testing.T) {
 }
 
 func TestAModelThatCallsForEverIsStopped(t *testing.T) {
-	withTools(t, func(r *toolRig) {
-		c := r.ask(1, "Where is 7?", slices.Repeat([]http.HandlerFunc{ot.Call("track", order7)}, 20)...)
-		r.shopGot(5)
-		if r.row(c).Status != "new" {
-			t.Errorf("the conversation is %s", r.row(c).Status)
-		}
-	})
+	seven, eight := ot.Call("track", order7), ot.Call("track", `{"order":"8"}`)
+	for requests, calls := range map[int][]http.HandlerFunc{1: {seven}, 5: {seven, eight}} {
+		withTools(t, func(r *toolRig) {
+			c := r.ask(1, "Where is 7?", slices.Repeat(calls, 20)...)
+			r.shopGot(requests)
+			if r.row(c).Status != "new" {
+				t.Errorf("the conversation is %s", r.row(c).Status)
+			}
+		})
+	}
 }
 
 func TestWithoutToolsACallIsAHandoverAndJSONIsText(t *testing.T) {

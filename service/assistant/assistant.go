@@ -99,10 +99,13 @@ func (a *Assistant) Answer(ctx context.Context, all []Line, progress func(text s
 	switch {
 	case err != nil:
 		return Reply{Articles: articles}, err
-	case len(a.Tools) == 0: // its lines have no calls, so these could not be counted
-	case got.Call != nil && len(callsOfTurns(lines, 1)) < maxCalls:
-		return Reply{Outcome: Called, Call: a.check(got.Call, all), Articles: articles}, nil
-	case got.Call != nil || a.hasCallText(got.Text):
+	case got.Call != nil && len(a.Tools) > 0: // without tools, the lines have no calls to count
+		call := a.check(got.Call, all)
+		if !isLoop(call, callsOfTurns(lines, 1)) {
+			return Reply{Outcome: Called, Call: call, Articles: articles}, nil
+		}
+		got.Text = ""
+	case a.hasCallText(got.Text):
 		got.Text = ""
 	}
 	return a.judge(ctx, parse(got.Text, known), lines, articles, progress)

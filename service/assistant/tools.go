@@ -80,6 +80,16 @@ func (a *Assistant) check(f *openai.Function, lines []Line) *Call {
 	return call
 }
 
+// isLoop reports whether a model calls too often in a turn, or repeats the lookup whose result it has
+// just got, as small ones do. earlier has the newest call first.
+func isLoop(call *Call, earlier []*Call) bool {
+	if len(earlier) == 0 {
+		return false
+	}
+	same := earlier[0].Step.Name == call.Step.Name && earlier[0].Arguments == call.Arguments
+	return len(earlier) >= maxCalls || same && !call.Step.Changes
+}
+
 // Result returns what the model reads as the result of a call that has ended.
 func (a *Assistant) Result(c *Call) string {
 	if c.Step.State == conv.ToolState_TOOL_UNKNOWN {
