@@ -212,6 +212,16 @@ func TestAModelThatCallsForEverIsStopped(t *testing.T) {
 	}
 }
 
+func TestAModelThatRepeatsALookupIsAskedWithoutTools(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		c := r.ask(1, "Where is 7?", ot.Call("track", order7), ot.Call("track", order7), ot.Say("Shipped."))
+		r.shows(c, "bot", "note: Tool track: running", "note: Tool track: done", "Shipped.")
+		if raw := r.model.Requests()[2].Raw; strings.Contains(raw, `"tools"`) || !strings.Contains(raw, "shipped") {
+			t.Errorf("the model got %s", raw)
+		}
+	})
+}
+
 func TestWithoutToolsACallIsAHandoverAndJSONIsText(t *testing.T) {
 	withAssistant(t, func(r *assistantRig) {
 		const example = `Send {"name": "Cy"}.`

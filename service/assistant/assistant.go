@@ -89,26 +89,21 @@ func (a *Assistant) Answer(ctx context.Context, all []Line, progress func(text s
 		if !a.Messaging && (len(raw) < parsed || len(raw) > parsed+parsed/50) {
 			visible, parsed = "", len(raw)
 			cited := len(articles) > 0 && citation.MatchString(raw)
-			if (sourced || cited) && !a.hasCallText(raw) {
+			isCall := len(a.Tools) > 0 && callText.MatchString(raw)
+			if (sourced || cited) && !isCall {
 				visible = partial(raw, known)
 			}
 		}
 		progress(visible)
 	}
-	got, err := a.Complete(ctx, request)
+	text, call, err := a.textOrCall(ctx, request, all, callsOfTurns(lines, 1))
 	switch {
 	case err != nil:
 		return Reply{Articles: articles}, err
-	case got.Call != nil && len(a.Tools) > 0: // without tools, the lines have no calls to count
-		call := a.check(got.Call, all)
-		if !isLoop(call, callsOfTurns(lines, 1)) {
-			return Reply{Outcome: Called, Call: call, Articles: articles}, nil
-		}
-		got.Text = ""
-	case a.hasCallText(got.Text):
-		got.Text = ""
+	case call != nil:
+		return Reply{Outcome: Called, Call: call, Articles: articles}, nil
 	}
-	return a.judge(ctx, parse(got.Text, known), lines, articles, progress)
+	return a.judge(ctx, parse(text, known), lines, articles, progress)
 }
 
 // judge decides whether the customer gets the text of a model.

@@ -21,12 +21,8 @@ var (
 )
 
 // callText matches a call that the server has left in the text, or a call or a result that the model has imitated.
+// It applies only with tools, because articles can have such JSON too.
 var callText = regexp.MustCompile(`<\|?tool_(?:call|response)|\[TOOL_CALLS\]|<function=|\{\s*"(?:name|type)"\s*:`)
-
-// hasCallText is false without tools, because articles can have such JSON too.
-func (a *Assistant) hasCallText(raw string) bool {
-	return len(a.Tools) > 0 && callText.MatchString(raw)
-}
 
 // documentMarks matches headings and tables, which models copy from articles despite the prompt.
 var documentMarks = regexp.MustCompile(`(?m)^(?:#{1,6} |\| ?:?--)`)

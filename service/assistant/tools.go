@@ -2,6 +2,7 @@ package assistant
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 	"regexp"
@@ -80,14 +81,32 @@ func (a *Assistant) check(f *openai.Function, lines []Line) *Call {
 	return call
 }
 
-// isLoop reports whether a model calls too often in a turn, or repeats the lookup whose result it has
-// just got, as small ones do. earlier has the newest call first.
-func isLoop(call *Call, earlier []*Call) bool {
-	if len(earlier) == 0 {
-		return false
+// textOrCall asks the model, and returns its text, its call, or neither if that is of no use. earlier
+// has the calls of this turn, the newest first.
+func (a *Assistant) textOrCall(
+	ctx context.Context, r openai.Request, lines []Line, earlier []*Call,
+) (text string, _ *Call, _ error) {
+	got, err := a.Complete(ctx, r)
+	switch {
+	case err != nil || len(a.Tools) == 0: // without tools, the lines have no calls to count
+		return got.Text, nil, err
+	case got.Call == nil && callText.MatchString(got.Text):
+		return "", nil, nil
+	case got.Call == nil:
+		return got.Text, nil, nil
+	case len(r.Tools) == 0 || len(earlier) >= maxCalls:
+		return "", nil, nil
 	}
-	same := earlier[0].Step.Name == call.Step.Name && earlier[0].Arguments == call.Arguments
-	return len(earlier) >= maxCalls || same && !call.Step.Changes
+	call := a.check(got.Call, lines)
+	if len(earlier) > 0 && call.repeatsLookup(earlier[0]) { // small models write only without tools
+		r.Tools = nil
+		return a.textOrCall(ctx, r, lines, earlier)
+	}
+	return "", call, nil
+}
+
+func (c *Call) repeatsLookup(last *Call) bool {
+	return !c.Step.Changes && c.Step.Name == last.Step.Name && c.Arguments == last.Arguments
 }
 
 // Result returns what the model reads as the result of a call that has ended.
