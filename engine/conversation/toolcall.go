@@ -116,10 +116,10 @@ func (d *draft) advanceToolCall(state conv.ToolState, reason string) {
 
 // openTool returns the tool of the open call, or nil if the call cannot be sent any more.
 func (d *draft) openTool() *centre.Tool {
-	if d.toolCall.Arguments == "" {
+	bot := d.env.Config.Integration(id.Ref{Kind: id.Bot, ID: idOf(d.toolCall.Bot)})
+	if d.toolCall.Arguments == "" || !bot.Active() {
 		return nil
 	}
-	bot := d.env.Config.ActiveBot(idOf(d.toolCall.Bot))
 	return bot.GetBot().GetAssistant().Tool(d.toolCall.Name)
 }
 

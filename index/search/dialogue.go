@@ -105,7 +105,7 @@ func (d *dialogue) replay(events []journal.Event, config *centre.Config) {
 		}
 		text := p.Text
 		if p.Tool != nil { // a search for "running" must not find every call
-			text = p.Tool.Name
+			text, p.Quoted = p.Tool.Name, jsonBreaks.Replace(p.Quoted)
 		}
 		if p.Quoted != "" { // agents can unfold what an e-mail repeats, and a forwarded one has nothing else
 			text += "\n" + p.Quoted
@@ -207,3 +207,6 @@ func (d *dialogue) details() []string {
 
 // active is when the last message was written.
 func (d *dialogue) active() int64 { return max(d.view.StartedAt, d.view.LastAt) }
+
+// jsonBreaks replaces the escapes in a tool's data that would become a part of the next word.
+var jsonBreaks = strings.NewReplacer(`\\`, " ", `\n`, " ", `\r`, " ", `\t`, " ")

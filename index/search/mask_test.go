@@ -98,7 +98,7 @@ func TestACallOfAToolIsFoundByItsDataAndNotByParleysWords(t *testing.T) {
 		l := aboutBoots(0)
 		for _, p := range []*conv.Posted{
 			{
-				Text: "Tool track: running", Quoted: `{"parcel":"depot","to":"desk@fjordpost.example"}`,
+				Text: "Tool track: running", Quoted: `{"parcel":"at\ndepot","to":"desk@fjordpost.example"}`,
 				Note: true, Tool: &conv.ToolStep{Name: "track"},
 			},
 			{Text: "Please enter the code", Verification: &conv.VerificationStep{}},

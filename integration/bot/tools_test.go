@@ -12,6 +12,9 @@ import (
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"parley/engine/conversation"
+	"parley/engine/event"
+	"parley/engine/msg/cfg"
+	"parley/engine/org"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	ot "parley/internal/openai/openaitest"
@@ -181,6 +184,7 @@ func TestInvalidCallsReachNoTool(t *testing.T) {
 		{"track", ``, "Tool track: rejected (invalid arguments)", "missing property 'order'"},
 		{"track", `{"order":"7","email":"a@example.org"}`, "Tool track: rejected (invalid arguments)", `no parameter "email"`},
 		{"track", `{"order":"4000 0566 5566 5556"}`, "Tool track: rejected (masked arguments)", "sensitive"},
+		{"track", `{"order":"4000 0566\n5566 5556"}`, "Tool track: rejected (masked arguments)", "cannot be passed on"},
 		{"wipe", order7, "Tool: rejected (no such tool)", "no such tool"},
 	} {
 		t.Run(tt.told, func(t *testing.T) {
@@ -435,7 +439,7 @@ func TestACodeVerifiesTheCustomer(t *testing.T) {
 		if r.Keeps(refOf(c), code) {
 			t.Error("the code is stored")
 		}
-		r.write(c, "Here: "+code[:3]+" "+code[3:], ot.Call("orders", order7), ot.Say("Shipped."))
+		r.write(c, "Here: "+code[:3]+" "+code[3:]+", for order 654321", ot.Call("orders", order7), ot.Say("Shipped."))
 		r.shows(c, "bot",
 			"To confirm that it is you, we will send you a code. What is your e-mail address?",
 			"Please enter the six-digit code that we have sent to c•••@example.org. For a new code, write your e-mail address.",
@@ -566,6 +570,70 @@ func TestMarkersInArgumentsAndResults(t *testing.T) {
 			t.Error("the erasure has left a marker")
 		}
 	})
+}
+
+func TestResultsAreMaskedAsTheyReadAndByThePresentSettings(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		masks := func(kinds ...string) {
+			i := r.inbox()
+			i.Redact = &kinds
+			done[any](r.rig, r.admin, "put_inbox", i)
+		}
+		masks("card")
+		const result = `{"name":"M\u00fcller","card":"4000\u00a00566\u00a05566\u00a05556","bank":"IBAN:\nDE89370400440532013000"}`
+		r.shopAnswers(ot.JSON(http.StatusOK, result))
+		c := r.ask(1, "Where is 7?", ot.Call("track", order7), ot.Say("Shipped."))
+		if r.Keeps(refOf(c), "0566") || !r.Keeps(refOf(c), "Müller") {
+			t.Errorf("the team reads %s", r.history(r.admin, c))
+		}
+		masks("card", "iban")
+		r.write(c, "When?", ot.Say("Today."))
+		if strings.Contains(r.prompt(), "37040044") {
+			t.Errorf("the model got\n%s", r.prompt())
+		}
+	})
+}
+
+func TestACustomerWhoseCodeIsMaskedGoesToAgents(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		i := r.inbox()
+		i.RedactPatterns = &[]string{`\d{6,}`}
+		done[any](r.rig, r.admin, "put_inbox", i)
+		c := r.ask(1, "Where is 7?", ot.Call("orders", order7))
+		r.write(c, "cy@example.org")
+		r.write(c, r.code(c), ot.Call("orders", order7))
+		if history := r.history(r.admin, c); r.row(c).Status != "new" || !strings.Contains(history, "has masked") {
+			t.Errorf("the team reads %s", history)
+		}
+	})
+}
+
+func TestAChangeFromABackupIsNotSent(t *testing.T) {
+	for _, approvedInThePause := range []bool{true, false} {
+		withTools(t, func(r *toolRig) {
+			configure := func(c *cfg.Command) { r.Do(event.Author{Kind: event.Actor_OPERATOR}, org.Self, c) }
+			c := r.ask(1, "Refund 7", ot.Call("refund", order7))
+			r.press(c, 0)
+			review := protocol.ReviewToolCall{Conv: c, Call: r.messages(r.admin, c)[1].Tool.Call, Approve: true}
+			configure(&cfg.Command{Body: &cfg.Command_Pause{Pause: &cfg.Pause{BackupAt: 1}}})
+			if approvedInThePause {
+				done[any](r.rig, r.admin, "review_tool_call", review)
+			}
+			configure(&cfg.Command{Body: &cfg.Command_Resume{Resume: &cfg.Resume{}}})
+			if !approvedInThePause {
+				done[any](r.rig, r.admin, "review_tool_call", review)
+			}
+			r.after(time.Minute)
+			r.shopGot(0)
+			if history := r.history(r.admin, c); !strings.Contains(history, `"state":"unknown","reason":"interrupted"`) {
+				t.Errorf("the team reads %s", history)
+			}
+
+			c = r.ask(2, "Cancel 8", ot.Call("cancel", `{"order":"8"}`))
+			r.press(c, 0, ot.Say("It is cancelled."))
+			r.shopGot(1)
+		})
+	}
 }
 
 func TestTryItSendsLookupsAndNoChange(t *testing.T) {

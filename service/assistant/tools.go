@@ -51,9 +51,10 @@ func (a *Assistant) functions() (all []openai.Tool) {
 // check returns a model's call, which is rejected unless it can be made.
 func (a *Assistant) check(f *openai.Function, lines []Line) *Call {
 	tool := a.tool(f.Name)
+	written := MaskData(a.Masker, strings.ToValidUTF8(f.Arguments, "\uFFFD"))
 	call := &Call{
 		Step:      &conv.ToolStep{Name: shorten(f.Name, 100), Changes: tool.GetChanges()},
-		Arguments: shorten(strings.ToValidUTF8(f.Arguments, "\uFFFD"), conversation.MaxToolArguments),
+		Arguments: shorten(written, conversation.MaxToolArguments),
 	}
 	reject := func(reason string) *Call {
 		call.Step.State, call.Step.Reason = conv.ToolState_TOOL_REJECTED, reason
@@ -66,9 +67,8 @@ func (a *Assistant) check(f *openai.Function, lines []Line) *Call {
 	if err != nil {
 		return reject(conversation.ToolInvalidArguments)
 	}
-	call.Arguments = normal
-	if a.Masker.Mask(normal) != normal { // the log would have other arguments than the model meant
-		call.Arguments = a.Masker.Mask(normal)
+	call.Arguments = MaskData(a.Masker, normal)
+	if call.Arguments != normal { // the log would have other arguments than the model meant
 		return reject(conversation.ToolMaskedArguments)
 	}
 	same := func(l Line) bool {
@@ -215,7 +215,11 @@ func (c *Call) describe() string {
 		}
 		return " `" + shorten(contactmask.Text(text), maxExcerpt) + "`"
 	}
-	return c.Step.Name + excerpt(c.Arguments) + ": " + conversation.ToolOutcome(c.Step) + excerpt(c.Result)
+	text := c.Step.Name + excerpt(c.Arguments) + ": " + conversation.ToolOutcome(c.Step)
+	if c.answered() || c.Step.Reason == conversation.ToolRefused { // other errors may show the company's internals
+		text += excerpt(c.Result)
+	}
+	return text
 }
 
 // WithCalls adds the last calls among the lines to the summary of a handover, as far as they fit

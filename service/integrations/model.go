@@ -118,7 +118,10 @@ func linesOf(e *service.Env, v *conv.View, events []event.Event) (lines []assist
 	scope := wire.ScopeOf(centre.ProgramReader, v, e.Backend.Config())
 	arguments := map[uint64]string{} // by call
 	for i := range events {
-		if call := endedCall(v, &events[i], arguments); call != nil {
+		call := endedCall(v, &events[i], arguments)
+		if call != nil {
+			call.Arguments = assistant.MaskData(e.Masker(v), call.Arguments)
+			call.Result = assistant.MaskData(e.Masker(v), call.Result)
 			lines = append(lines, assistant.Line{Call: call})
 		}
 		text, ok := publicText(v, &events[i])

@@ -21,6 +21,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/internal/backoff"
 	"parley/internal/outgoing"
+	"parley/service/assistant"
 	"parley/service/backend"
 	"parley/service/wire"
 )
@@ -31,8 +32,8 @@ const (
 	toolFirstRetry = 500 * time.Millisecond
 	// toolRepeatedAfter is from which delay on another node may have made an attempt before.
 	toolRepeatedAfter = 500 * time.Millisecond
-	// toolDelay is how late a call is still sent. It covers a failover. A later one may come from a
-	// restored backup, and its receiver may have forgotten the key.
+	// toolDelay is how late a call is still sent. It covers a failover. The receiver of a later one
+	// may have forgotten the key.
 	toolDelay = 2 * time.Minute
 )
 
@@ -58,12 +59,14 @@ func (svc *Service) SendToolCall(ctx context.Context, bot *centre.Integration, v
 	// An earlier node may have sent the call, so the result of one that is not sent here is unknown.
 	notSent := &conv.ToolResult{State: conv.ToolState_TOOL_UNKNOWN}
 	due := time.UnixMilli(call.Since)
+	// The original of a restored centre may have sent or declined it.
+	fromBackup := call.At <= svc.Backend.Config().Settings.GetPause().GetSince()
 	switch {
 	case tool == nil || !bot.Active() || call.Arguments == "" || tool.Changes && !call.Changes:
 		notSent.Reason = conversation.ToolRemoved
 	case !tool.Public && !customer.Verified && !customer.EmailVerified:
 		notSent.Reason = conversation.ToolCustomerChanged
-	case svc.Now().Sub(due) > toolDelay || svc.Backend.Config().Paused():
+	case svc.Now().Sub(due) > toolDelay || fromBackup:
 		notSent.Reason = conversation.ToolInterrupted
 	}
 	if notSent.Reason != "" {
@@ -143,7 +146,7 @@ func readToolAnswer(a *outgoing.Answer, err error, masker *redact.Masker) *conv.
 		return r
 	}
 	// The text is masked before it is cut, because half of a card number would not be recognized.
-	text := []rune(masker.Mask(resultText(a.Body)))
+	text := []rune(assistant.MaskData(masker, resultText(a.Body)))
 	r.Status, r.Text = int32(a.Status), string(text[:min(len(text), conversation.MaxToolResult)])
 	switch {
 	case a.OK() && a.BodyErr != nil && !errors.Is(a.BodyErr, outgoing.ErrTooLarge): // the connection broke

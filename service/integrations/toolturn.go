@@ -1,6 +1,7 @@
 package integrations
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -14,6 +15,7 @@ import (
 	"parley/engine/identity"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/idn"
+	"parley/engine/redact"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
 	"parley/service"
@@ -27,11 +29,11 @@ func (t *turn) callTool(ctx context.Context, call *assistant.Call) *protocol.Err
 	tool, now := t.bot.GetBot().GetAssistant().Tool(call.Step.Name), t.svc.Now().UnixMilli()
 	if call.Step.Reason == "" && !tool.Public && !conversation.IsVerified(t.view, now) {
 		step := &conv.Verify{}
-		if t.view.Verification.GetAsked() == 0 { // otherwise the question is repeated
-			step.Email = t.view.Verification.GetEmail()
-			if step.Email == "" {
-				step.Email = t.view.Email
-			}
+		switch { // without an address, the question is repeated
+		case t.view.Verification.GetAsked() == 0:
+			step.Email = cmp.Or(t.view.Verification.GetEmail(), t.view.Email)
+		case t.lastLineIsMasked():
+			return t.handOverUnverified(ctx, "the inbox has masked their answer to the question for an address or a code")
 		}
 		return t.verify(ctx, step)
 	}
@@ -47,10 +49,18 @@ func (t *turn) verify(ctx context.Context, step *conv.Verify) *protocol.Error {
 		return err
 	}
 	if obstacle != "" {
-		return t.handOver(ctx, "The customer has to be verified for a tool, but "+obstacle+".", "")
+		return t.handOverUnverified(ctx, obstacle)
 	}
 	step.ReplyToSeq = t.view.Bot.Latest
 	return t.command(ctx, &conv.Command{Body: &conv.Command_Verify{Verify: step}})
+}
+
+func (t *turn) handOverUnverified(ctx context.Context, obstacle string) *protocol.Error {
+	return t.handOver(ctx, "The customer has to be verified for a tool, but "+obstacle+".", "")
+}
+
+func (t *turn) lastLineIsMasked() bool {
+	return len(t.History) > 0 && strings.ContainsRune(t.History[len(t.History)-1].Text, redact.Block)
 }
 
 // countCode counts a code for an address, if one is given, and returns why none can be sent, or "".
@@ -124,11 +134,11 @@ func (t *turn) inputIn(e *event.Event, asked bool) *conv.Verify {
 		}
 	}
 	digits := strings.TrimSpace(strings.Map(spelling.Digit, text))
-	codes := enteredCode.FindAllString(digits, -1)
-	if v.Email == "" || len(codes) != 1 || !asked && codes[0] != digits {
+	first := enteredCode.FindString(digits) // a try is one code
+	if v.Email == "" || first == "" || !asked && first != digits {
 		return nil
 	}
-	code := strings.NewReplacer(" ", "", "-", "").Replace(codes[0])
+	code := strings.NewReplacer(" ", "", "-", "").Replace(first)
 	step.Code = conv.Verify_WRONG
 	for _, key := range backend.ValidSecretKeys(t.svc.Backend, t.svc.Now()) {
 		if code == conversation.VerificationCode(key, id.FromBytes(t.view.Id), v.Email, v.SentAt) {
