@@ -10,7 +10,7 @@ var reasons = map[Kind]map[int64]string{
 		int64(conv.Handover_HANDOVER_FAILED): "failed", int64(conv.Handover_HANDOVER_DISABLED): "disabled", int64(conv.Handover_HANDOVER_AGENT): "agent",
 		int64(conv.Handover_HANDOVER_RULE): "rule", int64(conv.Handover_HANDOVER_LIMIT): "limit",
 	},
-	Kind_TOOL_CALLED:    {toolDone: "done", toolFailed: "failed", toolUnknown: "unknown"},
+	Kind_TOOL_CALLED:    {toolDone: "done", toolFailed: "failed", toolUnknown: "unknown", toolRefused: "refused"},
 	Kind_TOOL_REJECTED:  byValue(rejectionReasons),
 	Kind_TOOL_CANCELLED: byValue(cancellationReasons),
 }

@@ -11,10 +11,10 @@ import (
 var (
 	ToolCalls = &Metric{Name: "tool_calls", Unit: Count, counts: Kind_TOOL_CALLED,
 		Means: "calls of tools that have run, each once when it ends, however many attempts it took. " +
-			"By reason: it was done, it failed, or its result is unknown. By agent: the bot"}
+			"By reason: it was done or refused, it failed, or its result is unknown. By agent: the bot"}
 	ToolFailures = &Metric{Name: "tool_failures", Unit: Share,
 		counts: Kind_TOOL_CALLED, good: toolFailed, of: []Kind{Kind_TOOL_CALLED}, noTarget: true,
-		Means: "calls of tools that failed or whose result is unknown, as a share of all that have run. " +
+		Means: "calls of tools that were not done or whose result is unknown, as a share of all that have run. " +
 			"By agent: the bot"}
 	ToolRejections = &Metric{Name: "tool_rejections", Unit: Count, counts: Kind_TOOL_REJECTED,
 		Means: "calls that a model asked for and that were not valid, so they did not run. " +
@@ -29,6 +29,7 @@ const (
 	toolDone    = 0
 	toolFailed  = 1
 	toolUnknown = 2
+	toolRefused = 3 // the tool has answered with 3xx or 4xx
 )
 
 // The reasons of steps by the value of their measurement. The first one stands for all others.
@@ -57,6 +58,9 @@ func toolOutcome(step *conv.ToolStep) (_ Kind, value int64) {
 	case conv.ToolState_TOOL_DONE:
 		return Kind_TOOL_CALLED, toolDone
 	case conv.ToolState_TOOL_FAILED:
+		if step.Reason == "refused" {
+			return Kind_TOOL_CALLED, toolRefused
+		}
 		return Kind_TOOL_CALLED, toolFailed
 	case conv.ToolState_TOOL_UNKNOWN:
 		return Kind_TOOL_CALLED, toolUnknown

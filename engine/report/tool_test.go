@@ -60,7 +60,7 @@ func TestEachCallOfAToolCountsOnceForItsBot(t *testing.T) {
 		want   string
 	}{
 		{"tool_calls", report.By_TOOL, "order 2/0, refund 1/0"},
-		{"tool_calls", report.By_REASON, "done 1/0, failed 1/0, unknown 1/0"},
+		{"tool_calls", report.By_REASON, "done 1/0, refused 1/0, unknown 1/0"},
 		{"tool_failures", report.By_TOOL, "order 1/2, refund 1/1"},
 		{"tool_failures", report.By_AGENT, bot + " 2/3"},
 		{"tool_rejections", report.By_TOOL, " 1/0, order 2/0, refund 1/0"},

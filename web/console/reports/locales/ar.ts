@@ -232,6 +232,7 @@ export const words = {
   },
   toolReasonNames: {
     done: 'تم',
+    refused: 'رفضه نظامك',
     failed: 'فشل',
     unknown: 'النتيجة مجهولة',
     no_such_tool: 'الأداة غير موجودة',

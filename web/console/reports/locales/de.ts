@@ -244,6 +244,7 @@ export const words = {
   },
   toolReasonNames: {
     done: 'Erledigt',
+    refused: 'Von Ihrem System abgelehnt',
     failed: 'Fehlgeschlagen',
     unknown: 'Ergebnis unbekannt',
     no_such_tool: 'Das Tool gibt es nicht',

@@ -235,6 +235,7 @@ export const words = {
   } as Record<string, string>,
   toolReasonNames: {
     done: 'Done',
+    refused: 'Refused by your system',
     failed: 'Failed',
     unknown: 'Result unknown',
     no_such_tool: 'The tool does not exist',

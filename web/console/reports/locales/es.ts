@@ -240,6 +240,7 @@ export const words = {
   },
   toolReasonNames: {
     done: 'Completada',
+    refused: 'Rechazada por su sistema',
     failed: 'Fallida',
     unknown: 'Resultado desconocido',
     no_such_tool: 'La herramienta no existe',

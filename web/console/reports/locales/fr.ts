@@ -241,6 +241,7 @@ export const words = {
   },
   toolReasonNames: {
     done: 'Effectué',
+    refused: 'Refusé par votre système',
     failed: 'En échec',
     unknown: 'Résultat inconnu',
     no_such_tool: 'L’outil n’existe pas',

@@ -238,6 +238,7 @@ export const words = {
   },
   toolReasonNames: {
     done: 'Wykonane',
+    refused: 'Odrzucone przez Twój system',
     failed: 'Nieudane',
     unknown: 'Wynik nieznany',
     no_such_tool: 'Narzędzie nie istnieje',
