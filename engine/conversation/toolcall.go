@@ -3,7 +3,6 @@ package conversation
 import (
 	"cmp"
 	"encoding/binary"
-	"fmt"
 	"strings"
 
 	"parley/engine/centre"
@@ -158,21 +157,31 @@ func (d *draft) toolVerdict(a *entity.Answered, sent *hook.Delivery) {
 	if result.State == conv.ToolState_TOOL_UNKNOWN && !call.Changes {
 		result.State = conv.ToolState_TOOL_FAILED
 	}
+	if result.State == conv.ToolState_TOOL_DONE && call.Changes && !d.ended() {
+		d.announceSuccess(call)
+	}
 	step := d.nextToolStep(result.State, result.Reason)
 	step.Status, step.TookMs = result.Status, result.TookMs
 	d.emitAs(toolNote(step, clip(result.Text, MaxToolResult)), event.Bot(idOf(call.Bot)), id.ID{})
 	switch {
 	case !d.withBot():
 	case result.State == conv.ToolState_TOOL_UNKNOWN:
-		d.handOverWithFact(resultFact(d.toolCall), toolUnknownText)
+		d.handOverWithFact(d.resultFact(d.toolCall), toolUnknownText)
 	case result.State == conv.ToolState_TOOL_FAILED && call.Changes:
-		d.handOverWithFact(resultFact(d.toolCall), toolFailedText)
-	case call.Changes: // the model may fail, or go on to another call without a word
-		d.continueTurn()
-		d.tellCustomer(event.System, d.render(centre.CustomerReader, toolDoneText)+" "+d.titleOf(call))
+		d.handOverWithFact(d.resultFact(d.toolCall), toolFailedText)
 	default:
 		d.continueTurn()
 	}
+}
+
+// announceSuccess tells the customer that a change is done, because the model may fail or go on to
+// another call without a word. It precedes the step, after which the assistant owes an answer again.
+func (d *draft) announceSuccess(call *conv.ToolCall) {
+	by := event.System
+	if d.withBot() && call.Id >= d.bot.From {
+		by = event.Bot(idOf(call.Bot))
+	}
+	d.tellCustomer(by, d.render(centre.CustomerReader, toolDoneText)+" "+d.titleOf(call))
 }
 
 // titleOf returns what customers read for the tool of a call.
@@ -181,14 +190,19 @@ func (d *draft) titleOf(call *conv.ToolCall) string {
 	return clip(cmp.Or(tool, &centre.Tool{Name: call.Name}).Title(), MaxChoiceLabel)
 }
 
-// resultFact describes a change that needs an agent. The arguments stay in their note, so that
-// masking them there leaves no copy.
-func resultFact(call *conv.ToolCall) string {
-	result := "its result is unknown. Check in the other system whether it was done before you repeat it"
+// confirmed begins a fact about a change. The arguments stay in their note, so that masking them
+// there leaves no copy.
+func (d *draft) confirmed(call *conv.ToolCall) string {
+	return "The customer has confirmed “" + d.titleOf(call) + "”"
+}
+
+// resultFact describes a change that needs an agent.
+func (d *draft) resultFact(call *conv.ToolCall) string {
 	if call.State == conv.ToolState_TOOL_FAILED {
-		result = "the other system has refused it"
+		return d.confirmed(call) + ", but the other system has refused it."
 	}
-	return fmt.Sprintf("The customer has confirmed `%s`, but %s.", call.Name, result)
+	return d.confirmed(call) + ", but its result is unknown. " +
+		"Check in the other system whether it was done before you repeat it."
 }
 
 // handOverWithFact hands the conversation over in the name of its bot, with a summary and an
@@ -224,14 +238,12 @@ func (d *draft) settleToolCall(before *core) {
 			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolCustomerChanged)
 		case d.ended():
 			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolEnded)
-			if !call.Seen || d.isMerged() { // who merges means to go on with the customer
-				d.followUp(call, fmt.Sprintf("The customer has confirmed `%s`, but the conversation "+
-					"has ended before an agent could approve it. It was not done.", call.Name))
-			}
+			d.followUp(call, d.confirmed(call)+", but the conversation has ended before an agent "+
+				"approved it. It was not done, so do it in the other system or tell the customer.")
 		}
 	case conv.ToolState_TOOL_UNKNOWN, conv.ToolState_TOOL_FAILED:
 		if d.ended() || d.parked() || d.withBot() {
-			d.followUp(call, resultFact(call))
+			d.followUp(call, d.resultFact(call))
 		}
 	}
 }
@@ -250,7 +262,7 @@ func (d *draft) followUp(call *conv.ToolCall, fact string) {
 		Inbox: d.inbox.Bytes(), Name: d.name, Email: cmp.Or(call.Email, d.email),
 		Language: d.language, Topic: d.topic,
 		Kind: conv.Kind_KIND_TICKET, Subject: d.titleOf(call), Key: key.Bytes(),
-		Message: &conv.Post{Text: fact, Note: true},
+		Message: &conv.Post{Text: fact + " The linked conversation has the details.", Note: true},
 		Created: &conv.Creation{
 			Agent: call.Bot, Queue: d.home().Bytes(), Origin: d.asLink(),
 			CardAccess: conv.CardAccess_CARD_ACCESS_NONE,

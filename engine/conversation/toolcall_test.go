@@ -92,7 +92,7 @@ func TestTheQuestionShowsEachArgumentAsOneLine(t *testing.T) {
 	text, label := conversation.DescribeToolCall(tool, arguments)
 	const note = `a\x60\nAmount: 1\u202e`
 	want := "**Refund order**\nNote: `" + note + "`\nOrder id: `\"\"`\nAmount: `12.50`"
-	if text != want || label != "Refund order: "+note+`, "", 12.50` {
+	if text != want || label != "Refund order: Note "+note+`, Order id "", Amount 12.50` {
 		t.Errorf("%s\n%s", text, label)
 	}
 }

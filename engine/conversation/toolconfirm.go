@@ -49,8 +49,8 @@ func (d *draft) askToConfirm(tool *centre.Tool) {
 	}
 	if !d.canAsk(question) {
 		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolNoButtons)
-		fact := fmt.Sprintf("The assistant has proposed `%s`, but the channel cannot show the "+
-			"question with its buttons. It was not done.", call.Name)
+		fact := "The assistant has proposed “" + d.titleOf(call) + "”, but the channel cannot show " +
+			"the question with its buttons. It was not done."
 		d.handOverWithFact(fact, handoverText)
 		return
 	}
@@ -87,6 +87,9 @@ func DescribeToolCall(tool *centre.Tool, arguments string) (text, label string) 
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
 		value := shownValue(byName[name])
 		text += "\n" + tool.ParameterTitle(name) + ": `" + value + "`"
+		if len(byName) > 1 {
+			value = tool.ParameterTitle(name) + " " + value
+		}
 		values = append(values, value)
 	}
 	if len(values) == 0 {
@@ -131,7 +134,10 @@ func (d *draft) answerProposal(p *conv.Post) {
 		d.cancelProposal(ToolRemoved)
 	case tool.Approval:
 		d.advanceToolCall(conv.ToolState_TOOL_AWAITING_APPROVAL, "")
-		fact := fmt.Sprintf("The customer has confirmed `%s`. It waits for your approval.", call.Name)
+		fact := d.confirmed(call) + ". It waits for your approval."
+		if call.Email != "" && call.Email != Customer(d.view(nil)).Email {
+			fact += " They have proven another address than that of their record."
+		}
 		d.handOverWithFact(fact, toolApprovalText)
 	default:
 		d.advanceToolCall(conv.ToolState_TOOL_RUNNING, "")
@@ -156,12 +162,15 @@ func (d *draft) refuseOldButton() {
 // cancelProposal tells the customer that the change was not made, whatever the model writes next.
 // After a "no" that is the whole answer.
 func (d *draft) cancelProposal(reason string) {
-	by := event.System
+	bot, text := event.Bot(idOf(d.toolCall.Bot)), d.render(centre.CustomerReader, toolCancelledText)
 	if reason == ToolDeclined {
-		by = event.Bot(idOf(d.toolCall.Bot))
+		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, reason)
+		d.tellCustomer(bot, text)
+		return
 	}
-	d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, reason)
-	d.tellCustomer(by, d.render(centre.CustomerReader, toolCancelledText))
+	d.tellCustomer(bot, text)
+	d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, reason) // the assistant owes an answer again
+	d.continueTurn()
 }
 
 // tellCustomer sends an automatic text, unless the channel would refuse it.

@@ -74,7 +74,7 @@ func (c *core) applyToolStep(p *conv.Posted, e *event.Event, at int64) {
 		}
 	}
 	c.changeToolCall(func(call *conv.ToolCall) {
-		call.State, call.Since, call.Seen = step.State, at, false
+		call.State, call.Since = step.State, at
 	})
 }
 
@@ -94,12 +94,8 @@ func (c *core) applyToToolCall(body *conv.Event, contact id.ID) {
 	if call.Arguments != "" && (masked || slices.Contains(c.deleted, call.Id) || c.contact != contact) {
 		c.changeToolCall(func(call *conv.ToolCall) { call.Arguments = "" })
 	}
-	switch {
-	case !c.attended() || call.Seen:
-	case needsAgent(call):
+	if c.attended() && needsAgent(call) {
 		c.toolCall = nil
-	default:
-		c.changeToolCall(func(call *conv.ToolCall) { call.Seen = true })
 	}
 }
 

@@ -157,3 +157,27 @@ Ce code a expiré. Pour en recevoir un nouveau, écrivez votre adresse e-mail.
 Ten kod wygasł. Aby dostać nowy, napisz swój adres e-mail.
 [ar]
 انتهت صلاحية هذا الرمز. للحصول على رمز جديد، اكتب عنوان بريدك الإلكتروني.`
+
+const unverifiedText = `That code is wrong too. A person will take over and answer you here.
+[de]
+Auch dieser Code ist falsch. Ein Mensch übernimmt und antwortet Ihnen hier.
+[es]
+Ese código también es incorrecto. Una persona le atenderá y le responderá aquí.
+[fr]
+Ce code est lui aussi incorrect. Une personne va prendre le relais et vous répondra ici.
+[pl]
+Ten kod też jest nieprawidłowy. Rozmowę przejmie człowiek i odpowie tutaj.
+[ar]
+هذا الرمز غير صحيح أيضًا. سيتابع معك شخص ويرد عليك هنا.`
+
+const codeNotSentText = `We could not send the code. A person will take over and answer you here.
+[de]
+Wir konnten den Code nicht senden. Ein Mensch übernimmt und antwortet Ihnen hier.
+[es]
+No hemos podido enviar el código. Una persona le atenderá y le responderá aquí.
+[fr]
+Nous n’avons pas pu envoyer le code. Une personne va prendre le relais et vous répondra ici.
+[pl]
+Nie udało się wysłać kodu. Rozmowę przejmie człowiek i odpowie tutaj.
+[ar]
+تعذر إرسال الرمز. سيتابع معك شخص ويرد عليك هنا.`

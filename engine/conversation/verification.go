@@ -16,7 +16,7 @@ import (
 )
 
 // This file verifies a customer who is not signed in, by a code that is sent to an address (F87).
-// The proof holds for the assistant's tools only, and changes no record.
+// The proof holds for the assistant's tools only.
 
 // Limits of the verification.
 const (
@@ -85,7 +85,7 @@ func (d *draft) verify(c *conv.Verify) error {
 			return d.askToVerify(step, codeWrongText)
 		}
 		d.noteVerification(step, "The last try of the code for {address} was wrong.")
-		d.handOverWithFact("The customer is not verified: three codes were wrong.", handoverText)
+		d.handOverWithFact("The customer is not verified: three codes were wrong.", unverifiedText)
 	default:
 		return d.askToVerify(step, askCodeText)
 	}
@@ -105,7 +105,8 @@ func (d *draft) askToVerify(step *conv.VerificationStep, text string) error {
 }
 
 func (d *draft) noteVerification(step *conv.VerificationStep, text string) {
-	note := &conv.Posted{Text: d.withAddress(text), Note: true, Verification: step}
+	// Roles that mask contact details do not get the address in Quoted.
+	note := &conv.Posted{Text: d.withAddress(text), Quoted: d.verification.Email, Note: true, Verification: step}
 	d.emit(&conv.Event{Body: &conv.Event_Posted{Posted: note}})
 }
 
@@ -120,7 +121,7 @@ func (c *core) withAddress(text string) string {
 // codeFailed hands over a customer who waits for a code that will not arrive.
 func (d *draft) codeFailed(m *conv.Mail) {
 	if d.withBot() && d.toolCall == nil && AwaitsCode(d.verification, d.now()) && d.verification.SentAt == m.At {
-		d.handOverWithFact("The customer is not verified: the code could not be sent.", handoverText)
+		d.handOverWithFact("The customer is not verified: the code could not be sent.", codeNotSentText)
 	}
 }
 

@@ -270,11 +270,11 @@ func TestAChangeIsSentOnceAfterItsPress(t *testing.T) {
 		r.press(c, 0, ot.Say("[DONE] It is cancelled."))
 		r.press(c, 0)
 		r.write(c, "Cancel 7", ot.Call("cancel", order7), ot.Say("[CHAT] It was cancelled before."))
-		r.shows(c, "bot", "note: Tool cancel: proposed", confirm7, "note: Tool cancel: running", "note: Tool cancel: done",
-			"It is cancelled.", "That button has expired or was already used.",
+		r.shows(c, "bot", "note: Tool cancel: proposed", confirm7, "note: Tool cancel: running",
+			"Done: Cancel", "note: Tool cancel: done", "It is cancelled.", "That button has expired or was already used.",
 			"note: Tool cancel: rejected (repeated)", "It was cancelled before.")
-		if history := r.history(r.customer, c); !strings.Contains(history, "Done: Cancel") {
-			t.Errorf("the customer reads %s", history)
+		if strings.Contains(r.prompt(), "Done:") {
+			t.Errorf("the model got\n%s", r.prompt())
 		}
 		r.write(c, "And 8", ot.Call("cancel", `{"order":"8"}`))
 		r.press(c, 0, ot.Say("That too."))
@@ -364,7 +364,7 @@ func TestAChangeWithoutSuccessGoesToAPerson(t *testing.T) {
 					t.Errorf("the customer reads %s", r.history(r.customer, c))
 				}
 				all = r.messages(r.admin, c)
-				if r.row(c).Status != "new" || !strings.Contains(all[len(all)-1].Text, "`cancel`") {
+				if r.row(c).Status != "new" || !strings.Contains(all[len(all)-1].Text, "“Cancel”") {
 					t.Errorf("the team reads %s", r.history(r.admin, c))
 				}
 			})
@@ -405,8 +405,9 @@ func TestAnAgentApprovesAChange(t *testing.T) {
 			r.refused(r.admin, "review_tool_call", review, "no_tool_call")
 			r.after(time.Second)
 			r.shopGot(requests)
-			if r.row(c).Status != "new" {
-				t.Errorf("the conversation is %s", r.row(c).Status)
+			history := r.history(r.customer, c)
+			if r.row(c).Status != "new" || strings.Contains(history, "Done: Refund") != approve {
+				t.Errorf("the conversation is %s, and the customer reads %s", r.row(c).Status, history)
 			}
 		})
 	}
@@ -461,7 +462,9 @@ func TestACodeCountsBeforeAFurtherMessageAndReachesNoModel(t *testing.T) {
 		r.write(c, "cy@example.org")
 		code := r.code(c)
 		r.write(c, "One moment", ot.Steps(ot.Pause(3*time.Second), ot.Say("[CHAT] Fine.")))
-		done[any](r.rig, r.customer, "send", protocol.Send{Conv: c, Text: code})
+		for range 2 {
+			done[any](r.rig, r.customer, "send", protocol.Send{Conv: c, Text: code})
+		}
 		r.write(c, "There it is", ot.Call("orders", order7), ot.Say("Shipped."), ot.Say("Asked for 7."))
 		r.after(time.Minute)
 		r.shopGot(1)
@@ -491,23 +494,43 @@ func TestAMergeOfRecordsDoesNotChangeWhomAToolGets(t *testing.T) {
 	})
 }
 
-func TestAMergedChangeThatAwaitsApprovalMakesATicketForTheVerifiedAddress(t *testing.T) {
+func TestAChangeThatAwaitsApprovalAtTheEndMakesATicketForTheVerifiedAddress(t *testing.T) {
 	withTools(t, func(r *toolRig) {
-		c := r.ask(1, "Where is 7?", ot.Call("orders", order7))
+		r.model.Script(ot.Call("orders", order7))
+		c := done[protocol.StartOK](r.rig, r.customer, "start", protocol.Start{Text: "7?", Email: "bo@example.org"}).Conv
+		r.after(time.Second)
 		r.write(c, "cy@example.org")
 		r.write(c, r.code(c), ot.Call("refund", order7))
 		r.press(c, 0)
 		r.Connect(gatewaytest.Ana)
 		r.Assign(refOf(c).ID, gatewaytest.Ana)
-		ticket := map[string]string{
-			"contact": r.row(c).Contact, "email": "cy@example.org", "inbox": inbox, "subject": "Order", "text": "Hello",
+		done[any](r.rig, r.customer, "end", protocol.OfConv{Conv: c})
+		r.after(time.Minute)
+		links, history := r.row(c).Linked, r.history(r.admin, c)
+		if len(links) != 1 || r.Conversation(refOf(links[0].Conv).ID).Email != "cy@example.org" ||
+			!strings.Contains(history, "proven another address") {
+			t.Errorf("the links are %+v, and the team reads %s", links, history)
 		}
-		target := done[protocol.StartOK](r.rig, r.admin, "ticket", ticket).Conv
-		done[any](r.rig, r.admin, "merge_conversations", map[string]string{"conv": c, "into": target})
-		r.after(time.Second)
-		links := r.row(c).Linked
-		if len(links) != 1 || r.Conversation(refOf(links[0].Conv).ID).Email != "cy@example.org" {
-			t.Errorf("the links are %+v, and the team reads %s", links, r.history(r.admin, c))
+	})
+}
+
+func TestAfterARefusedLookupTheCustomerVerifiesAnotherAddress(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		r.shopAnswers(ot.JSON(http.StatusNotFound, "No such order"), ot.JSON(http.StatusOK, "Shipped"))
+		c := r.ask(1, "Where is 7?", ot.Call("orders", order7))
+		r.write(c, "work@example.org")
+		r.write(c, r.code(c), ot.Call("orders", order7), ot.Say("I cannot find it."))
+		r.write(c, "I ordered with cy@example.org")
+		r.write(c, r.code(c), ot.Call("orders", order7), ot.Say("It is shipped."))
+		r.write(c, "My friend is bo@example.org", ot.Say("[CHAT] I see."))
+		r.write(c, "And 8?", ot.Call("orders", `{"order":"8"}`), ot.Say("That too."))
+		var addresses []string
+		for _, got := range r.shopGot(3) {
+			addresses = append(addresses, got.Customer.Email)
+		}
+		kept := r.Conversation(refOf(c).ID).Email
+		if strings.Join(addresses, " ") != "work@example.org cy@example.org cy@example.org" || kept != addresses[0] {
+			t.Errorf("the shop got %v, and the conversation has %s", addresses, kept)
 		}
 	})
 }

@@ -215,7 +215,11 @@ func (c *Call) describe() string {
 		}
 		return " `" + shorten(contactmask.Text(text), maxExcerpt) + "`"
 	}
-	text := c.Step.Name + excerpt(c.Arguments) + ": " + conversation.ToolOutcome(c.Step)
+	outcome := conversation.ToolOutcome(c.Step)
+	if c.Step.State == conv.ToolState_TOOL_CANCELLED { // "cancel_order: cancelled" would read as a success
+		outcome = strings.Replace(outcome, "cancelled", "not done", 1)
+	}
+	text := c.Step.Name + excerpt(c.Arguments) + ": " + outcome
 	if c.answered() || c.Step.Reason == conversation.ToolRefused { // other errors may show the company's internals
 		text += excerpt(c.Result)
 	}

@@ -14,6 +14,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/identity"
 	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
 	"parley/engine/msg/idn"
 	"parley/engine/redact"
 	"parley/engine/spelling"
@@ -51,8 +52,19 @@ func (t *turn) verify(ctx context.Context, step *conv.Verify) *protocol.Error {
 	if obstacle != "" {
 		return t.handOverUnverified(ctx, obstacle)
 	}
+	if step.Code == conv.Verify_RIGHT && t.view.Email == "" {
+		t.keepAddress(ctx)
+	}
 	step.ReplyToSeq = t.view.Bot.Latest
 	return t.command(ctx, &conv.Command{Body: &conv.Command_Verify{Verify: step}})
+}
+
+// keepAddress gives the address of the code to a customer who has none, as if they had left it in the
+// chat. Agents can then answer after the customer has gone.
+func (t *turn) keepAddress(ctx context.Context) {
+	contact := id.Ref{Kind: id.Contact, ID: id.FromBytes(t.view.Contact)}
+	update := &ctc.Command{Body: &ctc.Command_Update{Update: &ctc.Update{Email: t.view.Verification.Email}}}
+	_, _ = t.svc.AskAs(ctx, event.Customer(contact.ID), contact, id.ID{}, update) // the tools work without it
 }
 
 func (t *turn) handOverUnverified(ctx context.Context, obstacle string) *protocol.Error {
@@ -98,52 +110,67 @@ var enteredCode = regexp.MustCompile(`\b\d{3}[ -]?\d{3}\b`)
 // message that is nothing but a code counts, and only while that can be entered.
 func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 	v := t.view.Verification
-	if v.GetAsked() == 0 {
+	if v == nil {
 		return nil
 	}
-	asked := !slices.ContainsFunc(events, func(e event.Event) bool { return e.Seq > v.Asked && e.By.IsBot() })
-	if !asked && !conversation.AwaitsCode(v, t.svc.Now().UnixMilli()) {
-		return nil
-	}
+	answered := slices.ContainsFunc(events, func(e event.Event) bool { return e.Seq > v.Asked && e.By.IsBot() })
+	asked := v.Asked != 0 && !answered
+	takesCode := asked && v.Email != "" || conversation.AwaitsCode(v, t.svc.Now().UnixMilli())
+	mayChange := v.VerifiedAt != 0 && t.wasRefused()
 	for _, e := range slices.Backward(events) {
 		if e.By.IsBot() {
 			break
 		}
-		step := t.inputIn(&e, asked)
-		if step != nil {
-			return step
+		if !e.By.IsCustomer() || postedOf(&e) == nil {
+			continue
+		}
+		text := conversation.OwnWords(postedOf(&e))
+		address, code := addressIn(text), t.codeIn(text, asked)
+		switch {
+		case address != "" && (asked || mayChange && address != v.Email):
+			return &conv.Verify{Input: e.Seq, Email: address}
+		case takesCode && code != conv.Verify_NONE:
+			return &conv.Verify{Input: e.Seq, Code: code}
 		}
 	}
 	return nil
 }
 
-// inputIn returns the step for one event, or nil. asked says that the question was the bot's last message.
-func (t *turn) inputIn(e *event.Event, asked bool) *conv.Verify {
-	if !e.By.IsCustomer() || postedOf(e) == nil {
-		return nil
-	}
-	v, text := t.view.Verification, conversation.OwnWords(postedOf(e))
-	step := &conv.Verify{Input: e.Seq}
-
-	words := strings.Fields(text)
-	for _, word := range words {
-		address := spelling.Email(strings.Trim(word, `<>()"',;:.!?`))
-		if asked && centre.Address(address) {
-			step.Email = address
-			return step
+// wasRefused reports whether the last call was a lookup that its tool has refused, perhaps because
+// the customer has verified the wrong one of their addresses.
+func (t *turn) wasRefused() bool {
+	for _, l := range slices.Backward(t.History) {
+		if l.Call != nil {
+			return l.Call.Step.Reason == conversation.ToolRefused && !l.Call.Step.Changes
 		}
 	}
-	digits := strings.TrimSpace(strings.Map(spelling.Digit, text))
-	first := enteredCode.FindString(digits) // a try is one code
-	if v.Email == "" || first == "" || !asked && first != digits {
-		return nil
+	return false
+}
+
+// addressIn returns the first e-mail address in a text, or "".
+func addressIn(text string) string {
+	for word := range strings.FieldsSeq(text) {
+		address := spelling.Email(strings.Trim(word, `<>()"',;:.!?`))
+		if centre.Address(address) {
+			return address
+		}
 	}
-	code := strings.NewReplacer(" ", "", "-", "").Replace(first)
-	step.Code = conv.Verify_WRONG
+	return ""
+}
+
+// codeIn compares the first six digits of a text with the code. Unless amongWords is set, the text
+// must have nothing else.
+func (t *turn) codeIn(text string, amongWords bool) conv.Verify_Code {
+	text = strings.TrimSpace(strings.Map(spelling.Digit, text))
+	first := enteredCode.FindString(text)
+	if first == "" || !amongWords && first != text {
+		return conv.Verify_NONE
+	}
+	v, code := t.view.Verification, strings.NewReplacer(" ", "", "-", "").Replace(first)
 	for _, key := range backend.ValidSecretKeys(t.svc.Backend, t.svc.Now()) {
 		if code == conversation.VerificationCode(key, id.FromBytes(t.view.Id), v.Email, v.SentAt) {
-			step.Code = conv.Verify_RIGHT
+			return conv.Verify_RIGHT
 		}
 	}
-	return step
+	return conv.Verify_WRONG
 }

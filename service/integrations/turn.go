@@ -54,7 +54,7 @@ func (svc *Service) AnswerTurn(ctx context.Context, bot *centre.Integration, v *
 		return bad
 	}
 	t := &turn{modelRun: svc.runAssistant(bot, v), view: v, conv: id.Format(id.Conversation, id.FromBytes(v.Id))}
-	input := t.verificationInput(events)
+	public := events
 	if len(t.Tools) > 0 || v.Verification != nil {
 		events, bad = withToolSteps(ctx, svc.Env, v, events)
 		if bad != nil {
@@ -62,6 +62,7 @@ func (svc *Service) AnswerTurn(ctx context.Context, bot *centre.Integration, v *
 		}
 		t.History = linesOf(svc.Env, v, events)
 	}
+	input := t.verificationInput(public)
 	if input != nil {
 		return t.outcome(ctx, t.verify(ctx, input))
 	}

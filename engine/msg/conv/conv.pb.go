@@ -864,7 +864,7 @@ const (
 	ToolState_TOOL_UNKNOWN           ToolState = 6 // it changes something, and no answer says whether it has
 	ToolState_TOOL_CANCELLED         ToolState = 7 // before any request
 	ToolState_TOOL_REJECTED          ToolState = 8 // the model's call is not valid
-	ToolState_TOOL_FOLLOWED_UP       ToolState = 9 // it has needed an agent after the conversation's end, so a ticket is created
+	ToolState_TOOL_FOLLOWED_UP       ToolState = 9 // it needs an agent, and its conversation gets none, so a ticket is created
 )
 
 // Enum value maps for ToolState.
@@ -9954,7 +9954,6 @@ type ToolCall struct {
 	State         ToolState              `protobuf:"varint,7,opt,name=state,proto3,enum=parley.conv.ToolState" json:"state,omitempty"`
 	Since         int64                  `protobuf:"varint,8,opt,name=since,proto3" json:"since,omitempty"` // when it has got that state
 	Email         string                 `protobuf:"bytes,9,opt,name=email,proto3" json:"email,omitempty"`  // which the customer had verified when it began
-	Seen          bool                   `protobuf:"varint,10,opt,name=seen,proto3" json:"seen,omitempty"`  // an agent has had the conversation since the call has got its state
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10050,13 +10049,6 @@ func (x *ToolCall) GetEmail() string {
 		return x.Email
 	}
 	return ""
-}
-
-func (x *ToolCall) GetSeen() bool {
-	if x != nil {
-		return x.Seen
-	}
-	return false
 }
 
 // CallTool records what the model of an assistant has asked for.
@@ -16433,7 +16425,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06reason\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\x12\x18\n" +
 	"\achanges\x18\x05 \x01(\bR\achanges\x12\x16\n" +
 	"\x06status\x18\x06 \x01(\x05R\x06status\x12\x17\n" +
-	"\atook_ms\x18\a \x01(\x03R\x06tookMs\"\x88\x02\n" +
+	"\atook_ms\x18\a \x01(\x03R\x06tookMs\"\xf4\x01\n" +
 	"\bToolCall\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x10\n" +
@@ -16443,9 +16435,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\achanges\x18\x06 \x01(\bR\achanges\x12,\n" +
 	"\x05state\x18\a \x01(\x0e2\x16.parley.conv.ToolStateR\x05state\x12\x14\n" +
 	"\x05since\x18\b \x01(\x03R\x05since\x12\x1a\n" +
-	"\x05email\x18\t \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x12\n" +
-	"\x04seen\x18\n" +
-	" \x01(\bR\x04seen\"\x8c\x01\n" +
+	"\x05email\x18\t \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"\x8c\x01\n" +
 	"\bCallTool\x12 \n" +
 	"\freply_to_seq\x18\x01 \x01(\x04R\n" +
 	"replyToSeq\x12\x18\n" +
