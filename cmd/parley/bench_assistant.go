@@ -23,6 +23,8 @@ type benchAssistantCmd struct {
 	fileFlags
 }
 
+var errPartialReport = errors.New("interrupted, so the report lacks some questions")
+
 func (c *benchAssistantCmd) Run(ctx context.Context, s streams) error {
 	if err := c.measure(ctx, s); err != nil {
 		return fmt.Errorf("bench assistant: %w", err)
@@ -54,8 +56,8 @@ func (c *benchAssistantCmd) measure(ctx context.Context, s streams) error {
 		return err
 	}
 	report.Commit, report.ListMissed = benchCommit(), c.Missed
-	if ctx.Err() != nil { // the report says how many questions were asked
-		err = nil
+	if ctx.Err() != nil {
+		err = errPartialReport
 	}
 	return errors.Join(err, c.files().Write(s.Out, s.Err, report))
 }

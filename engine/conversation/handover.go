@@ -107,8 +107,9 @@ func (d *draft) botFailed(why conv.Handover) {
 
 // handOver takes the conversation from its bot and adds it to the end of a queue; zero = the one that serves it.
 func (d *draft) handOver(why conv.Handover, queue id.ID) {
+	saidByBot := why == conv.Handover_HANDOVER_BOT && d.lastByBot() && !d.bot.Owes
 	d.leaveBot(why, event.Author{})
-	if why != conv.Handover_HANDOVER_BOT || !d.lastByBot() { // otherwise the bot has said it in its own words
+	if !saidByBot {
 		d.announceHandover()
 	}
 	d.restartSkills()

@@ -236,6 +236,8 @@ func (d *draft) settleToolCall(before *core) {
 			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolHandedOver)
 		case d.customerChanged(before):
 			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolCustomerChanged)
+		case d.ended() && (d.muted || d.mailStopped()): // the team does not want to go on
+			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolEnded)
 		case d.ended():
 			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolEnded)
 			d.followUp(call, d.confirmed(call)+", but the conversation has ended before an agent "+

@@ -135,7 +135,8 @@ func (d *draft) answerProposal(p *conv.Post) {
 	case tool.Approval:
 		d.advanceToolCall(conv.ToolState_TOOL_AWAITING_APPROVAL, "")
 		fact := d.confirmed(call) + ". It waits for your approval."
-		if call.Email != "" && call.Email != Customer(d.view(nil)).Email {
+		recorded := Customer(d.view(nil)).Email
+		if call.Email != "" && recorded != "" && call.Email != recorded {
 			fact += " They have proven another address than that of their record."
 		}
 		d.handOverWithFact(fact, toolApprovalText)
@@ -154,7 +155,7 @@ func (c *core) isOldButton(p *conv.Post) bool {
 
 // refuseOldButton answers in the model's place, which would repeat its text about the last call.
 func (d *draft) refuseOldButton() {
-	if d.withBot() {
+	if d.withBot() && d.env.Config.Assistant(idOf(d.bot.Id)) != nil {
 		d.tellCustomer(event.Bot(idOf(d.bot.Id)), d.render(centre.CustomerReader, oldButtonText))
 	}
 }
@@ -175,7 +176,7 @@ func (d *draft) cancelProposal(reason string) {
 
 // tellCustomer sends an automatic text, unless the channel would refuse it.
 func (d *draft) tellCustomer(by event.Author, text string) {
-	message := &conv.Posted{Text: text}
+	message := &conv.Posted{Text: text, Mailed: !by.IsBot() && d.expectsMail()}
 	if d.checkReply(message) == nil {
 		d.emitAs(&conv.Event{Body: &conv.Event_Posted{Posted: message}}, by, id.ID{})
 	}

@@ -114,7 +114,7 @@ type MessageBody struct {
 	Mentions []Named `json:"mentions,omitempty" doc:"agents and teams that the note mentions: its text has @ and their id"`
 	To       *Named  `json:"to,omitempty" doc:"of a note that only this agent and supervisors read; all others get the event as other, without its author"`
 	Via      string  `json:"via,omitempty" class:"plain" enum:"email,api,whatsapp" doc:"how the customer has written, if not in the chat"`
-	Quoted   string  `json:"quoted,omitempty" class:"quote" doc:"what the e-mail repeats: its signature and earlier messages. With tool: the arguments or the result"`
+	Quoted   string  `json:"quoted,omitempty" class:"quote" doc:"what the e-mail repeats: its signature and earlier messages. With tool: the arguments or the result. In a note about a code: its address"`
 	Doubt    string  `json:"doubt,omitempty" class:"plain" enum:"other_sender,forged" doc:"why the e-mail is not part of the conversation to whose address it went"`
 	SentAt   int64   `json:"sent_at,omitempty" doc:"when the customer sent it in a messaging channel, if that was before it arrived"`
 	Notice   bool    `json:"notice,omitempty" doc:"it asks for no answer, such as the news of another phone number"`

@@ -430,6 +430,39 @@ func TestAChannelWithoutButtonsCannotConfirm(t *testing.T) {
 	})
 }
 
+func TestAHandoverAfterACancelledChangeIsAnnouncedInAChannel(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		channel := protocol.PutChannel{Inbox: inbox, Kind: "api", URL: "http://connector.test/"}
+		connector := "Bearer " + done[protocol.Credentials](r.rig, r.admin, "put_channel", channel).Token
+		r.model.Script(ot.Call("cancel", order7), ot.Say("[HANDOVER] Wants to cancel."))
+		var c string
+		for _, text := range []string{"Cancel 7", "Yes"} {
+			m := protocol.Receive{Inbox: inbox, ID: text, From: protocol.ExternalSender{ID: "42"}, Text: text}
+			c = done[protocol.ReceiveOK](r.rig, connector, "receive", m).Conv
+			r.after(time.Second)
+		}
+		if history := r.history(r.admin, c); !strings.Contains(history, "A person will take over") {
+			t.Errorf("the team reads %s", history)
+		}
+	})
+}
+
+func TestWhatACustomerHasWrittenToAnAgentIsNoInputOfTheVerification(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		c := r.ask(1, "Where is 7?", ot.Call("orders", order7))
+		done[any](r.rig, r.customer, "request_agent", protocol.OfConv{Conv: c})
+		r.Connect(gatewaytest.Ana)
+		r.Assign(refOf(c).ID, gatewaytest.Ana)
+		r.write(c, "Write to bo@example.org")
+		r.Answer(gatewaytest.Ana, refOf(c).ID, "I have.")
+		done[any](r.rig, r.ana, "set_status", protocol.SetStatus{Conv: c, Status: "bot"})
+		r.write(c, "Thanks", ot.Say("[CHAT] Anything else?"))
+		if history := r.history(r.customer, c); !strings.Contains(history, "Anything else?") {
+			t.Errorf("the customer reads %s", history)
+		}
+	})
+}
+
 func TestACodeVerifiesTheCustomer(t *testing.T) {
 	withTools(t, func(r *toolRig) {
 		c := r.ask(1, "Where is 7?", ot.Call("orders", order7))
@@ -517,11 +550,15 @@ func TestAChangeThatAwaitsApprovalAtTheEndMakesATicketForTheVerifiedAddress(t *t
 func TestAfterARefusedLookupTheCustomerVerifiesAnotherAddress(t *testing.T) {
 	withTools(t, func(r *toolRig) {
 		r.shopAnswers(ot.JSON(http.StatusNotFound, "No such order"), ot.JSON(http.StatusOK, "Shipped"))
-		c := r.ask(1, "Where is 7?", ot.Call("orders", order7))
+		c := r.ask(1, "Hello", ot.Call("orders", order7))
 		r.write(c, "work@example.org")
-		r.write(c, r.code(c), ot.Call("orders", order7), ot.Say("I cannot find it."))
+		r.write(c, r.code(c), ot.Say("[CHAT] Which order?"))
+		r.write(c, "7, a gift for bo@example.org", ot.Call("orders", order7), ot.Say("I cannot find it."))
 		r.write(c, "I ordered with cy@example.org")
 		r.write(c, r.code(c), ot.Call("orders", order7), ot.Say("It is shipped."))
+		if !strings.HasSuffix(r.prompt(), "bo@example.org\nassistant: orders"+order7+"\ntool: Shipped") {
+			t.Errorf("the model got\n%s", r.prompt())
+		}
 		r.write(c, "My friend is bo@example.org", ot.Say("[CHAT] I see."))
 		r.write(c, "And 8?", ot.Call("orders", `{"order":"8"}`), ot.Say("That too."))
 		var addresses []string

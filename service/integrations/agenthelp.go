@@ -9,6 +9,8 @@ import (
 
 	"parley/actors"
 	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
@@ -36,8 +38,11 @@ func (svc *Service) assist(ctx context.Context, x *service.Exec, r *service.Read
 		return nil, protocol.NewError(protocol.NoAssistant)
 	}
 	events, err := publicEvents(ctx, x.Env, v)
-	if err == nil && v.Bot != nil {
+	if err == nil && mayHaveToolSteps(v, x.Backend.Config()) {
 		events, err = withToolSteps(ctx, x.Env, v, events)
+	}
+	if conversation.OnlyInvited(v, x.Backend.Config(), x.Caller.ID) { // such an agent reads no notes
+		events = slices.DeleteFunc(events, func(e event.Event) bool { return postedOf(&e).GetNote() })
 	}
 	run := svc.runAssistant(bot, v)
 	run.silence = centre.MaxModelTime // the agent decides how long to wait

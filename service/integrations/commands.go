@@ -96,7 +96,7 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewRead(service.Command{Name: "draft_reply", Needs: service.AssistantUse, Within: centre.MaxModelTime, Waits: true, Scope: service.OnConversation,
 			Summary: "Let the assistant write a reply from the conversation and the knowledge base. It is not sent."}, svc.draftReply),
 		service.NewRead(service.Command{Name: "summarize", Needs: service.AssistantUse, Within: centre.MaxModelTime, Waits: true, Scope: service.OnConversation,
-			Summary: "Let the assistant summarize a conversation without its notes, such as for a transfer."}, svc.summarize),
+			Summary: "Let the assistant summarize a conversation without the notes of agents, such as for a transfer."}, svc.summarize),
 		service.NewRead(service.Command{Name: "translate", Needs: service.AssistantUse, Within: centre.MaxModelTime, Waits: true, Scope: service.OnConversation,
 			Summary: "Let the assistant translate a message, or a text that is to be sent."}, svc.translate),
 		service.NewRead(service.Command{Name: "test_assistant", Needs: service.IntegrationManage, Within: centre.MaxModelTime, Waits: true,

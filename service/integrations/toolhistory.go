@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"parley/actors"
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -15,6 +16,11 @@ import (
 	"parley/service/assistant"
 )
 
+// mayHaveToolSteps reports whether withToolSteps is worth its read.
+func mayHaveToolSteps(v *conv.View, c *centre.Config) bool {
+	return v.Verification != nil || len(c.Assistant(id.FromBytes(v.Bot.GetId())).GetTools()) > 0
+}
+
 // maxToolEvents is among how many of the newest events an assistant looks for its calls.
 const maxToolEvents = 1000
 
@@ -22,9 +28,6 @@ func postedOf(e *event.Event) *conv.Posted {
 	body, _ := e.Body.(*conv.Event)
 	return body.GetPosted()
 }
-
-// verifiedAgain is what the model reads in place of a second verification.
-const verifiedAgain = "I have entered a new code for my e-mail address. Please try again."
 
 // withToolSteps adds the steps of tools to public events, in place of parley's messages about them.
 func withToolSteps(
@@ -36,18 +39,10 @@ func withToolSteps(
 		return nil, service.Fault(err)
 	}
 	events := withoutToolMessages(public, all)
-	verified := false
 	for _, x := range all {
-		verifies := postedOf(&x).GetVerification().GetKind() == conv.VerificationStep_VERIFIED
-		switch {
-		case postedOf(&x).GetTool() != nil:
-			events = append(events, x)
-		case verifies && verified: // otherwise the prompt would end with what the former address has found
-			x.By = event.Customer(id.FromBytes(v.Contact))
-			x.Body = &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{Text: verifiedAgain}}}
+		if postedOf(&x).GetTool() != nil {
 			events = append(events, x)
 		}
-		verified = verified || verifies
 	}
 	// A message that has cancelled a proposal has to follow it, because it may be a correction.
 	position := func(x *event.Event) uint64 {
@@ -60,30 +55,68 @@ func withToolSteps(
 	slices.SortFunc(events, func(a, b event.Event) int {
 		return cmp.Or(cmp.Compare(position(&a), position(&b)), cmp.Compare(a.Seq, b.Seq))
 	})
+	for _, x := range all {
+		if isVerified(&x) {
+			events = withoutRefusalBefore(events, x.Seq)
+		}
+	}
 	return events, nil
 }
 
-// withoutToolMessages removes the messages with which parley has verified the customer, asked for a
-// confirmation or announced a success. The model would imitate them, and take a code for an order number.
-func withoutToolMessages(public, all []event.Event) []event.Event {
-	inputs, successes := map[uint64]bool{}, map[uint64]bool{} // by seq
-	for _, x := range all {
-		step := postedOf(&x).GetTool()
-		inputs[postedOf(&x).GetVerification().GetInput()] = true
-		successes[x.Seq] = step.GetChanges() && step.State == conv.ToolState_TOOL_DONE
+func isVerified(e *event.Event) bool {
+	return postedOf(e).GetVerification().GetKind() == conv.VerificationStep_VERIFIED
+}
+
+func isRefusedLookup(step *conv.ToolStep) bool {
+	return step.GetReason() == conversation.ToolRefused && !step.Changes
+}
+
+// withoutRefusalBefore removes the refused lookup and the answer to it, if those are the last things
+// before a verification. The model then makes the lookup again, for the new address.
+func withoutRefusalBefore(events []event.Event, verified uint64) []event.Event {
+	for _, x := range slices.Backward(events) {
+		p := postedOf(&x)
+		switch {
+		case x.Seq > verified || p == nil || p.Tool == nil && x.By.IsBot():
+		case isRefusedLookup(p.Tool):
+			return slices.DeleteFunc(events, func(e event.Event) bool {
+				return e.Seq >= x.Seq && e.Seq < verified && postedOf(&e) != nil
+			})
+		default:
+			return events
+		}
 	}
-	entered := map[string]bool{} // a customer may send a code twice
+	return events
+}
+
+// withoutToolMessages removes the messages with which parley has verified the customer, asked for a
+// confirmation or answered a press. The model would imitate them, and take a code for an order number.
+func withoutToolMessages(public, all []event.Event) []event.Event {
+	inputs, rightCodes, answers := map[uint64]bool{}, map[uint64]bool{}, map[uint64]bool{} // by seq
+	for _, x := range all {
+		p := postedOf(&x)
+		inputs[p.GetVerification().GetInput()] = true
+		switch {
+		case isVerified(&x):
+			rightCodes[p.Verification.Input] = true
+		case p.GetTool().GetChanges() && p.Tool.State == conv.ToolState_TOOL_DONE:
+			answers[x.Seq-1] = true
+		case conversation.IsToolValue(p.GetValue()):
+			answers[x.Seq+1] = true
+		}
+	}
+	entered := map[string]bool{} // a customer may send the code twice
 	for _, x := range public {
-		if inputs[x.Seq] && postedOf(&x).GetText() != "" {
+		if rightCodes[x.Seq] && postedOf(&x).GetText() != "" {
 			entered[postedOf(&x).Text] = true
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(public), func(x event.Event) bool {
 		p := postedOf(&x)
 		asks := len(p.GetChoices()) > 0 && conversation.IsToolValue(p.Choices[0].Value)
-		announces := successes[x.Seq+1] && (x.By.IsBot() || x.By.IsAutomatic())
+		answersPress := p != nil && answers[x.Seq] && (x.By.IsBot() || x.By.IsAutomatic())
 		verifies := p.GetVerification() != nil || inputs[x.Seq] || entered[p.GetText()]
-		return asks || announces || verifies || conversation.IsToolValue(p.GetValue())
+		return asks || answersPress || verifies || conversation.IsToolValue(p.GetValue())
 	})
 }
 

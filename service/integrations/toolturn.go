@@ -52,11 +52,13 @@ func (t *turn) verify(ctx context.Context, step *conv.Verify) *protocol.Error {
 	if obstacle != "" {
 		return t.handOverUnverified(ctx, obstacle)
 	}
-	if step.Code == conv.Verify_RIGHT && t.view.Email == "" {
+	step.ReplyToSeq = t.view.Bot.Latest
+	err = t.command(ctx, &conv.Command{Body: &conv.Command_Verify{Verify: step}})
+	inTime := conversation.AwaitsCode(t.view.Verification, t.svc.Now().UnixMilli())
+	if err == nil && step.Code == conv.Verify_RIGHT && inTime && t.view.Email == "" {
 		t.keepAddress(ctx)
 	}
-	step.ReplyToSeq = t.view.Bot.Latest
-	return t.command(ctx, &conv.Command{Body: &conv.Command_Verify{Verify: step}})
+	return err
 }
 
 // keepAddress gives the address of the code to a customer who has none, as if they had left it in the
@@ -114,11 +116,11 @@ func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 		return nil
 	}
 	answered := slices.ContainsFunc(events, func(e event.Event) bool { return e.Seq > v.Asked && e.By.IsBot() })
-	asked := v.Asked != 0 && !answered
+	asked := v.Asked != 0 && v.Asked >= t.view.Bot.From && !answered
 	takesCode := asked && v.Email != "" || conversation.AwaitsCode(v, t.svc.Now().UnixMilli())
-	mayChange := v.VerifiedAt != 0 && t.wasRefused()
+	mayChange := v.VerifiedAt != 0 && t.repliesToRefusal()
 	for _, e := range slices.Backward(events) {
-		if e.By.IsBot() {
+		if e.By.IsBot() || e.Seq < t.view.Bot.From {
 			break
 		}
 		if !e.By.IsCustomer() || postedOf(&e) == nil {
@@ -136,12 +138,12 @@ func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 	return nil
 }
 
-// wasRefused reports whether the last call was a lookup that its tool has refused, perhaps because
-// the customer has verified the wrong one of their addresses.
-func (t *turn) wasRefused() bool {
-	for _, l := range slices.Backward(t.History) {
-		if l.Call != nil {
-			return l.Call.Step.Reason == conversation.ToolRefused && !l.Call.Step.Changes
+// repliesToRefusal reports whether the customer replies to the model's text about a refused lookup.
+// They may have verified the wrong one of their addresses.
+func (t *turn) repliesToRefusal() bool {
+	for i, l := range slices.Backward(t.History) {
+		if !l.Customer {
+			return l.Call == nil && i > 0 && t.History[i-1].Call != nil && isRefusedLookup(t.History[i-1].Call.Step)
 		}
 	}
 	return false
