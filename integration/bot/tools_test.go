@@ -220,7 +220,8 @@ func TestAModelThatRepeatsALookupIsAskedWithoutTools(t *testing.T) {
 	withTools(t, func(r *toolRig) {
 		c := r.ask(1, "Where is 7?", ot.Call("track", order7), ot.Call("track", order7), ot.Say("Shipped."))
 		r.shows(c, "bot", "note: Tool track: running", "note: Tool track: done", "Shipped.")
-		if raw := r.model.Requests()[2].Raw; strings.Contains(raw, `"tools"`) || !strings.Contains(raw, "shipped") {
+		raw, want := r.model.Requests()[2].Raw, "user: Result of track "+order7+":\n{\"status\":\"shipped\"}\n\nWhere is 7?"
+		if strings.Contains(raw, `"tools"`) || r.prompt() != want {
 			t.Errorf("the model got %s", raw)
 		}
 	})

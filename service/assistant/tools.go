@@ -87,22 +87,46 @@ func (a *Assistant) textOrCall(
 	ctx context.Context, r openai.Request, lines []Line, earlier []*Call,
 ) (text string, _ *Call, _ error) {
 	got, err := a.Complete(ctx, r)
-	switch {
-	case err != nil || len(a.Tools) == 0: // without tools, the lines have no calls to count
+	if err != nil || len(a.Tools) == 0 { // without tools, the lines have no calls to count
 		return got.Text, nil, err
-	case got.Call == nil && callText.MatchString(got.Text):
-		return "", nil, nil
-	case got.Call == nil:
+	}
+	if got.Call == nil && !callText.MatchString(got.Text) {
 		return got.Text, nil, nil
-	case len(r.Tools) == 0 || len(earlier) >= maxCalls:
+	}
+	if len(r.Tools) == 0 || len(earlier) >= maxCalls {
 		return "", nil, nil
 	}
-	call := a.check(got.Call, lines)
-	if len(earlier) > 0 && call.repeatsLookup(earlier[0]) { // small models write only without tools
-		r.Tools = nil
-		return a.textOrCall(ctx, r, lines, earlier)
+	if got.Call != nil {
+		call := a.check(got.Call, lines)
+		if len(earlier) == 0 || !call.repeatsLookup(earlier[0]) {
+			return "", call, nil
+		}
 	}
-	return "", call, nil
+	if len(earlier) == 0 {
+		return "", nil, nil
+	}
+	r.Tools, r.Messages = nil, withResultsAsText(r.Messages)
+	return a.textOrCall(ctx, r, lines, earlier)
+}
+
+// withResultsAsText moves the calls of a prompt and their results into the last message of the user.
+// A small model answers a result with another call for as long as its prompt has one to imitate.
+func withResultsAsText(messages []openai.Message) (plain []openai.Message) {
+	var results strings.Builder
+	for _, m := range messages {
+		switch {
+		case len(m.ToolCalls) > 0:
+			f := m.ToolCalls[0].Function
+			fmt.Fprintf(&results, "Result of %s %s:\n", f.Name, f.Arguments)
+		case m.Role == openai.ToolRole:
+			results.WriteString(m.Content + "\n\n")
+		default:
+			plain = append(plain, m)
+		}
+	}
+	last := &plain[len(plain)-1]
+	last.Content = results.String() + last.Content
+	return plain
 }
 
 func (c *Call) repeatsLookup(last *Call) bool {

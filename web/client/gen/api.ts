@@ -3861,7 +3861,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Let the assistant summarize a conversation without its notes, such as for a transfer.
+         * Let the assistant summarize a conversation without the notes of agents, such as for a transfer.
          * @description Who: agent (assistant.use).
          */
         post: operations["summarize"];
@@ -9979,7 +9979,7 @@ export interface components {
             original_text?: string;
             /** @description of an e-mail, and of a reply with copies */
             people?: components["schemas"]["MailPeople"];
-            /** @description what the e-mail repeats: its signature and earlier messages. With tool: the arguments or the result */
+            /** @description what the e-mail repeats: its signature and earlier messages. With tool: the arguments or the result. In a note about a code: its address */
             quoted?: string;
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
@@ -11452,7 +11452,7 @@ export interface components {
             original_text?: string;
             /** @description of an e-mail, and of a reply with copies */
             people?: components["schemas"]["MailPeople"];
-            /** @description what the e-mail repeats: its signature and earlier messages. With tool: the arguments or the result */
+            /** @description what the e-mail repeats: its signature and earlier messages. With tool: the arguments or the result. In a note about a code: its address */
             quoted?: string;
             /**
              * Format: int64
