@@ -1,0 +1,1 @@
+import{Oi as e}from"./first-B_YAGTRI.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
