@@ -10,12 +10,12 @@ import (
 
 	"parley/demo"
 	"parley/engine/centre"
+	"parley/engine/contactmask"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/internal/contactmask"
 	"parley/service"
 	"parley/service/commands"
 )

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/engine/contactmask"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/internal/contactmask"
 )
 
 // maxUnread is the maximum number of unread messages that are remembered. If there are more, the oldest are dropped.

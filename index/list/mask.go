@@ -3,9 +3,9 @@ package list
 import (
 	"bytes"
 
+	"parley/engine/contactmask"
 	"parley/engine/id"
 	"parley/engine/listing"
-	"parley/internal/contactmask"
 )
 
 // masks reports whether contact details are hidden from the viewer of a query.

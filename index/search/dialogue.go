@@ -10,11 +10,11 @@ import (
 
 	"parley/cluster/journal"
 	"parley/engine/centre"
+	"parley/engine/contactmask"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/internal/contactmask"
 )
 
 // dialogue is a conversation as its log has it: its state, and the messages that are not deleted.

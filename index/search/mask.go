@@ -6,8 +6,8 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"parley/engine/contactmask"
 	"parley/engine/sensitive"
-	"parley/internal/contactmask"
 )
 
 // hideContact removes the customer's addresses. Otherwise searches would reveal them letter by letter.

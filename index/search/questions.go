@@ -9,12 +9,12 @@ import (
 	"parley/cluster/journal"
 	"parley/engine/articles"
 	"parley/engine/centre"
+	"parley/engine/contactmask"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
-	"parley/internal/contactmask"
 	"parley/internal/cpushare"
 )
 

@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"parley/engine/centre"
+	"parley/engine/contactmask"
 	"parley/engine/conversation"
 	"parley/engine/msg/conv"
-	"parley/internal/contactmask"
 	"parley/internal/openai"
 )
 

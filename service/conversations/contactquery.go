@@ -5,10 +5,10 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"parley/engine/contactmask"
 	"parley/engine/conversation"
 	"parley/engine/msg/conv"
 	"parley/engine/spelling"
-	"parley/internal/contactmask"
 	"parley/service"
 )
 

@@ -11,11 +11,11 @@ import (
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/contactmask"
 	"parley/engine/id"
 	"parley/engine/msg/art"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
-	"parley/internal/contactmask"
 	"parley/internal/openai"
 	"parley/internal/outgoing"
 	"parley/service/backend"

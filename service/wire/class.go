@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"parley/engine/centre"
+	"parley/engine/contactmask"
 	"parley/engine/id"
 	"parley/engine/rules"
 	"parley/gateway/protocol"
-	"parley/internal/contactmask"
 )
 
 // class is the tag of a field of the protocol that says what a masked agent gets of it. The class

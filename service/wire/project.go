@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"parley/engine/centre"
-	"parley/internal/contactmask"
+	"parley/engine/contactmask"
 )
 
 // Project returns a value of the protocol as a reader may get it, by the tags of its fields:

@@ -3,7 +3,7 @@ package contactmask_test
 import (
 	"testing"
 
-	"parley/internal/contactmask"
+	"parley/engine/contactmask"
 )
 
 func TestMasks(t *testing.T) {
