@@ -186,7 +186,8 @@ var notExported = map[string]string{
 		ctc.Follow.email ctc.Follow.name ctc.Merge.email ctc.Merge.name ctc.TakeOver.email ctc.TakeOver.name`,
 	"copies of other exported text": `conv.Addition.excerpt conv.Banned.reason conv.BotState.summary conv.Invitation.note conv.Posted.template
 		conv.KindSet.subject conv.Started.subject conv.Started.page conv.View.comment
-		conv.ArticleCard.title conv.ArticleCard.url conv.ToolCall.arguments`,
+		conv.ArticleCard.title conv.ArticleCard.url conv.ToolCall.arguments
+		conv.ToolExcerpt.arguments conv.ToolExcerpt.result`,
 	"copies of an address that the record or a message of the customer has": "conv.Verification.email conv.ToolCall.email",
 	"headers of e-mails, which name other people": `conv.MailPeople.copies conv.Posted.mail_id
 		conv.View.copied conv.View.copies conv.View.blind_copied`,

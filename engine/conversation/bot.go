@@ -268,7 +268,7 @@ func (c *core) applyBotAssigned(b *conv.BotAssigned, at int64) {
 	}
 	c.bot = &conv.BotState{
 		Id: b.Bot, TimeoutMs: b.TimeoutMs, LastAgent: b.LastAgent, From: b.From, Until: c.bot.GetUntil(), Latest: b.From,
-		Since: at, Owes: c.lastByCustomer, OwedSince: at, Messages: messages,
+		Since: at, Owes: c.lastByCustomer, OwedSince: at, Messages: messages, Calls: c.bot.GetCalls(),
 	}
 	c.status, c.unansweredSince = conv.Status_BOT, 0
 }
@@ -281,7 +281,7 @@ func (c *core) applyPostedWithBot(b *conv.Posted, e *event.Event, at int64) {
 	case b.Note && (b.Tool != nil || b.Verification != nil):
 		c.applyBotStep(e.Seq, at)
 	case b.Note && e.By.IsBot():
-		c.changeBot(func(s *conv.BotState) { s.Summary, s.SummarySeq = clip(b.Text, maxSummary), e.Seq })
+		c.applySummary(b.Text, e.Seq)
 	case e.By.IsBot():
 		c.changeBot(func(s *conv.BotState) {
 			s.Latest, s.Since, s.Owes, s.InARow, s.Messages, s.Wrote = e.Seq, at, false, s.InARow+1, s.Messages+1, true

@@ -103,6 +103,7 @@ func (c *core) applyDeleted(b *conv.MessageRef) {
 		c.subject = ""
 	}
 	c.maskSideSubjects(b)
+	c.dropToolExcerpt(b.Seq)
 	if b.Seq == c.bot.GetSummarySeq() {
 		c.dropSummary()
 	}

@@ -278,6 +278,8 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	}
 	if b.Verification != nil {
 		c.applyVerificationStep(b.Verification, e.Seq, at)
+	} else if b.Note && e.By.IsBot() && len(c.bot.GetCalls()) > 0 { // also after the bot has resolved it
+		c.applySummary(b.Text, e.Seq)
 	}
 	if b.MergedFrom != nil {
 		c.applyRelayed(b, at)

@@ -15,9 +15,6 @@ import (
 	"parley/engine/spelling"
 )
 
-// maxSummary is how many code points of a bot's summary the offer shows. The note has all of it.
-const maxSummary = 500
-
 // handOverWithSummary hands the conversation over at the request of its bot, an agent, a program or a rule (T6).
 //
 // Errors: entity.ErrInvalid for a queue that does not exist, what CheckPost returns for the summary.
@@ -26,19 +23,21 @@ func (d *draft) handOverWithSummary(c *conv.HandOver) error {
 	if !queue.IsZero() && d.env.Config.Queue(queue) == nil {
 		return entity.Invalid("queue")
 	}
-	why := conv.Handover_HANDOVER_AGENT
-	note := &conv.Post{Text: c.Summary, Note: true}
-	switch {
-	case d.in.By.IsBot(): // its summary may quote the customer
-		why, note.Text = conv.Handover_HANDOVER_BOT, clip(withoutMentions(c.Summary), MaxText)
-	case d.in.By.IsRule():
-		why = conv.Handover_HANDOVER_RULE
-	}
 	if c.Summary != "" {
 		if err := CheckPost(&conv.Post{Text: c.Summary}); err != nil {
 			return err
 		}
-		d.emit(posted(note))
+	}
+	why := conv.Handover_HANDOVER_AGENT
+	if d.in.By.IsRule() {
+		why = conv.Handover_HANDOVER_RULE
+	}
+	switch {
+	case d.in.By.IsBot():
+		why = conv.Handover_HANDOVER_BOT
+		d.postSummary(c.Summary)
+	case c.Summary != "":
+		d.emit(posted(&conv.Post{Text: c.Summary, Note: true}))
 	}
 	d.handOver(why, d.env.Config.Serving(queue)) // if nobody serves that queue, the customer waits in the own one
 	return nil
@@ -147,8 +146,9 @@ func (d *draft) announceHandover() {
 	}
 }
 
-// leaveBot records the handover. by is zero for the actor of the draft.
+// leaveBot records the handover, after a summary of any calls. by is zero for the actor of the draft.
 func (d *draft) leaveBot(why conv.Handover, by event.Author) {
+	d.postSummary("")
 	d.emitAs(&conv.Event{Body: &conv.Event_HandedOver{HandedOver: &conv.HandedOver{Bot: d.bot.Id, Why: why}}}, by, id.ID{})
 }
 
@@ -174,13 +174,6 @@ func (d *draft) restartSkills() {
 		required = append(required, r)
 	}
 	d.emitAs(&conv.Event{Body: &conv.Event_SkillsSet{SkillsSet: &conv.Skills{Required: required}}}, event.System, id.ID{})
-}
-
-// dropSummary forgets the bot's summary, if there is one.
-func (c *core) dropSummary() {
-	if c.bot.GetSummarySeq() != 0 {
-		c.changeBot(func(s *conv.BotState) { s.Summary, s.SummarySeq = "", 0 })
-	}
 }
 
 // applyHandedOver begins the wait for an agent and for the agent's reply, whoever has written last.

@@ -90,6 +90,7 @@ func (c *core) applyRedacted(r *conv.Redaction) {
 		c.subject = ""
 	}
 	c.maskSideSubjects(r.Message)
+	c.dropToolExcerpt(seq)
 	if seq == c.bot.GetSummarySeq() {
 		c.changeBot(func(s *conv.BotState) { s.Summary = maskRanges(s.Summary, conv.TextRange_TEXT, r) })
 	}

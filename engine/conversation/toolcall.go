@@ -81,7 +81,7 @@ func (d *draft) sendToolCall() {
 
 // toolNote returns the event of a step. Its text is for programs that know only notes.
 func toolNote(step *conv.ToolStep, data string) *conv.Event {
-	text := strings.TrimSpace("Tool "+step.Name) + ": " + ToolOutcome(step)
+	text := strings.TrimSpace("Tool "+step.Name) + ": " + toolOutcome(step)
 	note := &conv.Posted{Text: text, Quoted: data, Note: true, Tool: step}
 	return &conv.Event{Body: &conv.Event_Posted{Posted: note}}
 }
@@ -91,8 +91,8 @@ func ToolStateName(s conv.ToolState) string {
 	return strings.ToLower(strings.TrimPrefix(s.String(), "TOOL_"))
 }
 
-// ToolOutcome describes a step in English, such as "cancelled (other message)".
-func ToolOutcome(step *conv.ToolStep) string {
+// toolOutcome describes a step in English, such as "cancelled (other message)".
+func toolOutcome(step *conv.ToolStep) string {
 	text := ToolStateName(step.State)
 	if step.Reason != "" {
 		text += " (" + step.Reason + ")"
@@ -190,8 +190,7 @@ func (d *draft) titleOf(call *conv.ToolCall) string {
 	return clip(cmp.Or(tool, &centre.Tool{Name: call.Name}).Title(), MaxChoiceLabel)
 }
 
-// confirmed begins a fact about a change. The arguments stay in their note, so that masking them
-// there leaves no copy.
+// confirmed begins a fact about a change.
 func (d *draft) confirmed(call *conv.ToolCall) string {
 	return "The customer has confirmed “" + d.titleOf(call) + "”"
 }
@@ -211,7 +210,7 @@ func (d *draft) handOverWithFact(fact, text string) {
 	actor := d.actor
 	d.actor = event.Bot(idOf(d.bot.Id))
 	d.tellCustomer(d.actor, d.render(centre.CustomerReader, text))
-	d.emit(posted(&conv.Post{Text: fact, Note: true}))
+	d.postSummary(fact)
 	d.handOver(conv.Handover_HANDOVER_BOT, id.ID{})
 	d.actor = actor
 }

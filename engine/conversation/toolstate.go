@@ -55,6 +55,7 @@ func ToolIsRunning(v *conv.View) bool {
 
 // applyToolStep applies a note with a step.
 func (c *core) applyToolStep(p *conv.Posted, e *event.Event, at int64) {
+	c.keepForSummary(p, e.Seq)
 	step := p.Tool
 	switch step.State {
 	case conv.ToolState_TOOL_DONE, conv.ToolState_TOOL_CANCELLED,

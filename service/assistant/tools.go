@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"parley/engine/centre"
-	"parley/engine/contactmask"
 	"parley/engine/conversation"
 	"parley/engine/msg/conv"
 	"parley/internal/openai"
@@ -225,43 +224,4 @@ func resultAddresses(lines []Line) string {
 		}
 	}
 	return " " + strings.Join(all, " ")
-}
-
-// maxExcerpt is how many code points of arguments and of a result a summary has.
-const maxExcerpt = 150
-
-// describe returns a call as one line, without the contact details that some agents must not see.
-func (c *Call) describe() string {
-	excerpt := func(text string) string {
-		text = strings.Join(strings.Fields(strings.ReplaceAll(text, "`", "'")), " ")
-		if text == "" {
-			return ""
-		}
-		return " `" + shorten(contactmask.Text(text), maxExcerpt) + "`"
-	}
-	outcome := conversation.ToolOutcome(c.Step)
-	if c.Step.State == conv.ToolState_TOOL_CANCELLED { // "cancel_order: cancelled" would read as a success
-		outcome = strings.Replace(outcome, "cancelled", "not done", 1)
-	}
-	text := c.Step.Name + excerpt(c.Arguments) + ": " + outcome
-	if c.answered() || c.Step.Reason == conversation.ToolRefused { // other errors may show the company's internals
-		text += excerpt(c.Result)
-	}
-	return text
-}
-
-// WithCalls adds the last calls among the lines to the summary of a handover, as far as they fit
-// into a number of code points.
-func WithCalls(summary string, lines []Line, most int) string {
-	var list []string
-	for _, l := range lines {
-		if l.Call != nil && l.Call.Step.Name != "" {
-			list = append(list, "- "+l.Call.describe())
-		}
-	}
-	if len(list) == 0 {
-		return summary
-	}
-	list = list[max(0, len(list)-maxCalls):]
-	return shorten(strings.TrimSpace(summary+"\n\n"+strings.Join(list, "\n")), most)
 }

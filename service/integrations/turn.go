@@ -181,7 +181,6 @@ func (t *turn) act(ctx context.Context, reply *assistant.Reply) *protocol.Error 
 }
 
 func (t *turn) handOver(ctx context.Context, summary, farewell string) *protocol.Error {
-	summary = assistant.WithCalls(summary, t.History, t.svc.MessageLimit())
 	_, err := t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: summary, Text: farewell})
 	if err != nil && farewell != "" && err.Row().Do != protocol.Retry { // a handover needs no farewell
 		_, err = t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: summary})

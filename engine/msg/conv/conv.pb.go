@@ -1299,7 +1299,7 @@ func (x Verify_Code) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Verify_Code.Descriptor instead.
 func (Verify_Code) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93, 0}
 }
 
 type VerificationStep_Kind int32
@@ -1354,7 +1354,7 @@ func (x VerificationStep_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VerificationStep_Kind.Descriptor instead.
 func (VerificationStep_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94, 0}
 }
 
 type RatingRequest_State int32
@@ -1415,7 +1415,7 @@ func (x RatingRequest_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RatingRequest_State.Descriptor instead.
 func (RatingRequest_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123, 0}
 }
 
 type TextRange_Field int32
@@ -1464,7 +1464,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135, 0}
 }
 
 type Attachment struct {
@@ -9702,6 +9702,7 @@ type BotState struct {
 	SummarySeq    uint64                 `protobuf:"varint,14,opt,name=summary_seq,json=summarySeq,proto3" json:"summary_seq,omitempty"`
 	OwedSince     int64                  `protobuf:"varint,15,opt,name=owed_since,json=owedSince,proto3" json:"owed_since,omitempty"` // with owes: when the first message that the bot has not answered came
 	Messages      uint32                 `protobuf:"varint,16,opt,name=messages,proto3" json:"messages,omitempty"`                    // of the bot, since the start or since an agent returned the conversation
+	Calls         []*ToolExcerpt         `protobuf:"bytes,17,rep,name=calls,proto3" json:"calls,omitempty"`                           // the last ones that no summary has listed, the oldest first
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9848,6 +9849,82 @@ func (x *BotState) GetMessages() uint32 {
 	return 0
 }
 
+func (x *BotState) GetCalls() []*ToolExcerpt {
+	if x != nil {
+		return x.Calls
+	}
+	return nil
+}
+
+// ToolExcerpt is what the summary of a handover says about a call.
+type ToolExcerpt struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Step          *ToolStep              `protobuf:"bytes,1,opt,name=step,proto3" json:"step,omitempty"`           // the latest one
+	Arguments     string                 `protobuf:"bytes,2,opt,name=arguments,proto3" json:"arguments,omitempty"` // shortened; empty = masked or deleted
+	Result        string                 `protobuf:"bytes,3,opt,name=result,proto3" json:"result,omitempty"`       // as arguments
+	ResultSeq     uint64                 `protobuf:"varint,4,opt,name=result_seq,json=resultSeq,proto3" json:"result_seq,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ToolExcerpt) Reset() {
+	*x = ToolExcerpt{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ToolExcerpt) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ToolExcerpt) ProtoMessage() {}
+
+func (x *ToolExcerpt) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ToolExcerpt.ProtoReflect.Descriptor instead.
+func (*ToolExcerpt) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+}
+
+func (x *ToolExcerpt) GetStep() *ToolStep {
+	if x != nil {
+		return x.Step
+	}
+	return nil
+}
+
+func (x *ToolExcerpt) GetArguments() string {
+	if x != nil {
+		return x.Arguments
+	}
+	return ""
+}
+
+func (x *ToolExcerpt) GetResult() string {
+	if x != nil {
+		return x.Result
+	}
+	return ""
+}
+
+func (x *ToolExcerpt) GetResultSeq() uint64 {
+	if x != nil {
+		return x.ResultSeq
+	}
+	return 0
+}
+
 // ToolStep makes a note a step in the call of a tool. Posted.quoted has the arguments in the first step of a call, and the result in its last
 // one. So masking and erasure cover both.
 type ToolStep struct {
@@ -9865,7 +9942,7 @@ type ToolStep struct {
 
 func (x *ToolStep) Reset() {
 	*x = ToolStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9877,7 +9954,7 @@ func (x *ToolStep) String() string {
 func (*ToolStep) ProtoMessage() {}
 
 func (x *ToolStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9890,7 +9967,7 @@ func (x *ToolStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolStep.ProtoReflect.Descriptor instead.
 func (*ToolStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *ToolStep) GetCall() uint64 {
@@ -9960,7 +10037,7 @@ type ToolCall struct {
 
 func (x *ToolCall) Reset() {
 	*x = ToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9972,7 +10049,7 @@ func (x *ToolCall) String() string {
 func (*ToolCall) ProtoMessage() {}
 
 func (x *ToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9985,7 +10062,7 @@ func (x *ToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolCall.ProtoReflect.Descriptor instead.
 func (*ToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *ToolCall) GetId() uint64 {
@@ -10064,7 +10141,7 @@ type CallTool struct {
 
 func (x *CallTool) Reset() {
 	*x = CallTool{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10076,7 +10153,7 @@ func (x *CallTool) String() string {
 func (*CallTool) ProtoMessage() {}
 
 func (x *CallTool) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10089,7 +10166,7 @@ func (x *CallTool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallTool.ProtoReflect.Descriptor instead.
 func (*CallTool) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *CallTool) GetReplyToSeq() uint64 {
@@ -10134,7 +10211,7 @@ type ToolResult struct {
 
 func (x *ToolResult) Reset() {
 	*x = ToolResult{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10146,7 +10223,7 @@ func (x *ToolResult) String() string {
 func (*ToolResult) ProtoMessage() {}
 
 func (x *ToolResult) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10159,7 +10236,7 @@ func (x *ToolResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolResult.ProtoReflect.Descriptor instead.
 func (*ToolResult) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *ToolResult) GetState() ToolState {
@@ -10208,7 +10285,7 @@ type ReviewToolCall struct {
 
 func (x *ReviewToolCall) Reset() {
 	*x = ReviewToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10220,7 +10297,7 @@ func (x *ReviewToolCall) String() string {
 func (*ReviewToolCall) ProtoMessage() {}
 
 func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10233,7 +10310,7 @@ func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReviewToolCall.ProtoReflect.Descriptor instead.
 func (*ReviewToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *ReviewToolCall) GetCall() uint64 {
@@ -10263,7 +10340,7 @@ type Verify struct {
 
 func (x *Verify) Reset() {
 	*x = Verify{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10275,7 +10352,7 @@ func (x *Verify) String() string {
 func (*Verify) ProtoMessage() {}
 
 func (x *Verify) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10288,7 +10365,7 @@ func (x *Verify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verify.ProtoReflect.Descriptor instead.
 func (*Verify) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Verify) GetReplyToSeq() uint64 {
@@ -10330,7 +10407,7 @@ type VerificationStep struct {
 
 func (x *VerificationStep) Reset() {
 	*x = VerificationStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10342,7 +10419,7 @@ func (x *VerificationStep) String() string {
 func (*VerificationStep) ProtoMessage() {}
 
 func (x *VerificationStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10355,7 +10432,7 @@ func (x *VerificationStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerificationStep.ProtoReflect.Descriptor instead.
 func (*VerificationStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *VerificationStep) GetKind() VerificationStep_Kind {
@@ -10387,7 +10464,7 @@ type Verification struct {
 
 func (x *Verification) Reset() {
 	*x = Verification{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10399,7 +10476,7 @@ func (x *Verification) String() string {
 func (*Verification) ProtoMessage() {}
 
 func (x *Verification) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10412,7 +10489,7 @@ func (x *Verification) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verification.ProtoReflect.Descriptor instead.
 func (*Verification) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Verification) GetEmail() string {
@@ -10469,7 +10546,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10481,7 +10558,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10494,7 +10571,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -10527,7 +10604,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10539,7 +10616,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10552,7 +10629,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -10576,7 +10653,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10588,7 +10665,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10601,7 +10678,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -10653,7 +10730,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10665,7 +10742,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10678,7 +10755,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -10729,7 +10806,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10741,7 +10818,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10754,7 +10831,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -10795,7 +10872,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10807,7 +10884,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10820,7 +10897,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -10872,7 +10949,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10884,7 +10961,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10897,7 +10974,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *Started) GetContact() []byte {
@@ -11104,7 +11181,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11116,7 +11193,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11129,7 +11206,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -11178,7 +11255,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11190,7 +11267,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11203,7 +11280,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -11230,7 +11307,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11242,7 +11319,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11255,7 +11332,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -11275,7 +11352,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11287,7 +11364,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11300,7 +11377,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -11354,7 +11431,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11366,7 +11443,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11379,7 +11456,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Posted) GetText() string {
@@ -11650,7 +11727,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11662,7 +11739,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11675,7 +11752,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -11744,7 +11821,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11756,7 +11833,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11769,7 +11846,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -11798,7 +11875,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11810,7 +11887,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11823,7 +11900,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *Offered) GetR() []byte {
@@ -11865,7 +11942,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11877,7 +11954,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11890,7 +11967,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -11930,7 +12007,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11942,7 +12019,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11955,7 +12032,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -12030,7 +12107,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12042,7 +12119,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12055,7 +12132,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -12124,7 +12201,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12136,7 +12213,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12149,7 +12226,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -12180,7 +12257,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12192,7 +12269,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12205,7 +12282,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -12266,7 +12343,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12278,7 +12355,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12291,7 +12368,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -12363,7 +12440,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12375,7 +12452,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12388,7 +12465,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -12437,7 +12514,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12449,7 +12526,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12462,7 +12539,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -12495,7 +12572,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12507,7 +12584,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12520,7 +12597,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -12541,7 +12618,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12553,7 +12630,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12566,7 +12643,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -12598,7 +12675,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12610,7 +12687,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12623,7 +12700,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
 }
 
 type Rated struct {
@@ -12636,7 +12713,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12648,7 +12725,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12661,7 +12738,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -12691,7 +12768,7 @@ type RatingRequest struct {
 
 func (x *RatingRequest) Reset() {
 	*x = RatingRequest{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12703,7 +12780,7 @@ func (x *RatingRequest) String() string {
 func (*RatingRequest) ProtoMessage() {}
 
 func (x *RatingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12716,7 +12793,7 @@ func (x *RatingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingRequest.ProtoReflect.Descriptor instead.
 func (*RatingRequest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *RatingRequest) GetState() RatingRequest_State {
@@ -12764,7 +12841,7 @@ type RatingState struct {
 
 func (x *RatingState) Reset() {
 	*x = RatingState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12776,7 +12853,7 @@ func (x *RatingState) String() string {
 func (*RatingState) ProtoMessage() {}
 
 func (x *RatingState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12789,7 +12866,7 @@ func (x *RatingState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingState.ProtoReflect.Descriptor instead.
 func (*RatingState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *RatingState) GetPending() *RatingRequest {
@@ -12857,7 +12934,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12869,7 +12946,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12882,7 +12959,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -12901,7 +12978,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12913,7 +12990,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12926,7 +13003,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -12945,7 +13022,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12957,7 +13034,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12970,7 +13047,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -12988,7 +13065,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13000,7 +13077,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13013,7 +13090,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
 }
 
 type StatusSet struct {
@@ -13028,7 +13105,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13040,7 +13117,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13053,7 +13130,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -13093,7 +13170,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13105,7 +13182,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13118,7 +13195,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -13139,7 +13216,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13151,7 +13228,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13164,7 +13241,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -13192,7 +13269,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13204,7 +13281,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13217,7 +13294,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *Muted) GetOff() bool {
@@ -13251,7 +13328,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13263,7 +13340,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13276,7 +13353,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -13341,7 +13418,7 @@ type Redaction struct {
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13353,7 +13430,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13366,7 +13443,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -13409,7 +13486,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13421,7 +13498,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13434,7 +13511,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -13468,7 +13545,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13480,7 +13557,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13493,7 +13570,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -13528,7 +13605,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13540,7 +13617,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13553,7 +13630,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -13632,7 +13709,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13644,7 +13721,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13657,7 +13734,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -13705,7 +13782,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13717,7 +13794,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13730,7 +13807,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -13750,7 +13827,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13762,7 +13839,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13775,7 +13852,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Joined) GetR() []byte {
@@ -13803,7 +13880,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13815,7 +13892,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13828,7 +13905,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *Left) GetR() []byte {
@@ -13861,7 +13938,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13873,7 +13950,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13886,7 +13963,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -13905,7 +13982,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13917,7 +13994,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13930,7 +14007,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -13950,7 +14027,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13962,7 +14039,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13975,7 +14052,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -14084,7 +14161,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14096,7 +14173,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14109,7 +14186,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *View) GetId() []byte {
@@ -14801,7 +14878,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14813,7 +14890,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14826,7 +14903,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -15529,7 +15606,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15541,7 +15618,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15554,7 +15631,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -15652,7 +15729,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15664,7 +15741,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15677,7 +15754,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -16395,7 +16472,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"HandedOver\x12\x10\n" +
 	"\x03bot\x18\x01 \x01(\fR\x03bot\x12'\n" +
-	"\x03why\x18\x02 \x01(\x0e2\x15.parley.conv.HandoverR\x03why\"\xc9\x03\n" +
+	"\x03why\x18\x02 \x01(\x0e2\x15.parley.conv.HandoverR\x03why\"\xf9\x03\n" +
 	"\bBotState\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1d\n" +
 	"\n" +
@@ -16417,7 +16494,14 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"summarySeq\x12\x1d\n" +
 	"\n" +
 	"owed_since\x18\x0f \x01(\x03R\towedSince\x12\x1a\n" +
-	"\bmessages\x18\x10 \x01(\rR\bmessages\"\xcf\x01\n" +
+	"\bmessages\x18\x10 \x01(\rR\bmessages\x12.\n" +
+	"\x05calls\x18\x11 \x03(\v2\x18.parley.conv.ToolExcerptR\x05calls\"\x99\x01\n" +
+	"\vToolExcerpt\x12)\n" +
+	"\x04step\x18\x01 \x01(\v2\x15.parley.conv.ToolStepR\x04step\x12\"\n" +
+	"\targuments\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\targuments\x12\x1c\n" +
+	"\x06result\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x06result\x12\x1d\n" +
+	"\n" +
+	"result_seq\x18\x04 \x01(\x04R\tresultSeq\"\xcf\x01\n" +
 	"\bToolStep\x12\x12\n" +
 	"\x04call\x18\x01 \x01(\x04R\x04call\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12,\n" +
@@ -17184,7 +17268,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 25)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 149)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 150)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -17298,78 +17382,79 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*BotAssigned)(nil),          // 109: parley.conv.BotAssigned
 	(*HandedOver)(nil),           // 110: parley.conv.HandedOver
 	(*BotState)(nil),             // 111: parley.conv.BotState
-	(*ToolStep)(nil),             // 112: parley.conv.ToolStep
-	(*ToolCall)(nil),             // 113: parley.conv.ToolCall
-	(*CallTool)(nil),             // 114: parley.conv.CallTool
-	(*ToolResult)(nil),           // 115: parley.conv.ToolResult
-	(*ReviewToolCall)(nil),       // 116: parley.conv.ReviewToolCall
-	(*Verify)(nil),               // 117: parley.conv.Verify
-	(*VerificationStep)(nil),     // 118: parley.conv.VerificationStep
-	(*Verification)(nil),         // 119: parley.conv.Verification
-	(*RuleTimer)(nil),            // 120: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 121: parley.conv.RuleActed
-	(*RuleState)(nil),            // 122: parley.conv.RuleState
-	(*Clock)(nil),                // 123: parley.conv.Clock
-	(*Targets)(nil),              // 124: parley.conv.Targets
-	(*TargetsSet)(nil),           // 125: parley.conv.TargetsSet
-	(*Started)(nil),              // 126: parley.conv.Started
-	(*KindSet)(nil),              // 127: parley.conv.KindSet
-	(*Unattended)(nil),           // 128: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 129: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 130: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 131: parley.conv.Posted
-	(*Queued)(nil),               // 132: parley.conv.Queued
-	(*Overflow)(nil),             // 133: parley.conv.Overflow
-	(*Offered)(nil),              // 134: parley.conv.Offered
-	(*OfferEnded)(nil),           // 135: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 136: parley.conv.Assigned
-	(*Seeking)(nil),              // 137: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 138: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 139: parley.conv.Resolved
-	(*Reopened)(nil),             // 140: parley.conv.Reopened
-	(*Closed)(nil),               // 141: parley.conv.Closed
-	(*Unassigned)(nil),           // 142: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 143: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 144: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 145: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 146: parley.conv.Rated
-	(*RatingRequest)(nil),        // 147: parley.conv.RatingRequest
-	(*RatingState)(nil),          // 148: parley.conv.RatingState
-	(*NotHeld)(nil),              // 149: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 150: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 151: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 152: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 153: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 154: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 155: parley.conv.ActionRefused
-	(*Muted)(nil),                // 156: parley.conv.Muted
-	(*MessageRef)(nil),           // 157: parley.conv.MessageRef
-	(*Redaction)(nil),            // 158: parley.conv.Redaction
-	(*TextRange)(nil),            // 159: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 160: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 161: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 162: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 163: parley.conv.MailPlanned
-	(*Joined)(nil),               // 164: parley.conv.Joined
-	(*Left)(nil),                 // 165: parley.conv.Left
-	(*Transferred)(nil),          // 166: parley.conv.Transferred
-	(*Marks)(nil),                // 167: parley.conv.Marks
-	(*Mark)(nil),                 // 168: parley.conv.Mark
-	(*View)(nil),                 // 169: parley.conv.View
-	(*State)(nil),                // 170: parley.conv.State
-	(*MailLedger)(nil),           // 171: parley.conv.MailLedger
-	(*MailRange)(nil),            // 172: parley.conv.MailRange
-	nil,                          // 173: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 174: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 175: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 176: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 177: parley.event.Actor
-	(*centre.Value)(nil),         // 178: parley.centre.Value
-	(centre.Style)(0),            // 179: parley.centre.Style
-	(*act.Action)(nil),           // 180: parley.act.Action
+	(*ToolExcerpt)(nil),          // 112: parley.conv.ToolExcerpt
+	(*ToolStep)(nil),             // 113: parley.conv.ToolStep
+	(*ToolCall)(nil),             // 114: parley.conv.ToolCall
+	(*CallTool)(nil),             // 115: parley.conv.CallTool
+	(*ToolResult)(nil),           // 116: parley.conv.ToolResult
+	(*ReviewToolCall)(nil),       // 117: parley.conv.ReviewToolCall
+	(*Verify)(nil),               // 118: parley.conv.Verify
+	(*VerificationStep)(nil),     // 119: parley.conv.VerificationStep
+	(*Verification)(nil),         // 120: parley.conv.Verification
+	(*RuleTimer)(nil),            // 121: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 122: parley.conv.RuleActed
+	(*RuleState)(nil),            // 123: parley.conv.RuleState
+	(*Clock)(nil),                // 124: parley.conv.Clock
+	(*Targets)(nil),              // 125: parley.conv.Targets
+	(*TargetsSet)(nil),           // 126: parley.conv.TargetsSet
+	(*Started)(nil),              // 127: parley.conv.Started
+	(*KindSet)(nil),              // 128: parley.conv.KindSet
+	(*Unattended)(nil),           // 129: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 130: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 131: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 132: parley.conv.Posted
+	(*Queued)(nil),               // 133: parley.conv.Queued
+	(*Overflow)(nil),             // 134: parley.conv.Overflow
+	(*Offered)(nil),              // 135: parley.conv.Offered
+	(*OfferEnded)(nil),           // 136: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 137: parley.conv.Assigned
+	(*Seeking)(nil),              // 138: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 139: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 140: parley.conv.Resolved
+	(*Reopened)(nil),             // 141: parley.conv.Reopened
+	(*Closed)(nil),               // 142: parley.conv.Closed
+	(*Unassigned)(nil),           // 143: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 144: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 145: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 146: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 147: parley.conv.Rated
+	(*RatingRequest)(nil),        // 148: parley.conv.RatingRequest
+	(*RatingState)(nil),          // 149: parley.conv.RatingState
+	(*NotHeld)(nil),              // 150: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 151: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 152: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 153: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 154: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 155: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 156: parley.conv.ActionRefused
+	(*Muted)(nil),                // 157: parley.conv.Muted
+	(*MessageRef)(nil),           // 158: parley.conv.MessageRef
+	(*Redaction)(nil),            // 159: parley.conv.Redaction
+	(*TextRange)(nil),            // 160: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 161: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 162: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 163: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 164: parley.conv.MailPlanned
+	(*Joined)(nil),               // 165: parley.conv.Joined
+	(*Left)(nil),                 // 166: parley.conv.Left
+	(*Transferred)(nil),          // 167: parley.conv.Transferred
+	(*Marks)(nil),                // 168: parley.conv.Marks
+	(*Mark)(nil),                 // 169: parley.conv.Mark
+	(*View)(nil),                 // 170: parley.conv.View
+	(*State)(nil),                // 171: parley.conv.State
+	(*MailLedger)(nil),           // 172: parley.conv.MailLedger
+	(*MailRange)(nil),            // 173: parley.conv.MailRange
+	nil,                          // 174: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 175: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 176: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 177: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 178: parley.event.Actor
+	(*centre.Value)(nil),         // 179: parley.centre.Value
+	(centre.Style)(0),            // 180: parley.centre.Style
+	(*act.Action)(nil),           // 181: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	174, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	175, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
 	28,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
 	35,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
 	30,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
@@ -17386,18 +17471,18 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	88,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
 	89,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
 	104, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	147, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
+	148, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
 	105, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
 	106, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
 	80,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
 	81,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	175, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	176, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	176, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	177, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
 	90,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
 	91,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	114, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
-	117, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
-	116, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
+	115, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
+	118, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
+	117, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
 	94,  // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
 	95,  // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
 	73,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
@@ -17406,8 +17491,8 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	92,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
 	93,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
 	53,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	157, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	158, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	158, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	159, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
 	103, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
 	51,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
 	98,  // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
@@ -17437,42 +17522,42 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	87,  // 65: parley.conv.Command.erase:type_name -> parley.conv.Erase
 	36,  // 66: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
 	34,  // 67: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	126, // 68: parley.conv.Import.started:type_name -> parley.conv.Started
+	127, // 68: parley.conv.Import.started:type_name -> parley.conv.Started
 	31,  // 69: parley.conv.Import.events:type_name -> parley.conv.PastEvent
 	32,  // 70: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
 	46,  // 71: parley.conv.Import.merged:type_name -> parley.conv.Merged
-	177, // 72: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	178, // 72: parley.conv.PastEvent.by:type_name -> parley.event.Actor
 	108, // 73: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	178, // 74: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	146, // 75: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	174, // 76: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	179, // 77: parley.conv.Start.style:type_name -> parley.centre.Style
+	179, // 74: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	147, // 75: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	175, // 76: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	180, // 77: parley.conv.Start.style:type_name -> parley.centre.Style
 	55,  // 78: parley.conv.Start.message:type_name -> parley.conv.Post
-	178, // 79: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	179, // 79: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 80: parley.conv.Start.kind:type_name -> parley.conv.Kind
 	38,  // 81: parley.conv.Start.created:type_name -> parley.conv.Creation
-	178, // 82: parley.conv.Start.form:type_name -> parley.centre.Value
-	178, // 83: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	178, // 84: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	179, // 82: parley.conv.Start.form:type_name -> parley.centre.Value
+	179, // 83: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	179, // 84: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
 	8,   // 85: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
 	39,  // 86: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	8,   // 87: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
 	4,   // 88: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 89: parley.conv.Link.status:type_name -> parley.conv.Status
-	153, // 90: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
-	139, // 91: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
+	154, // 90: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
+	140, // 91: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
 	45,  // 92: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
 	43,  // 93: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	123, // 94: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	123, // 95: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	124, // 94: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	124, // 95: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
 	45,  // 96: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
 	55,  // 97: parley.conv.Relay.message:type_name -> parley.conv.Post
 	48,  // 98: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
 	43,  // 99: parley.conv.Relay.audience:type_name -> parley.conv.Audience
 	50,  // 100: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
 	55,  // 101: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	178, // 102: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	178, // 103: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	179, // 102: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	179, // 103: parley.conv.Ticket.form:type_name -> parley.centre.Value
 	54,  // 104: parley.conv.SetContact.record:type_name -> parley.conv.Record
 	25,  // 105: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
 	57,  // 106: parley.conv.Post.choices:type_name -> parley.conv.Choice
@@ -17499,63 +17584,63 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	55,  // 127: parley.conv.SideReply.message:type_name -> parley.conv.Post
 	68,  // 128: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
 	55,  // 129: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	180, // 130: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	155, // 131: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	181, // 130: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	156, // 131: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
 	10,  // 132: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
 	0,   // 133: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	174, // 134: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	175, // 134: parley.conv.Skills.required:type_name -> parley.centre.Requirement
 	11,  // 135: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
 	12,  // 136: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	180, // 137: parley.conv.Reply.action:type_name -> parley.act.Action
-	126, // 138: parley.conv.Event.started:type_name -> parley.conv.Started
-	131, // 139: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	132, // 140: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	134, // 141: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	135, // 142: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	136, // 143: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	137, // 144: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	138, // 145: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	139, // 146: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	140, // 147: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	141, // 148: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	142, // 149: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	143, // 150: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	144, // 151: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	145, // 152: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	146, // 153: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	147, // 154: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	149, // 155: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	150, // 156: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	160, // 157: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	151, // 158: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	152, // 159: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	175, // 160: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	176, // 161: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	153, // 162: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	154, // 163: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	155, // 164: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	181, // 137: parley.conv.Reply.action:type_name -> parley.act.Action
+	127, // 138: parley.conv.Event.started:type_name -> parley.conv.Started
+	132, // 139: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	133, // 140: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	135, // 141: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	136, // 142: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	137, // 143: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	138, // 144: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	139, // 145: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	140, // 146: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	141, // 147: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	142, // 148: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	143, // 149: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	144, // 150: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	145, // 151: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	146, // 152: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	147, // 153: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	148, // 154: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	150, // 155: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	151, // 156: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	161, // 157: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	152, // 158: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	153, // 159: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	176, // 160: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	177, // 161: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	154, // 162: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	155, // 163: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	156, // 164: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
 	96,  // 165: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	156, // 166: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	161, // 167: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	162, // 168: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	164, // 169: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	165, // 170: parley.conv.Event.left:type_name -> parley.conv.Left
+	157, // 166: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	162, // 167: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	163, // 168: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	165, // 169: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	166, // 170: parley.conv.Event.left:type_name -> parley.conv.Left
 	109, // 171: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
 	110, // 172: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	166, // 173: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	167, // 173: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
 	53,  // 174: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	157, // 175: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	158, // 176: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	158, // 175: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	159, // 176: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
 	103, // 177: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	127, // 178: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	163, // 179: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	128, // 178: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	164, // 179: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
 	102, // 180: parley.conv.Event.mail:type_name -> parley.conv.Mail
 	61,  // 181: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
 	26,  // 182: parley.conv.Event.original_kept:type_name -> parley.conv.Original
 	39,  // 183: parley.conv.Event.linked:type_name -> parley.conv.Link
-	128, // 184: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	130, // 185: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	129, // 186: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	129, // 184: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	131, // 185: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	130, // 186: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
 	42,  // 187: parley.conv.Event.merging:type_name -> parley.conv.Merging
 	42,  // 188: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
 	46,  // 189: parley.conv.Event.merged:type_name -> parley.conv.Merged
@@ -17566,119 +17651,121 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	86,  // 194: parley.conv.Event.restored:type_name -> parley.conv.Restore
 	87,  // 195: parley.conv.Event.erased:type_name -> parley.conv.Erase
 	36,  // 196: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	120, // 197: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	121, // 198: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	125, // 199: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	121, // 197: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	122, // 198: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	126, // 199: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
 	13,  // 200: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
 	13,  // 201: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	14,  // 202: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
-	14,  // 203: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
-	14,  // 204: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
-	21,  // 205: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
-	22,  // 206: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
-	120, // 207: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	178, // 208: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	15,  // 209: parley.conv.Clock.target:type_name -> parley.conv.Target
-	16,  // 210: parley.conv.Clock.result:type_name -> parley.conv.Result
-	123, // 211: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	123, // 212: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	124, // 213: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	123, // 214: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	179, // 215: parley.conv.Started.style:type_name -> parley.centre.Style
-	148, // 216: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 217: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	39,  // 218: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 219: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	17,  // 220: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 221: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	179, // 222: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	25,  // 223: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	57,  // 224: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	58,  // 225: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	48,  // 226: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	50,  // 227: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	59,  // 228: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	65,  // 229: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	66,  // 230: parley.conv.Posted.side:type_name -> parley.conv.Side
-	112, // 231: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
-	118, // 232: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
-	56,  // 233: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	27,  // 234: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	133, // 235: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 236: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 237: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 238: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 239: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 240: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 241: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	23,  // 242: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	147, // 243: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 244: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	180, // 245: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	157, // 246: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	159, // 247: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	24,  // 248: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 249: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 250: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	173, // 251: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	179, // 252: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 253: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 254: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 255: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 256: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	45,  // 257: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	42,  // 258: parley.conv.View.merging:type_name -> parley.conv.Merging
-	33,  // 259: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	131, // 260: parley.conv.View.last:type_name -> parley.conv.Posted
-	148, // 261: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 262: parley.conv.View.kind:type_name -> parley.conv.Kind
-	39,  // 263: parley.conv.View.links:type_name -> parley.conv.Link
-	27,  // 264: parley.conv.View.rank:type_name -> parley.conv.Rank
-	167, // 265: parley.conv.View.marks:type_name -> parley.conv.Marks
-	178, // 266: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 267: parley.conv.View.channel:type_name -> parley.conv.Channel
-	64,  // 268: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	111, // 269: parley.conv.View.bot:type_name -> parley.conv.BotState
-	113, // 270: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
-	119, // 271: parley.conv.View.verification:type_name -> parley.conv.Verification
-	161, // 272: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	54,  // 273: parley.conv.View.record:type_name -> parley.conv.Record
-	68,  // 274: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	124, // 275: parley.conv.View.targets:type_name -> parley.conv.Targets
-	179, // 276: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 277: parley.conv.State.kind:type_name -> parley.conv.Kind
-	39,  // 278: parley.conv.State.links:type_name -> parley.conv.Link
-	45,  // 279: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	42,  // 280: parley.conv.State.merging:type_name -> parley.conv.Merging
-	33,  // 281: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 282: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 283: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 284: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 285: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	27,  // 286: parley.conv.State.rank:type_name -> parley.conv.Rank
-	137, // 287: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	148, // 288: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	131, // 289: parley.conv.State.last:type_name -> parley.conv.Posted
-	178, // 290: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 291: parley.conv.State.channel:type_name -> parley.conv.Channel
-	64,  // 292: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	111, // 293: parley.conv.State.bot:type_name -> parley.conv.BotState
-	113, // 294: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
-	119, // 295: parley.conv.State.verification:type_name -> parley.conv.Verification
-	161, // 296: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	54,  // 297: parley.conv.State.record:type_name -> parley.conv.Record
-	171, // 298: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	68,  // 299: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	18,  // 300: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	124, // 301: parley.conv.State.targets:type_name -> parley.conv.Targets
-	122, // 302: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	172, // 303: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	168, // 304: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	305, // [305:305] is the sub-list for method output_type
-	305, // [305:305] is the sub-list for method input_type
-	305, // [305:305] is the sub-list for extension type_name
-	305, // [305:305] is the sub-list for extension extendee
-	0,   // [0:305] is the sub-list for field type_name
+	112, // 202: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
+	113, // 203: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
+	14,  // 204: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
+	14,  // 205: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
+	14,  // 206: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
+	21,  // 207: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
+	22,  // 208: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
+	121, // 209: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	179, // 210: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	15,  // 211: parley.conv.Clock.target:type_name -> parley.conv.Target
+	16,  // 212: parley.conv.Clock.result:type_name -> parley.conv.Result
+	124, // 213: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	124, // 214: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	125, // 215: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	124, // 216: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	180, // 217: parley.conv.Started.style:type_name -> parley.centre.Style
+	149, // 218: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 219: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	39,  // 220: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 221: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	17,  // 222: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 223: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	180, // 224: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	25,  // 225: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	57,  // 226: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	58,  // 227: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	48,  // 228: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	50,  // 229: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	59,  // 230: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	65,  // 231: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	66,  // 232: parley.conv.Posted.side:type_name -> parley.conv.Side
+	113, // 233: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
+	119, // 234: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
+	56,  // 235: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	27,  // 236: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	134, // 237: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 238: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 239: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 240: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 241: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 242: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 243: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	23,  // 244: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	148, // 245: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 246: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	181, // 247: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	158, // 248: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	160, // 249: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	24,  // 250: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 251: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 252: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	174, // 253: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	180, // 254: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 255: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 256: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 257: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 258: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	45,  // 259: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	42,  // 260: parley.conv.View.merging:type_name -> parley.conv.Merging
+	33,  // 261: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	132, // 262: parley.conv.View.last:type_name -> parley.conv.Posted
+	149, // 263: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 264: parley.conv.View.kind:type_name -> parley.conv.Kind
+	39,  // 265: parley.conv.View.links:type_name -> parley.conv.Link
+	27,  // 266: parley.conv.View.rank:type_name -> parley.conv.Rank
+	168, // 267: parley.conv.View.marks:type_name -> parley.conv.Marks
+	179, // 268: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 269: parley.conv.View.channel:type_name -> parley.conv.Channel
+	64,  // 270: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	111, // 271: parley.conv.View.bot:type_name -> parley.conv.BotState
+	114, // 272: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
+	120, // 273: parley.conv.View.verification:type_name -> parley.conv.Verification
+	162, // 274: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	54,  // 275: parley.conv.View.record:type_name -> parley.conv.Record
+	68,  // 276: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	125, // 277: parley.conv.View.targets:type_name -> parley.conv.Targets
+	180, // 278: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 279: parley.conv.State.kind:type_name -> parley.conv.Kind
+	39,  // 280: parley.conv.State.links:type_name -> parley.conv.Link
+	45,  // 281: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	42,  // 282: parley.conv.State.merging:type_name -> parley.conv.Merging
+	33,  // 283: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 284: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 285: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 286: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 287: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	27,  // 288: parley.conv.State.rank:type_name -> parley.conv.Rank
+	138, // 289: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	149, // 290: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	132, // 291: parley.conv.State.last:type_name -> parley.conv.Posted
+	179, // 292: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 293: parley.conv.State.channel:type_name -> parley.conv.Channel
+	64,  // 294: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	111, // 295: parley.conv.State.bot:type_name -> parley.conv.BotState
+	114, // 296: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
+	120, // 297: parley.conv.State.verification:type_name -> parley.conv.Verification
+	162, // 298: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	54,  // 299: parley.conv.State.record:type_name -> parley.conv.Record
+	172, // 300: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	68,  // 301: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	18,  // 302: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	125, // 303: parley.conv.State.targets:type_name -> parley.conv.Targets
+	123, // 304: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	173, // 305: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	169, // 306: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	307, // [307:307] is the sub-list for method output_type
+	307, // [307:307] is the sub-list for method input_type
+	307, // [307:307] is the sub-list for extension type_name
+	307, // [307:307] is the sub-list for extension extendee
+	0,   // [0:307] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -17823,7 +17910,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      25,
-			NumMessages:   149,
+			NumMessages:   150,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

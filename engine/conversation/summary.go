@@ -1,0 +1,114 @@
+package conversation
+
+import (
+	"strings"
+
+	"parley/engine/contactmask"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+)
+
+// This file has the summary of a handover: the bot's text, and the last calls of its tools.
+// The state keeps those calls, because most kinds of handover do not involve the bot.
+
+// Limits of a summary. Lengths are in code points.
+const (
+	maxSummary      = 500 // in an offer. The note has all of it
+	maxSummaryCalls = 5
+	maxToolExcerpt  = 150 // of arguments, and of a result
+)
+
+// postSummary adds a note of the bot with a text and the calls that no summary has listed yet.
+// Without either it does nothing.
+func (d *draft) postSummary(text string) {
+	text += "\n"
+	for _, call := range d.bot.Calls {
+		text += "\n- " + SummarizeToolCall(call.Step, call.Arguments, call.Result)
+	}
+	text = withoutMentions(strings.TrimSpace(text)) // it may quote the customer or a tool
+	if text != "" {
+		note := posted(&conv.Post{Text: clip(text, MaxText), Note: true})
+		d.emitAs(note, event.Bot(idOf(d.bot.Id)), id.ID{})
+	}
+}
+
+// SummarizeToolCall returns a call as one line. step is its latest one.
+func SummarizeToolCall(step *conv.ToolStep, arguments, result string) string {
+	quote := func(data string) string {
+		if data == "" {
+			return ""
+		}
+		return " `" + toolExcerpt(data) + "`"
+	}
+	outcome := toolOutcome(step)
+	switch step.State {
+	case conv.ToolState_TOOL_PROPOSED: // the handover cancels it
+		outcome = "not done (not confirmed)"
+	case conv.ToolState_TOOL_CANCELLED: // "cancel_order: cancelled" would read as a success
+		outcome = strings.Replace(outcome, "cancelled", "not done", 1)
+	}
+	line := step.Name + quote(arguments) + ": " + outcome
+	// Other errors may show the company's internals.
+	if step.State == conv.ToolState_TOOL_DONE || step.Reason == ToolRefused {
+		line += quote(result)
+	}
+	return line
+}
+
+// toolExcerpt returns the beginning of arguments or of a result as one line, without the contact
+// details that some agents must not see.
+func toolExcerpt(data string) string {
+	words := strings.Fields(strings.ReplaceAll(data, "`", "'"))
+	line := contactmask.Text(strings.Join(words, " "))
+	if short(line, maxToolExcerpt) {
+		return line
+	}
+	return clip(line, maxToolExcerpt-1) + "…"
+}
+
+// keepForSummary applies a note with a step to the calls of the next summary.
+func (c *core) keepForSummary(p *conv.Posted, seq uint64) {
+	if c.bot == nil || p.Tool.Name == "" || p.Tool.State == conv.ToolState_TOOL_FOLLOWED_UP {
+		return
+	}
+	c.changeBot(func(s *conv.BotState) {
+		last := len(s.Calls) - 1
+		switch {
+		case p.Tool.Call == seq:
+			s.Calls = append(s.Calls, &conv.ToolExcerpt{Step: p.Tool, Arguments: toolExcerpt(p.Quoted)})
+			s.Calls = s.Calls[max(0, len(s.Calls)-maxSummaryCalls):]
+		case last >= 0 && s.Calls[last].Step.GetCall() == p.Tool.Call:
+			call := s.Calls[last]
+			call.Step = p.Tool
+			call.Result, call.ResultSeq = toolExcerpt(p.Quoted), seq
+		}
+	})
+}
+
+// dropToolExcerpt forgets what was kept of a note that is masked or deleted.
+func (c *core) dropToolExcerpt(seq uint64) {
+	for i, call := range c.bot.GetCalls() {
+		switch seq {
+		case call.Step.GetCall():
+			c.changeBot(func(s *conv.BotState) { s.Calls[i].Arguments = "" })
+		case call.ResultSeq:
+			c.changeBot(func(s *conv.BotState) { s.Calls[i].Result = "" })
+		}
+	}
+}
+
+// applySummary applies the note of postSummary.
+func (c *core) applySummary(text string, seq uint64) {
+	c.changeBot(func(s *conv.BotState) {
+		s.Summary, s.SummarySeq = clip(text, maxSummary), seq
+		s.Calls = nil
+	})
+}
+
+// dropSummary forgets the bot's summary, and the calls for the next one.
+func (c *core) dropSummary() {
+	if c.bot.GetSummarySeq() != 0 || len(c.bot.GetCalls()) > 0 {
+		c.changeBot(func(s *conv.BotState) { s.Summary, s.SummarySeq, s.Calls = "", 0, nil })
+	}
+}

@@ -1,0 +1,97 @@
+package bot_test
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"parley/gateway/protocol"
+	ot "parley/internal/openai/openaitest"
+)
+
+func (r *toolRig) requestAgent(c string) {
+	done[any](r.rig, r.customer, "request_agent", protocol.OfConv{Conv: c})
+}
+
+func TestEveryHandoverListsTheCallsOnce(t *testing.T) {
+	const lookup = "- track `" + order7 + "`: done `{\"status\":\"shipped\"}`"
+	for _, tt := range []struct {
+		name     string
+		handOver func(r *toolRig, c string)
+		want     string
+	}{
+		{"the customer asks", (*toolRig).requestAgent, lookup},
+		{"the model fails", func(r *toolRig, c string) {
+			r.write(c, "When?", ot.JSON(http.StatusUnauthorized, ""))
+		}, lookup},
+		{"a supervisor steps in", func(r *toolRig, c string) {
+			done[any](r.rig, r.admin, "handover", protocol.Handover{Conv: c, Summary: "Angry"})
+		}, lookup},
+		{"the assistant has resolved it", func(r *toolRig, c string) {
+			r.write(c, "Thanks", ot.Say("[DONE] Goodbye."))
+			r.requestAgent(c)
+		}, lookup},
+		{"a change is not confirmed", func(r *toolRig, c string) {
+			r.write(c, "Cancel it", ot.Call("cancel", order7))
+			r.requestAgent(c)
+		}, lookup + "\n- cancel `" + order7 + "`: not done (not confirmed)"},
+		{"a change needs approval", func(r *toolRig, c string) {
+			r.write(c, "Refund it", ot.Call("refund", order7))
+			r.press(c, 0)
+		}, "The customer has confirmed “Refund”. It waits for your approval.\n\n" +
+			lookup + "\n- refund `" + order7 + "`: awaiting approval"},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			withTools(t, func(r *toolRig) {
+				c := r.ask(1, "Where is 7?", ot.Call("track", order7), ot.Say("On its way."))
+				tt.handOver(r, c)
+				if got := r.row(c).Summary; got != tt.want {
+					t.Errorf("the summary is\n%s", got)
+				}
+				if history := r.history(r.admin, c); strings.Count(history, "- track") != 1 {
+					t.Errorf("the team reads %s", history)
+				}
+				if history := r.history(r.customer, c); strings.Contains(history, "shipped") {
+					t.Errorf("the customer reads %s", history)
+				}
+			})
+		})
+	}
+}
+
+func TestASummaryHasTheLastFiveCalls(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		c := r.ask(1, "Hello", ot.Say("[CHAT] Hello."))
+		for n := range 6 {
+			r.write(c, "And this?", ot.Call("track", fmt.Sprintf(`{"order":"%d"}`, n)), ot.Say("On its way."))
+		}
+		r.requestAgent(c)
+		lines := strings.Split(r.row(c).Summary, "\n")
+		if len(lines) != 5 || !strings.Contains(lines[0], `"1"`) {
+			t.Errorf("the summary is %q", lines)
+		}
+	})
+}
+
+func TestASummaryDoesNotBringBackRemovedText(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		c := r.ask(1, "Where is it?", ot.Call("track", order7), ot.Say("On its way."))
+		all := r.messages(r.admin, c)
+		part := []protocol.TextRange{{Field: "quoted", Start: 11, End: 18}}
+		done[any](r.rig, r.admin, "delete_message", map[string]any{"conv": c, "seq": all[1].Seq})
+		done[any](r.rig, r.admin, "redact_message", protocol.RedactMessage{Conv: c, Seq: all[2].Seq, Ranges: part})
+		r.requestAgent(c)
+		if got := r.row(c).Summary; got != "- track: done" || r.Keeps(refOf(c), "shipped") {
+			t.Errorf("the summary is %s", got)
+		}
+
+		c = r.ask(2, "Where is it?", ot.Call("track", order7), ot.Say("On its way."))
+		done[any](r.rig, r.admin, "erase", protocol.Erase{Conv: c})
+		r.after(time.Minute)
+		if r.Keeps(refOf(c), "shipped") || len(r.Conversation(refOf(c).ID).Bot.Calls) > 0 {
+			t.Error("the erasure has left a result")
+		}
+	})
+}
