@@ -101,7 +101,9 @@ func (a *Assistant) textOrCall(
 			return "", call, nil
 		}
 	}
-	if len(earlier) == 0 {
+	// Without tools, a model that has meant a change could only claim it.
+	meant := func(t *centre.Tool) bool { return t.Changes && strings.Contains(got.Text, t.Name) }
+	if len(earlier) == 0 || slices.ContainsFunc(a.Tools, meant) {
 		return "", nil, nil
 	}
 	r.Tools, r.Messages = nil, withResultsAsText(r.Messages)
@@ -110,6 +112,7 @@ func (a *Assistant) textOrCall(
 
 // withResultsAsText moves the calls of a prompt and their results into the last message of the user.
 // A small model answers a result with another call for as long as its prompt has one to imitate.
+// Each line of a result is quoted, so that none can pass for the customer's.
 func withResultsAsText(messages []openai.Message) (plain []openai.Message) {
 	var results strings.Builder
 	for _, m := range messages {
@@ -118,7 +121,7 @@ func withResultsAsText(messages []openai.Message) (plain []openai.Message) {
 			f := m.ToolCalls[0].Function
 			fmt.Fprintf(&results, "Result of %s %s:\n", f.Name, f.Arguments)
 		case m.Role == openai.ToolRole:
-			results.WriteString(m.Content + "\n\n")
+			results.WriteString("> " + strings.ReplaceAll(m.Content, "\n", "\n> ") + "\n\n")
 		default:
 			plain = append(plain, m)
 		}

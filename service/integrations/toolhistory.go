@@ -93,7 +93,7 @@ func withoutRefusalBefore(events []event.Event, verified uint64) []event.Event {
 // confirmation or answered a press. The model would imitate them, and take a code for an order number.
 func withoutToolMessages(public, all []event.Event) []event.Event {
 	inputs, rightCodes, answers := map[uint64]bool{}, map[uint64]bool{}, map[uint64]bool{} // by seq
-	for _, x := range all {
+	for i, x := range all {
 		p := postedOf(&x)
 		inputs[p.GetVerification().GetInput()] = true
 		switch {
@@ -101,8 +101,8 @@ func withoutToolMessages(public, all []event.Event) []event.Event {
 			rightCodes[p.Verification.Input] = true
 		case p.GetTool().GetChanges() && p.Tool.State == conv.ToolState_TOOL_DONE:
 			answers[x.Seq-1] = true
-		case conversation.IsToolValue(p.GetValue()):
-			answers[x.Seq+1] = true
+		case i > 0 && conversation.IsToolValue(postedOf(&all[i-1]).GetValue()):
+			answers[x.Seq] = x.At.Equal(all[i-1].At) // a later text is the model's
 		}
 	}
 	entered := map[string]bool{} // a customer may send the code twice
