@@ -280,13 +280,12 @@ func (c *core) applyPostedWithBot(b *conv.Posted, e *event.Event, at int64) {
 	case b.Tool != nil && b.Tool.Call < c.bot.From: // it has begun before the conversation was returned
 	case b.Note && (b.Tool != nil || b.Verification != nil):
 		c.applyBotStep(e.Seq, at)
-	case b.Note && e.By.IsBot():
-		c.applySummary(b.Text, e.Seq)
+	case b.Note:
 	case e.By.IsBot():
 		c.changeBot(func(s *conv.BotState) {
 			s.Latest, s.Since, s.Owes, s.InARow, s.Messages, s.Wrote = e.Seq, at, false, s.InARow+1, s.Messages+1, true
 		})
-	case !b.Note && c.byCustomer(e.By):
+	case c.byCustomer(e.By):
 		c.changeBot(func(s *conv.BotState) {
 			if !s.Owes {
 				s.OwedSince = at

@@ -115,6 +115,9 @@ func (c *core) apply(e *event.Event) {
 	if body.GetAssigned() != nil { // the row also goes to agents who are only invited, and may read no notes
 		c.dropSummary()
 	}
+	if c.status == conv.Status_CLOSED && len(c.bot.GetCalls()) > 0 { // no handover follows
+		c.dropSummary()
+	}
 	if c.status != conv.Status_OPEN || c.unansweredSince != 0 || body.GetAssigned() != nil { // an agent has to write next
 		c.silentUntil, c.reminded = 0, false
 	}
@@ -278,7 +281,8 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	}
 	if b.Verification != nil {
 		c.applyVerificationStep(b.Verification, e.Seq, at)
-	} else if b.Note && e.By.IsBot() && len(c.bot.GetCalls()) > 0 { // also after the bot has resolved it
+	}
+	if c.isSummary(b, e.By) {
 		c.applySummary(b.Text, e.Seq)
 	}
 	if b.MergedFrom != nil {

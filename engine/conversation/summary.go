@@ -24,7 +24,8 @@ const (
 func (d *draft) postSummary(text string) {
 	text += "\n"
 	for _, call := range d.bot.Calls {
-		text += "\n- " + SummarizeToolCall(call.Step, call.Arguments, call.Result)
+		line := SummarizeToolCall(call.Step, call.Arguments, call.Result)
+		text += "\n- " + d.env.Config.Masker(d.inbox).Mask(line) // the setting may be newer than the call
 	}
 	text = withoutMentions(strings.TrimSpace(text)) // it may quote the customer or a tool
 	if text != "" {
@@ -43,7 +44,7 @@ func SummarizeToolCall(step *conv.ToolStep, arguments, result string) string {
 	}
 	outcome := toolOutcome(step)
 	switch step.State {
-	case conv.ToolState_TOOL_PROPOSED: // the handover cancels it
+	case conv.ToolState_TOOL_PROPOSED:
 		outcome = "not done (not confirmed)"
 	case conv.ToolState_TOOL_CANCELLED: // "cancel_order: cancelled" would read as a success
 		outcome = strings.Replace(outcome, "cancelled", "not done", 1)
@@ -98,7 +99,19 @@ func (c *core) dropToolExcerpt(seq uint64) {
 	}
 }
 
-// applySummary applies the note of postSummary.
+// isSummary reports whether a note is that of postSummary. p is no step of a call.
+func (c *core) isSummary(p *conv.Posted, by event.Author) bool {
+	if c.bot == nil || !by.IsBot() || !p.Note || p.Notice || p.Verification != nil {
+		return false
+	}
+	return c.withBot() || len(c.bot.Calls) > 0 || c.offersSummary()
+}
+
+// offersSummary reports whether the conversation has a summary, and still waits for an agent.
+func (c *core) offersSummary() bool {
+	return c.status == conv.Status_NEW && c.bot.GetSummarySeq() != 0
+}
+
 func (c *core) applySummary(text string, seq uint64) {
 	c.changeBot(func(s *conv.BotState) {
 		s.Summary, s.SummarySeq = clip(text, maxSummary), seq

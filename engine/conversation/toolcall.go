@@ -164,11 +164,13 @@ func (d *draft) toolVerdict(a *entity.Answered, sent *hook.Delivery) {
 	step.Status, step.TookMs = result.Status, result.TookMs
 	d.emitAs(toolNote(step, clip(result.Text, MaxToolResult)), event.Bot(idOf(call.Bot)), id.ID{})
 	switch {
+	case call.Changes && d.offersSummary(): // the summary precedes the result
+		d.postSummary(d.resultFact(call, result.State))
 	case !d.withBot():
 	case result.State == conv.ToolState_TOOL_UNKNOWN:
-		d.handOverWithFact(d.resultFact(d.toolCall), toolUnknownText)
+		d.handOverWithFact(d.resultFact(call, result.State), toolUnknownText)
 	case result.State == conv.ToolState_TOOL_FAILED && call.Changes:
-		d.handOverWithFact(d.resultFact(d.toolCall), toolFailedText)
+		d.handOverWithFact(d.resultFact(call, result.State), toolFailedText)
 	default:
 		d.continueTurn()
 	}
@@ -195,9 +197,12 @@ func (d *draft) confirmed(call *conv.ToolCall) string {
 	return "The customer has confirmed “" + d.titleOf(call) + "”"
 }
 
-// resultFact describes a change that needs an agent.
-func (d *draft) resultFact(call *conv.ToolCall) string {
-	if call.State == conv.ToolState_TOOL_FAILED {
+// resultFact describes the result of a change for agents.
+func (d *draft) resultFact(call *conv.ToolCall, result conv.ToolState) string {
+	switch result {
+	case conv.ToolState_TOOL_DONE:
+		return d.confirmed(call) + ", and it is done."
+	case conv.ToolState_TOOL_FAILED:
 		return d.confirmed(call) + ", but the other system has refused it."
 	}
 	return d.confirmed(call) + ", but its result is unknown. " +
@@ -244,7 +249,7 @@ func (d *draft) settleToolCall(before *core) {
 		}
 	case conv.ToolState_TOOL_UNKNOWN, conv.ToolState_TOOL_FAILED:
 		if d.ended() || d.parked() || d.withBot() {
-			d.followUp(call, d.resultFact(call))
+			d.followUp(call, d.resultFact(call, call.State))
 		}
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"parley/engine/id"
+	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	ot "parley/internal/openai/openaitest"
 )
@@ -33,6 +35,28 @@ func TestEveryHandoverListsTheCallsOnce(t *testing.T) {
 			r.write(c, "Thanks", ot.Say("[DONE] Goodbye."))
 			r.requestAgent(c)
 		}, lookup},
+		{"it was resolved in between", func(r *toolRig, c string) {
+			r.write(c, "Thanks", ot.Say("[DONE] Goodbye."))
+			r.write(c, "A person, please", ot.Say("[HANDOVER] Wants a person."))
+		}, "Wants a person.\n\n" + lookup},
+		{"the inbox masks more by now", func(r *toolRig, c string) {
+			i := r.inbox()
+			i.RedactPatterns = &[]string{"shipped"}
+			done[any](r.rig, r.admin, "put_inbox", i)
+			r.requestAgent(c)
+		}, strings.Replace(lookup, "shipped", "▇▇▇▇▇▇▇", 1)},
+		{"a result follows the handover", func(r *toolRig, c string) {
+			r.shopAnswers(ot.Hang)
+			r.write(c, "Cancel it", ot.Call("cancel", order7))
+			r.press(c, 0)
+			r.requestAgent(c)
+			r.after(35 * time.Second)
+		}, "The customer has confirmed “Cancel”, but its result is unknown. " +
+			"Check in the other system whether it was done before you repeat it."},
+		{"an agent takes it, and so has no offer", func(r *toolRig, c string) {
+			r.Connect(gatewaytest.Ana)
+			done[any](r.rig, r.admin, "assign", map[string]string{"conv": c, "agent": id.Format(id.Agent, gatewaytest.Ana)})
+		}, ""},
 		{"a change is not confirmed", func(r *toolRig, c string) {
 			r.write(c, "Cancel it", ot.Call("cancel", order7))
 			r.requestAgent(c)
