@@ -84,6 +84,20 @@ func TestACodeCountsBeforeAFurtherMessageAndReachesNoModel(t *testing.T) {
 	})
 }
 
+func TestAnAddressCountsAfterAQuestionInBetween(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		c := r.ask(1, "Where is 7?", ot.Call("orders", order7))
+		r.write(c, "Why do you need it?", ot.Say("[CHAT] To protect your order."))
+		r.write(c, "cy@example.com")
+		r.write(c, "I got no code", ot.Say("[CHAT] Is the address right?"))
+		r.write(c, "cy@example.org")
+		r.write(c, r.code(c), ot.Call("orders", order7), ot.Say("Shipped."))
+		if got := r.shopGot(1)[0].Customer; got.Email != "cy@example.org" || strings.Contains(r.prompt(), "cy@") {
+			t.Errorf("the shop got %+v, and the model\n%s", got, r.prompt())
+		}
+	})
+}
+
 func TestAMergeOfRecordsDoesNotChangeWhomAToolGets(t *testing.T) {
 	withTools(t, func(r *toolRig) {
 		other := r.row(r.ask(1, "Hello", ot.Say("[CHAT] Hello."))).Contact

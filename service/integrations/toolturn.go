@@ -109,14 +109,15 @@ var enteredCode = regexp.MustCompile(`\b\d{3}[ -]?\d{3}\b`)
 
 // verificationInput returns the step for the last address or code in the customer's unanswered
 // messages, or nil if they are for the model. Once the model has written since the question, only a
-// message that is nothing but a code counts, and only while that can be entered.
+// message that is nothing but an address counts, or nothing but a code while that can be entered.
 func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 	v := t.view.Verification
 	if v == nil {
 		return nil
 	}
 	answered := slices.ContainsFunc(events, func(e event.Event) bool { return e.Seq > v.Asked && e.By.IsBot() })
-	asked := v.Asked != 0 && v.Asked >= t.view.Bot.From && !answered
+	pending := v.Asked != 0 && v.Asked >= t.view.Bot.From
+	asked := pending && !answered
 	takesCode := asked && v.Email != "" || conversation.AwaitsCode(v, t.svc.Now().UnixMilli())
 	mayChange := v.VerifiedAt != 0 && t.repliesToRefusal()
 	for _, e := range slices.Backward(events) {
@@ -128,8 +129,9 @@ func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 		}
 		text := conversation.OwnWords(postedOf(&e))
 		address, code := addressIn(text), t.codeIn(text, asked)
+		alone := len(strings.Fields(text)) == 1
 		switch {
-		case address != "" && (asked || mayChange && address != v.Email):
+		case address != "" && (asked || pending && alone || mayChange && address != v.Email):
 			return &conv.Verify{Input: e.Seq, Email: address}
 		case takesCode && code != conv.Verify_NONE:
 			return &conv.Verify{Input: e.Seq, Code: code}
