@@ -43,7 +43,7 @@ export function Log({ session }: { session: Session }) {
   const wanted = useRef(view.below);
   const [below, setBelow] = useState(0);
   const [instead, setInstead] = useState(false);
-  const { conv, thread, typing } = session;
+  const { conv, thread } = session;
   const { items, echoes } = session.pending;
   const stream = useStream(session);
   const shown = lines({
@@ -76,6 +76,7 @@ export function Log({ session }: { session: Session }) {
   const count = messages.length;
   const latest = messages.filter((m) => m.progress !== 'failed').at(-1);
   const offering = conv && latest?.from && !stream && takesChoice(conv, latest.from) ? latest : undefined;
+  const typing = session.typing ?? answeringBot(session, latest);
 
   // oxlint-disable-next-line react/exhaustive-deps -- any render can change the height; state changes only with count
   useLayoutEffect(() => {
@@ -164,7 +165,7 @@ export function Log({ session }: { session: Session }) {
         )}
         {typing && !stream && (
           <div class="wm">
-            <Avatar id={typing.id} name={typing.name} size={28} />
+            <Face from={typing} />
             <div class="b">
               <span class="dots" role="img" aria-label={t('isWriting', { name: typing.name })}>
                 <i />
@@ -245,6 +246,12 @@ function Bubble({ line, session, offers }: { line: Line; session: Session; offer
       )}
     </div>
   );
+}
+
+/** Returns the bot that has to answer the latest message. Bots send no typing signs. */
+function answeringBot({ conv, connection }: Session, latest: Line | undefined): Who | null {
+  if (conv?.status !== 'bot' || !conv.bot || !connection.online) return null;
+  return latest?.mine && latest.progress !== 'sending' ? { ...conv.bot, kind: 'bot' } : null;
 }
 
 function Face({ from }: { from: Who | null }) {

@@ -53,10 +53,15 @@ export async function confirmRefund(place, boss, script) {
   await boss.call('put_identity_key', { inbox, secret });
   const token = identityToken(secret, { aud: inbox, sub: 'u-1842', name: ANNA.name, email: ANNA.email });
   await anna.page.evaluate((t) => (window.$parley ??= []).push(['setUser', 'u-1842', { token: t }]), token);
-  script.push(LOOKUP, 'I am sorry, the carrier has lost it.', REFUND);
+  let answer;
+  script.push(LOOKUP, new Promise((resolve) => (answer = resolve)), REFUND);
   await anna.open();
   await anna.begin({ text: 'Where is my order 4711?' });
+  const dots = anna.frame.locator('.wm', { has: anna.frame.locator('.av.bot') }).locator('.dots');
+  await dots.waitFor();
+  answer('I am sorry, the carrier has lost it.');
   await anna.line('the carrier has lost it').waitFor();
+  await dots.waitFor({ state: 'detached' });
   await anna.say('Then I would like my money back.');
   await anna.frame.getByRole('button', { name: /^Refund an order/ }).click();
   await marta.accept();
