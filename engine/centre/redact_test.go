@@ -53,7 +53,7 @@ func BenchmarkMasked(b *testing.B) {
 	off, numbers, patterns := id.ID{1}, id.ID{2}, id.ID{3}
 	config := (&centre.Config{Inboxes: map[id.ID]*centre.Inbox{
 		numbers:  {Redact: []string{"card", "iban"}},
-		patterns: {Redact: []string{"card", "iban"}, RedactPatterns: []string{`\b\d{3}-\d{2}-\d{4}\b`, `(?i)cv[vc]:? *(?P<mask>\d{3,4})`}},
+		patterns: {Redact: []string{"card", "iban"}, RedactPatterns: []string{`\b\d{3}-\d{2}-\d{4}\b`, `(?i)cv[vc][": ]*(?P<mask>\d{3,4})`}},
 	}}).Index()
 	const order = "Hello, my order 4711-0815 has not arrived. Can you help?"
 	for _, c := range []struct {

@@ -163,13 +163,15 @@ func readToolAnswer(a *outgoing.Answer, err error, masker *redact.Masker) *conv.
 	return r
 }
 
-// resultText returns a body as valid text without control characters.
+// resultText returns a body as valid text. Control characters become line breaks, because numbers
+// that run together would not be masked.
 func resultText(body []byte) string {
 	printable := func(r rune) rune {
-		if unicode.IsControl(r) && r != '\n' && r != '\t' {
-			return -1
+		if unicode.IsControl(r) && r != '\t' {
+			return '\n'
 		}
 		return r
 	}
-	return strings.TrimSpace(strings.Map(printable, string(body)))
+	text := strings.ReplaceAll(string(body), "\r\n", "\n")
+	return strings.TrimSpace(strings.Map(printable, text))
 }

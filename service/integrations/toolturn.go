@@ -107,9 +107,13 @@ func (t *turn) command(ctx context.Context, c *conv.Command) *protocol.Error {
 // enteredCode matches six digits, which may be written in two groups.
 var enteredCode = regexp.MustCompile(`\b\d{3}[ -]?\d{3}\b`)
 
+// codeWord matches "code" in the languages of the widget.
+var codeWord = regexp.MustCompile(`(?i)\b(?:code|c[oó]digo|kod)\b|رمز`)
+
 // verificationInput returns the step for the last address or code in the customer's unanswered
 // messages, or nil if they are for the model. Once the model has written since the question, only a
-// message that is nothing but an address counts, or nothing but a code while that can be entered.
+// message that is nothing but an address counts, or a code that can still be entered, if it is alone
+// or is called a code.
 func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 	v := t.view.Verification
 	if v == nil {
@@ -128,7 +132,7 @@ func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 			continue
 		}
 		text := conversation.OwnWords(postedOf(&e))
-		address, code := addressIn(text), t.codeIn(text, asked)
+		address, code := addressIn(text), t.codeIn(text, asked || codeWord.MatchString(text))
 		alone := len(strings.Fields(text)) == 1
 		switch {
 		case address != "" && (asked || pending && alone || mayChange && address != v.Email):
@@ -151,10 +155,13 @@ func (t *turn) repliesToRefusal() bool {
 	return false
 }
 
+// addressWord matches a word that may be an address. Chinese and Japanese put no spaces around one.
+var addressWord = regexp.MustCompile(`[^\s\pZ<>()",;:，：。、\p{Han}\p{Hiragana}\p{Katakana}]+`)
+
 // addressIn returns the first e-mail address in a text, or "".
 func addressIn(text string) string {
-	for word := range strings.FieldsSeq(text) {
-		address := spelling.Email(strings.Trim(word, `<>()"',;:.!?`))
+	for _, word := range addressWord.FindAllString(text, -1) {
+		address := spelling.Email(strings.Trim(word, `'.!?`))
 		if centre.Address(address) {
 			return address
 		}
