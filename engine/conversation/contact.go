@@ -42,7 +42,11 @@ func (d *draft) setContact(c *conv.SetContact) error {
 			return err
 		}
 	}
+	asked := d.asksToVerify()
 	d.emit(&conv.Event{Body: &conv.Event_ContactSet{ContactSet: c}})
+	if asked && d.verified {
+		d.skipVerification()
+	}
 	if d.status == conv.Status_CLOSED {
 		d.contactEnded() // the former card may have been told after it had handed the conversation over
 	}

@@ -39,7 +39,8 @@ func (d *draft) receive(c *conv.Receive) error {
 	if d.env.ClusterVersion >= AdditionsSince {
 		d.in.Key = idOf(c.Key) // by the key of its event, a quotation finds the message
 	}
-	if c.Message.Notice || c.Message.Reaction && d.ended() {
+	proposed := d.toolCall.GetState() == conv.ToolState_TOOL_PROPOSED // a message would cancel the change
+	if c.Message.Notice || c.Message.Reaction && (d.ended() || proposed) {
 		return d.postNotice(c.Message)
 	}
 	return d.customerPost(c.Message)

@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"slices"
 	"strings"
 
 	"parley/engine/contactmask"
@@ -20,14 +21,20 @@ const (
 )
 
 // postSummary adds a note of the bot with a text and the calls that no summary has listed yet.
-// Without either it does nothing.
+// Without either it does nothing. An offer has room for few calls, so changes and newer ones come first.
 func (d *draft) postSummary(text string) {
-	text += "\n"
-	for _, call := range d.bot.Calls {
-		line := SummarizeToolCall(call.Step, call.Arguments, call.Result)
-		text += "\n- " + d.env.Config.Masker(d.inbox).Mask(line) // the setting may be newer than the call
+	var changes, lookups string
+	for _, call := range slices.Backward(d.bot.Calls) {
+		line := "\n- " + SummarizeToolCall(call.Step, call.Arguments, call.Result)
+		if call.Step.Changes {
+			changes += line
+		} else {
+			lookups += line
+		}
 	}
-	text = withoutMentions(strings.TrimSpace(text)) // it may quote the customer or a tool
+	text = strings.TrimSpace(text + "\n" + changes + lookups)
+	text = withoutMentions(text)                   // it may quote the customer or a tool
+	text = d.env.Config.Masker(d.inbox).Mask(text) // the setting may be newer than a call
 	if text != "" {
 		note := posted(&conv.Post{Text: clip(text, MaxText), Note: true})
 		d.emitAs(note, event.Bot(idOf(d.bot.Id)), id.ID{})
@@ -44,6 +51,8 @@ func SummarizeToolCall(step *conv.ToolStep, arguments, result string) string {
 	}
 	outcome := toolOutcome(step)
 	switch step.State {
+	case conv.ToolState_TOOL_RUNNING: // a summary is read later
+		outcome = "sent"
 	case conv.ToolState_TOOL_PROPOSED:
 		outcome = "not done (not confirmed)"
 	case conv.ToolState_TOOL_CANCELLED: // "cancel_order: cancelled" would read as a success

@@ -165,7 +165,8 @@ func (d *draft) toolVerdict(a *entity.Answered, sent *hook.Delivery) {
 	d.emitAs(toolNote(step, clip(result.Text, MaxToolResult)), event.Bot(idOf(call.Bot)), id.ID{})
 	switch {
 	case call.Changes && d.offersSummary(): // the summary precedes the result
-		d.postSummary(d.resultFact(call, result.State))
+		line := SummarizeToolCall(step, call.Arguments, result.Text)
+		d.postSummary(d.resultFact(call, result.State) + "\n\n- " + line)
 	case !d.withBot():
 	case result.State == conv.ToolState_TOOL_UNKNOWN:
 		d.handOverWithFact(d.resultFact(call, result.State), toolUnknownText)

@@ -146,6 +146,26 @@ func TestAnotherAddressEndsTheProofAndTheProposal(t *testing.T) {
 	k.fails(robin, k.callTool("orders"), entity.ErrForbidden)
 }
 
+func TestASignInAnswersTheQuestionForACodeAndProvesNoAddress(t *testing.T) {
+	k := withTools(atBot(t, centre.Style_MESSAGING))
+	k.do(robin, k.verify("other@example.org", conv.Verify_NONE))
+	k.do(fromContact, setContact(name("signed in")))
+	k.do(robin, k.callTool("orders"))
+	if call := k.s.View().ToolCall; call == nil || call.Email != "" {
+		t.Errorf("the call is %v", call)
+	}
+}
+
+func TestAReactionNeitherConfirmsNorCancelsAChange(t *testing.T) {
+	k := withTools(atBot(t, centre.Style_MESSAGING))
+	k.do(robin, k.callTool("cancel"))
+	reaction := &conv.Receive{Message: &conv.Post{Text: "👍", Reaction: true}}
+	k.do(fromContact, &conv.Command{Body: &conv.Command_Receive{Receive: reaction}})
+	if call := k.s.View().ToolCall; call.GetState() != conv.ToolState_TOOL_PROPOSED {
+		t.Errorf("the call is %v", call)
+	}
+}
+
 // toolModel follows what people have done, and checks the effects of each step against that.
 type toolModel struct {
 	*talk

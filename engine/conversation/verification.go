@@ -104,6 +104,20 @@ func (d *draft) askToVerify(step *conv.VerificationStep, text string) error {
 	return nil
 }
 
+// asksToVerify reports whether the last message is a question for an address or a code.
+func (c *core) asksToVerify() bool {
+	return c.withBot() && c.verification != nil && c.verification.Asked == c.bot.Latest
+}
+
+// skipVerification lets the assistant go on for a customer who has signed in instead of answering.
+// The new record has voided the code, so the step proves no address.
+func (d *draft) skipVerification() {
+	step := &conv.VerificationStep{Kind: conv.VerificationStep_VERIFIED}
+	note := &conv.Posted{Text: "The customer has signed in, and needs no code.", Note: true, Verification: step}
+	d.emitAs(&conv.Event{Body: &conv.Event_Posted{Posted: note}}, event.Bot(idOf(d.bot.Id)), id.ID{})
+	d.continueTurn()
+}
+
 func (d *draft) noteVerification(step *conv.VerificationStep, text string) {
 	// Roles that mask contact details do not get the address in Quoted.
 	note := &conv.Posted{Text: d.withAddress(text), Quoted: d.verification.Email, Note: true, Verification: step}

@@ -52,7 +52,8 @@ func TestEveryHandoverListsTheCallsOnce(t *testing.T) {
 			r.requestAgent(c)
 			r.after(35 * time.Second)
 		}, "The customer has confirmed “Cancel”, but its result is unknown. " +
-			"Check in the other system whether it was done before you repeat it."},
+			"Check in the other system whether it was done before you repeat it.\n\n" +
+			"- cancel `" + order7 + "`: unknown (no answer)"},
 		{"an agent takes it, and so has no offer", func(r *toolRig, c string) {
 			r.Connect(gatewaytest.Ana)
 			done[any](r.rig, r.admin, "assign", map[string]string{"conv": c, "agent": id.Format(id.Agent, gatewaytest.Ana)})
@@ -60,12 +61,12 @@ func TestEveryHandoverListsTheCallsOnce(t *testing.T) {
 		{"a change is not confirmed", func(r *toolRig, c string) {
 			r.write(c, "Cancel it", ot.Call("cancel", order7))
 			r.requestAgent(c)
-		}, lookup + "\n- cancel `" + order7 + "`: not done (not confirmed)"},
+		}, "- cancel `" + order7 + "`: not done (not confirmed)\n" + lookup},
 		{"a change needs approval", func(r *toolRig, c string) {
 			r.write(c, "Refund it", ot.Call("refund", order7))
 			r.press(c, 0)
 		}, "The customer has confirmed “Refund”. It waits for your approval.\n\n" +
-			lookup + "\n- refund `" + order7 + "`: awaiting approval"},
+			"- refund `" + order7 + "`: awaiting approval\n" + lookup},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			withTools(t, func(r *toolRig) {
@@ -93,7 +94,7 @@ func TestASummaryHasTheLastFiveCalls(t *testing.T) {
 		}
 		r.requestAgent(c)
 		lines := strings.Split(r.row(c).Summary, "\n")
-		if len(lines) != 5 || !strings.Contains(lines[0], `"1"`) {
+		if len(lines) != 5 || !strings.Contains(lines[0], `"5"`) {
 			t.Errorf("the summary is %q", lines)
 		}
 	})

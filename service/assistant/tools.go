@@ -157,6 +157,8 @@ func (a *Assistant) Result(c *Call) string {
 		return "Error: the arguments are not valid: " + err.Error()
 	case conversation.ToolMaskedArguments:
 		return "Error: the arguments contain sensitive data, which cannot be passed on."
+	case conversation.ToolCustomerChanged:
+		return "Nothing was done, because the customer's identity has changed. Call the tool again."
 	case conversation.ToolRepeated:
 		return "Error: this change was sent before in this conversation, and is not repeated."
 	}
