@@ -13,6 +13,7 @@ import { useLive, useLiveState, useNow } from '../session/context';
 import { activeRequirements, skillsText } from '../skills/skills';
 import { FileName } from '../ui/FileName';
 import { Icon } from '../ui/Icon';
+import { BotSummary } from './BotSummary';
 import { announcement } from './announcement';
 import { keepHeight } from './keepHeight';
 import { type OfferCard as Card, ring } from './offerCards';
@@ -238,11 +239,7 @@ function Whole({ card, settled, answer, keys }: OfferProps & { keys: boolean }) 
           {invitation.note}
         </p>
       )}
-      {row?.summary && !invitation && (
-        <p className="bot-summary" dir="auto" title={row.summary}>
-          <Icon name="bot" className="sm" /> {row.summary}
-        </p>
-      )}
+      {row?.summary && !invitation && <BotSummary summary={row.summary} />}
       {asks.text !== '' && <q dir="auto">{oneLine(asks.text)}</q>}
       <div className="facts">
         <InboxTag id={row?.inbox} />
