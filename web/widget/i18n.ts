@@ -51,7 +51,7 @@ export function count(key: Counted, n: number, values?: Values): string {
 
 /** Returns the name of an author. That of a bot always says that it is one. */
 export function authorName({ kind, name }: { kind: string; name: string }): string {
-  return kind === 'bot' ? t('botName', { name }) : name;
+  return kind === 'bot' ? t('botName', { name }) : name || t('we');
 }
 
 export function number(n: number): string {

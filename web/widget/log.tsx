@@ -255,7 +255,7 @@ function answeringBot({ conv, connection }: Session, latest: Line | undefined): 
 }
 
 function Face({ from }: { from: Who | null }) {
-  if (from?.kind !== 'bot') return <Avatar id={from?.id ?? ''} name={from?.name ?? '?'} size={28} />;
+  if (from?.kind !== 'bot') return <Avatar id={from?.id ?? ''} name={from?.name || t('we')} size={28} />;
   return (
     <span class="av a28 bot" aria-hidden="true">
       <Icon of={bot} small />
