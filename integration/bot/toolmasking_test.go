@@ -74,6 +74,8 @@ func TestNoFormOfAResultHidesACardNumber(t *testing.T) {
 		"cut within an escape":     `{"t":"` + card + `\u00`,
 		"cut after a backslash":    `{"t":"` + card + `\`,
 		"JSON in a string":         `{"body":"{\"t\":\"Card\\u00a04000056655665556\"}"}`,
+		"a control character":      `{"t":"it` + "\u0092s " + card + `"}`,
+		"UTF-16":                   strings.Join(strings.Split("4000056655665556", ""), "\x00"),
 		"between carriage returns": "12\r4000056655665556\r13",
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -88,10 +88,13 @@ func TestAddressAndCodeCountAfterAQuestionInBetween(t *testing.T) {
 	withTools(t, func(r *toolRig) {
 		c := r.ask(1, "Where is 7?", ot.Call("orders", order7))
 		r.write(c, "Why do you need it?", ot.Say("[CHAT] To protect your order."))
-		r.write(c, "我的邮箱是cy@example.com。")
+		r.write(c, "邮箱：cy@example.com")
 		r.write(c, "I got no code", ot.Say("[CHAT] Is the address right?"))
 		r.write(c, "Email:cy@example.org")
-		r.write(c, "One moment", ot.Say("[CHAT] Fine."))
+		r.write(c, "https://shop.example/?email=bo@example.org", ot.Say("[CHAT] Fine."))
+		for range 3 {
+			r.write(c, "No code yet for order 482113", ot.Say("[CHAT] Please wait."))
+		}
 		r.write(c, "The code is "+r.code(c), ot.Call("orders", order7), ot.Say("Shipped."))
 		if got := r.shopGot(1)[0].Customer; got.Email != "cy@example.org" || strings.Contains(r.prompt(), "cy@") {
 			t.Errorf("the shop got %+v, and the model\n%s", got, r.prompt())

@@ -163,15 +163,18 @@ func readToolAnswer(a *outgoing.Answer, err error, masker *redact.Masker) *conv.
 	return r
 }
 
-// resultText returns a body as valid text. Control characters become line breaks, because numbers
-// that run together would not be masked.
+// resultText returns a body as valid text. Control characters become spaces, because numbers that
+// run together would not be masked.
 func resultText(body []byte) string {
 	printable := func(r rune) rune {
-		if unicode.IsControl(r) && r != '\t' {
-			return '\n'
+		switch {
+		case r == 0: // half of a character in UTF-16
+			return -1
+		case unicode.IsControl(r) && r != '\n' && r != '\t':
+			return ' '
 		}
 		return r
 	}
-	text := strings.ReplaceAll(string(body), "\r\n", "\n")
+	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(body))
 	return strings.TrimSpace(strings.Map(printable, text))
 }

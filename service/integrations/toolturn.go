@@ -107,8 +107,8 @@ func (t *turn) command(ctx context.Context, c *conv.Command) *protocol.Error {
 // enteredCode matches six digits, which may be written in two groups.
 var enteredCode = regexp.MustCompile(`\b\d{3}[ -]?\d{3}\b`)
 
-// codeWord matches "code" in the languages of the widget.
-var codeWord = regexp.MustCompile(`(?i)\b(?:code|c[oó]digo|kod)\b|رمز`)
+// namedCode matches "code" in the languages of the widget, at most one more word, and a digit.
+var namedCode = regexp.MustCompile(`(?i)(?:\b(?:code|c[oó]digo|kod)\b|رمز)[ :]*\pL*[ :]*\p{Nd}`)
 
 // verificationInput returns the step for the last address or code in the customer's unanswered
 // messages, or nil if they are for the model. Once the model has written since the question, only a
@@ -123,7 +123,7 @@ func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 	pending := v.Asked != 0 && v.Asked >= t.view.Bot.From
 	asked := pending && !answered
 	takesCode := asked && v.Email != "" || conversation.AwaitsCode(v, t.svc.Now().UnixMilli())
-	mayChange := v.VerifiedAt != 0 && t.repliesToRefusal()
+	mayChange := v.VerifiedAt != 0 && v.Email != "" && t.repliesToRefusal()
 	for _, e := range slices.Backward(events) {
 		if e.By.IsBot() || e.Seq < t.view.Bot.From {
 			break
@@ -132,7 +132,7 @@ func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 			continue
 		}
 		text := conversation.OwnWords(postedOf(&e))
-		address, code := addressIn(text), t.codeIn(text, asked || codeWord.MatchString(text))
+		address, code := addressIn(text), t.codeIn(text, asked || namedCode.MatchString(text))
 		alone := len(strings.Fields(text)) == 1
 		switch {
 		case address != "" && (asked || pending && alone || mayChange && address != v.Email):
@@ -155,13 +155,14 @@ func (t *turn) repliesToRefusal() bool {
 	return false
 }
 
-// addressWord matches a word that may be an address. Chinese and Japanese put no spaces around one.
-var addressWord = regexp.MustCompile(`[^\s\pZ<>()",;:，：。、\p{Han}\p{Hiragana}\p{Katakana}]+`)
+// addressLabel matches a label such as "E-mail:" and the character after it, but no scheme of a link.
+var addressLabel = regexp.MustCompile(`^[\pL-]+[:：]([^/])`)
 
 // addressIn returns the first e-mail address in a text, or "".
 func addressIn(text string) string {
-	for _, word := range addressWord.FindAllString(text, -1) {
-		address := spelling.Email(strings.Trim(word, `'.!?`))
+	for word := range strings.FieldsSeq(text) {
+		word = addressLabel.ReplaceAllString(word, "$1")
+		address := spelling.Email(strings.Trim(word, `<>()"',;:.!?`))
 		if centre.Address(address) {
 			return address
 		}
