@@ -1,8 +1,10 @@
 import { oneLine } from '../format/text';
 import { Icon } from '../ui/Icon';
 
-/** A line about a call, as engine/conversation/summary.go writes it: name, arguments and outcome. It may be cut. */
-const CALL = /^- ([\w-]+) `\{([^`]*?)\}?(?:`(: [^`\n]*)?.*)?$/gm;
+/** A line about a call, as engine/conversation/summary.go writes it: name, arguments and outcome. */
+const CALL = /^- ([\w-]+) `\{([^`]*?)\}?`(: [^`\n]+).*/gm;
+/** The same, or the beginning at which a long summary was cut. */
+const CALL_OR_REST = /^- [\w-]+ `\{.*/gm;
 const MAX_CALLS = 3;
 
 /** Returns a call without its result, which the conversation shows. */
@@ -14,7 +16,7 @@ function callLabel([, name, json = '', outcome = '']: RegExpMatchArray): string 
 /** The summary of a handover in an offer: the bot's text, and the first calls of its tools. */
 export function BotSummary({ summary }: { summary: string }) {
   const calls = Array.from(summary.matchAll(CALL), callLabel);
-  const text = oneLine(summary.replace(CALL, ''));
+  const text = oneLine(summary.replace(CALL_OR_REST, ''));
   const lines = [text, ...[...new Set(calls)].slice(0, MAX_CALLS)].filter(Boolean);
   return lines.map((line) => (
     <p key={line} className="bot-summary" dir="auto" title={line}>
