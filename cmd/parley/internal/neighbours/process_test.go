@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -69,15 +70,27 @@ func (s *server) await(t *testing.T, check func() error) {
 	}
 }
 
-// freePorts returns n different ports that are free on loopback.
+// The ports of servers lie below the ephemeral range. The kernel could give one of that range to
+// another socket before its server has started.
+const firstPort, portCount = 20_000, 10_000
+
+var portsTried atomic.Int32
+
+// freePorts returns n ports that are free on loopback, and that no other test has got.
 func freePorts(t *testing.T, n int) []string {
 	t.Helper()
 	var ports []string
-	for range n {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		must(t, err)
-		defer l.Close()
-		ports = append(ports, fmt.Sprint(l.Addr().(*net.TCPAddr).Port))
+	for len(ports) < n {
+		tried := int(portsTried.Add(1))
+		if tried > portCount {
+			t.Fatal("no port is free")
+		}
+		port := fmt.Sprint(firstPort + (os.Getpid()+tried)%portCount)
+		l, err := net.Listen("tcp", "127.0.0.1:"+port)
+		if err == nil {
+			must(t, l.Close())
+			ports = append(ports, port)
+		}
 	}
 	return ports
 }
