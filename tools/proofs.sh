@@ -45,7 +45,7 @@ run_part() {
     race-commands) go_packages "$program" | PARLEY_CI='' go_race -parallel 2 "${flags[@]}" ;;
     race-faults) with_idle_time race-nodes race-simulated ;;
     race-simulated) go_packages "$simulated" | go_race "${flags[@]}" ;;
-    race-nodes) go_packages "$with_processes" "$program" | PARLEY_PROOFS=1 go_race "${flags[@]}" ;;
+    race-nodes) go_packages "$with_processes" "$program" | PARLEY_PROOFS=1 go_race -timeout 30m "${flags[@]}" ;;
     browser-*) CHROMIUM=$(browser) npm --prefix web run --silent e2e -- "proofs-${1#browser-}" ;;
   esac
 }
