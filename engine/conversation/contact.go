@@ -42,7 +42,7 @@ func (d *draft) setContact(c *conv.SetContact) error {
 			return err
 		}
 	}
-	asked := d.asksToVerify()
+	asked := d.awaitsVerification()
 	d.emit(&conv.Event{Body: &conv.Event_ContactSet{ContactSet: c}})
 	if asked && d.verified {
 		d.skipVerification()

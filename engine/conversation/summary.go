@@ -32,7 +32,12 @@ func (d *draft) postSummary(text string) {
 			lookups += line
 		}
 	}
-	text = strings.TrimSpace(text + "\n" + changes + lookups)
+	if short(text, maxSummary/2) {
+		text += "\n" + changes + lookups
+	} else { // it would push the changes out of an offer
+		text = changes + "\n\n" + text + "\n" + lookups
+	}
+	text = strings.TrimSpace(text)
 	text = withoutMentions(text)                   // it may quote the customer or a tool
 	text = d.env.Config.Masker(d.inbox).Mask(text) // the setting may be newer than a call
 	if text != "" {
@@ -86,14 +91,24 @@ func (c *core) keepForSummary(p *conv.Posted, seq uint64) {
 		last := len(s.Calls) - 1
 		switch {
 		case p.Tool.Call == seq:
-			s.Calls = append(s.Calls, &conv.ToolExcerpt{Step: p.Tool, Arguments: toolExcerpt(p.Quoted)})
-			s.Calls = s.Calls[max(0, len(s.Calls)-maxSummaryCalls):]
+			call := &conv.ToolExcerpt{Step: p.Tool, Arguments: toolExcerpt(p.Quoted)}
+			s.Calls = append(withRoomForCall(s.Calls), call)
 		case last >= 0 && s.Calls[last].Step.GetCall() == p.Tool.Call:
 			call := s.Calls[last]
 			call.Step = p.Tool
 			call.Result, call.ResultSeq = toolExcerpt(p.Quoted), seq
 		}
 	})
+}
+
+// withRoomForCall removes the oldest lookup from a full list, or else the oldest change.
+func withRoomForCall(calls []*conv.ToolExcerpt) []*conv.ToolExcerpt {
+	if len(calls) < maxSummaryCalls {
+		return calls
+	}
+	isLookup := func(call *conv.ToolExcerpt) bool { return !call.Step.GetChanges() }
+	i := max(0, slices.IndexFunc(calls, isLookup))
+	return slices.Delete(calls, i, i+1)
 }
 
 // dropToolExcerpt forgets what was kept of a note that is masked or deleted.

@@ -253,6 +253,10 @@ func (d *draft) settleToolCall(before *core) {
 			d.followUp(call, d.resultFact(call, call.State))
 		}
 	}
+	awaited := before.toolCall.GetState() == conv.ToolState_TOOL_AWAITING_APPROVAL
+	if awaited && d.toolCall == nil && d.offersSummary() { // which asks for the approval
+		d.postSummary(d.confirmed(before.toolCall) + ", but it was not approved, and is not done.")
+	}
 }
 
 // followUp creates a linked ticket for a call that needs an agent, in a conversation that will

@@ -104,8 +104,8 @@ func (d *draft) askToVerify(step *conv.VerificationStep, text string) error {
 	return nil
 }
 
-// asksToVerify reports whether the last message is a question for an address or a code.
-func (c *core) asksToVerify() bool {
+// awaitsVerification reports whether the last message is a question for an address or a code.
+func (c *core) awaitsVerification() bool {
 	return c.withBot() && c.verification != nil && c.verification.Asked == c.bot.Latest
 }
 

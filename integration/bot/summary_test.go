@@ -67,6 +67,12 @@ func TestEveryHandoverListsTheCallsOnce(t *testing.T) {
 			r.press(c, 0)
 		}, "The customer has confirmed “Refund”. It waits for your approval.\n\n" +
 			"- refund `" + order7 + "`: awaiting approval\n" + lookup},
+		{"a supervisor declines a change in the queue", func(r *toolRig, c string) {
+			r.write(c, "Refund it", ot.Call("refund", order7))
+			r.press(c, 0)
+			call := r.Conversation(refOf(c).ID).ToolCall.Id
+			done[any](r.rig, r.admin, "review_tool_call", map[string]any{"conv": c, "call": call, "approve": false})
+		}, "The customer has confirmed “Refund”, but it was not approved, and is not done."},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			withTools(t, func(r *toolRig) {
@@ -96,6 +102,22 @@ func TestASummaryHasTheLastFiveCalls(t *testing.T) {
 		lines := strings.Split(r.row(c).Summary, "\n")
 		if len(lines) != 5 || !strings.Contains(lines[0], `"5"`) {
 			t.Errorf("the summary is %q", lines)
+		}
+	})
+}
+
+func TestNeitherLookupsNorALongTextPushAChangeOutOfAnOffer(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		c := r.ask(1, "Cancel 7", ot.Call("cancel", order7))
+		r.model.Script(ot.Say("[CHAT] Anything else?"))
+		r.press(c, 0)
+		for range 5 {
+			r.write(c, "And now?", ot.Call("track", order7), ot.Say("On its way."))
+		}
+		r.write(c, "A person, please", ot.Say("[HANDOVER] "+strings.Repeat("Is upset. ", 60)))
+		got := r.row(c).Summary
+		if !strings.HasPrefix(got, "- cancel `"+order7+"`: done") || !strings.Contains(got, "Is upset.") {
+			t.Errorf("the summary is %s", got)
 		}
 	})
 }
