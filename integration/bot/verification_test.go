@@ -93,11 +93,24 @@ func TestAddressAndCodeCountAfterAQuestionInBetween(t *testing.T) {
 		r.write(c, "Email:cy@example.org")
 		r.write(c, "https://shop.example/?email=bo@example.org", ot.Say("[CHAT] Fine."))
 		for range 3 {
-			r.write(c, "No code yet for order 482113", ot.Say("[CHAT] Please wait."))
+			r.write(c, "Order 482113: no code after 5 minutes", ot.Say("[CHAT] Please wait."))
 		}
-		r.write(c, "The code is "+r.code(c), ot.Call("orders", order7), ot.Say("Shipped."))
+		r.write(c, "Order 482113, the code is "+r.code(c), ot.Call("orders", order7), ot.Say("Shipped."))
 		if got := r.shopGot(1)[0].Customer; got.Email != "cy@example.org" || strings.Contains(r.prompt(), "cy@") {
 			t.Errorf("the shop got %+v, and the model\n%s", got, r.prompt())
+		}
+	})
+}
+
+func TestAnAddressIsForTheModelOnceTheCustomerHasGoneOnWithoutACode(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		c := r.ask(1, "Where is 7?", ot.Call("orders", order7))
+		r.write(c, "Just track it", ot.Call("track", order7), ot.Say("Shipped."))
+		r.write(c, "Is there a blue one?", ot.Say("[CHAT] Not yet."))
+		r.write(c, "Tell me when there is", ot.Say("[CHAT] At which address?"))
+		r.write(c, "cy@example.org", ot.Say("[CHAT] Thank you."))
+		if !strings.HasSuffix(r.prompt(), "cy@example.org") {
+			t.Errorf("the model got\n%s", r.prompt())
 		}
 	})
 }

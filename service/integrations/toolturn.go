@@ -107,8 +107,13 @@ func (t *turn) command(ctx context.Context, c *conv.Command) *protocol.Error {
 // enteredCode matches six digits, which may be written in two groups.
 var enteredCode = regexp.MustCompile(`\b\d{3}[ -]?\d{3}\b`)
 
-// namedCode matches "code" in the languages of the widget, at most one more word, and a digit.
-var namedCode = regexp.MustCompile(`(?i)(?:\b(?:code|c[oó]digo|kod)\b|رمز)[ :]*\pL*[ :]*\p{Nd}`)
+// namedCode matches "code" in the languages of the widget, at most one more word, and a code.
+var namedCode = regexp.MustCompile(
+	`(?i)(?:\b(?:code|c[oó]digo|kod)\b|رمز)[ :]*\pL*[ :]*(` + enteredCode.String() + `)`)
+
+// maxAsides is how many messages of the model may stand between the question for an address and
+// the address. After more, the customer has gone on without the verification.
+const maxAsides = 2
 
 // verificationInput returns the step for the last address or code in the customer's unanswered
 // messages, or nil if they are for the model. Once the model has written since the question, only a
@@ -119,9 +124,14 @@ func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 	if v == nil {
 		return nil
 	}
-	answered := slices.ContainsFunc(events, func(e event.Event) bool { return e.Seq > v.Asked && e.By.IsBot() })
-	pending := v.Asked != 0 && v.Asked >= t.view.Bot.From
-	asked := pending && !answered
+	asides := 0
+	for _, e := range events {
+		if e.Seq > v.Asked && e.By.IsBot() {
+			asides++
+		}
+	}
+	pending := v.Asked != 0 && v.Asked >= t.view.Bot.From && asides <= maxAsides
+	asked := pending && asides == 0
 	takesCode := asked && v.Email != "" || conversation.AwaitsCode(v, t.svc.Now().UnixMilli())
 	mayChange := v.VerifiedAt != 0 && v.Email != "" && t.repliesToRefusal()
 	for _, e := range slices.Backward(events) {
@@ -132,7 +142,7 @@ func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 			continue
 		}
 		text := conversation.OwnWords(postedOf(&e))
-		address, code := addressIn(text), t.codeIn(text, asked || namedCode.MatchString(text))
+		address, code := addressIn(text), t.codeIn(text, asked)
 		alone := len(strings.Fields(text)) == 1
 		switch {
 		case address != "" && (asked || pending && alone || mayChange && address != v.Email):
@@ -170,15 +180,19 @@ func addressIn(text string) string {
 	return ""
 }
 
-// codeIn compares the first six digits of a text with the code. Unless amongWords is set, the text
-// must have nothing else.
+// codeIn compares the code with the six digits that a text calls a code, or else with its first
+// ones. Unless amongWords is set, those must be the whole text.
 func (t *turn) codeIn(text string, amongWords bool) conv.Verify_Code {
 	text = strings.TrimSpace(strings.Map(spelling.Digit, text))
-	first := enteredCode.FindString(text)
-	if first == "" || !amongWords && first != text {
+	digits := enteredCode.FindString(text)
+	named := namedCode.FindStringSubmatch(text)
+	switch {
+	case named != nil:
+		digits = named[1]
+	case digits == "" || !amongWords && digits != text:
 		return conv.Verify_NONE
 	}
-	v, code := t.view.Verification, strings.NewReplacer(" ", "", "-", "").Replace(first)
+	v, code := t.view.Verification, strings.NewReplacer(" ", "", "-", "").Replace(digits)
 	for _, key := range backend.ValidSecretKeys(t.svc.Backend, t.svc.Now()) {
 		if code == conversation.VerificationCode(key, id.FromBytes(t.view.Id), v.Email, v.SentAt) {
 			return conv.Verify_RIGHT
