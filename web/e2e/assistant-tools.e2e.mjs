@@ -90,7 +90,7 @@ test('ci: a change that is set up in the form is confirmed, approved and sent on
   ({ page } = marta);
   const change = page.locator('.tool-call', { hasText: 'refund_order' });
   const refunds = () => orders.requests.filter(({ path }) => path === '/refund').map(({ data }) => data.arguments);
-  await change.getByText('{"amount":49,"order":"4711"}').waitFor();
+  await change.getByText('amount: 49 order: "4711"').waitFor();
   await look(marta, 'awaiting', change);
   // A second Enter only closes the question.
   await button('Approve').press('Enter');
@@ -177,7 +177,7 @@ test('a change is declined, fails or stays unknown, and the form keeps a colleag
   await putRefund('/broken', false);
   await confirm('unknown');
   await change.getByText(/^This may or may not have been done/).waitFor();
-  await change.getByText('{"amount":49,"order":"4711"}').waitFor();
+  await change.getByText('amount: 49 order: "4711"').waitFor();
   await look(marta, 'unknown', change);
 
   const state = await (await fetch(`${own.demo.base}/demo/state`)).json();

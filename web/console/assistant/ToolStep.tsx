@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { components } from '../../client/gen/api';
 import { number } from '../i18n';
+import { argumentLines } from './argumentLines';
 import { list, t } from './locales';
 import './toolCall.css';
 
@@ -49,7 +50,7 @@ export function ToolText({ kind, text, children }: TextProps) {
         <span>{t(kind === 'arguments' ? 'toolArguments' : 'toolResult')}</span>
         {children}
       </div>
-      {text !== '' && <pre dir="ltr">{kind === 'arguments' ? escapeInvisible(text) : text}</pre>}
+      {text !== '' && <pre dir="ltr">{kind === 'arguments' ? escapeInvisible(argumentLines(text)) : text}</pre>}
     </div>
   );
 }

@@ -1,0 +1,29 @@
+/** A string with the colon that makes it a key, a bracket, a comma, or white space. */
+const TOKEN = /"((?:[^"\\]|\\.)*)"(\s*:)?|[{[\]},]|\s+/g;
+
+function isObject(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return text.startsWith('{');
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Returns a line for each argument of a call. Values stay as they are sent: parsing would round large numbers.
+ * A text that is no JSON object is not changed.
+ */
+export function argumentLines(text: string): string {
+  if (!isObject(text)) return text;
+  let depth = 0;
+  const fields = text.trimEnd().slice(1, -1);
+  const lines = fields.replace(TOKEN, (token, key: string | undefined, colon: string | undefined) => {
+    if (token === '{' || token === '[') depth++;
+    if (token === '}' || token === ']') depth--;
+    if (depth > 0) return token;
+    if (colon) return `${key}: `;
+    return token === ',' ? '\n' : token.trim();
+  });
+  return lines || text;
+}
