@@ -1,1 +1,0 @@
-import{Oi as e}from"./first-B_YAGTRI.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
