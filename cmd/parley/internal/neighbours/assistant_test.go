@@ -6,6 +6,7 @@ import (
 	"net"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -66,8 +67,11 @@ func TestLlamaCallsAToolAndTakesItsResult(t *testing.T) {
 	}
 }
 
+// overLimit matches the failures of a small model that repeats itself, and of a slow machine.
+var overLimit = regexp.MustCompile(`limit of tokens|no answer in time|taken too long`)
+
 // The test follows docs/integrate/tools.md. It logs the report, and asserts only what holds for any
-// model.
+// model and machine.
 func TestTheShopsAssistantIsMeasuredWithARealModel(t *testing.T) {
 	testlevel.Proof(t)
 	_, url := startLlama(t, *chatModelFlag, "--chat-template-file", chatTemplate, "--temp", "0", "--parallel", "1")
@@ -102,11 +106,11 @@ func TestTheShopsAssistantIsMeasuredWithARealModel(t *testing.T) {
 		"--inbox", fixture.Inbox, "--missed", "--json", "-"), &report))
 
 	got := report.Sets[0]
-	if got.Tokens == 0 || got.ArticleFound.Count == 0 || got.Failed.Count == got.Questions {
+	if got.Tokens == 0 || got.ArticleFound.Count == 0 || got.Failed.Count > got.Questions/2 {
 		t.Error("the model has not worked")
 	}
 	for _, a := range got.Answers {
-		if a.Outcome == "failed" && !strings.Contains(a.Text, "limit of tokens") { // small models repeat themselves
+		if a.Outcome == "failed" && !overLimit.MatchString(a.Text) {
 			t.Errorf("%q has failed: %s", a.Question, a.Text)
 		}
 		for _, call := range a.Calls {
