@@ -26,10 +26,11 @@ test('ci: L, a few letters and Enter label a conversation', async () => {
   await page.locator('.thead').getByRole('heading', { level: 1 }).click();
   await page.keyboard.type('lref');
   await page.keyboard.press('Enter');
-  await page.locator('aside .lb', { hasText: 'Refund' }).waitFor();
-  assert.equal(line.sent('label').length, 1);
   await one.row('Anna').locator('.lb', { hasText: 'Refund' }).waitFor();
   await page.locator('.act', { hasText: 'You added Refund' }).waitFor();
+  await page.getByRole('dialog', { name: 'Labels' }).waitFor({ state: 'detached' });
+  await page.locator('.props').last().locator('.lb', { hasText: 'Refund' }).waitFor();
+  assert.equal(line.sent('label').length, 1);
 
   await page.getByRole('button', { name: 'Change labels' }).last().click();
   const sheet = page.getByRole('dialog', { name: 'Labels' });
