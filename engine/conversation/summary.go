@@ -23,19 +23,19 @@ const (
 // postSummary adds a note of the bot with a text and the calls that no summary has listed yet.
 // Without either it does nothing. An offer has room for few calls, so changes and newer ones come first.
 func (d *draft) postSummary(text string) {
-	var changes, lookups string
+	var changes, others string
 	for _, call := range slices.Backward(d.bot.Calls) {
 		line := "\n- " + SummarizeToolCall(call.Step, call.Arguments, call.Result)
-		if call.Step.Changes {
+		if isChange(call) {
 			changes += line
 		} else {
-			lookups += line
+			others += line
 		}
 	}
 	if short(text, maxSummary/2) {
-		text += "\n" + changes + lookups
+		text += "\n" + changes + others
 	} else { // it would push the changes out of an offer
-		text = changes + "\n\n" + text + "\n" + lookups
+		text = changes + "\n\n" + text + "\n" + others
 	}
 	text = strings.TrimSpace(text)
 	text = withoutMentions(text)                   // it may quote the customer or a tool
@@ -101,13 +101,20 @@ func (c *core) keepForSummary(p *conv.Posted, seq uint64) {
 	})
 }
 
-// withRoomForCall removes the oldest lookup from a full list, or else the oldest change.
+// isChange reports whether a call is a change that was sent, or can still be sent.
+func isChange(call *conv.ToolExcerpt) bool {
+	state := call.Step.GetState()
+	dropped := state == conv.ToolState_TOOL_REJECTED || state == conv.ToolState_TOOL_CANCELLED
+	return call.Step.GetChanges() && !dropped
+}
+
+// withRoomForCall removes the oldest call from a full list, and a change only if all are changes.
 func withRoomForCall(calls []*conv.ToolExcerpt) []*conv.ToolExcerpt {
 	if len(calls) < maxSummaryCalls {
 		return calls
 	}
-	isLookup := func(call *conv.ToolExcerpt) bool { return !call.Step.GetChanges() }
-	i := max(0, slices.IndexFunc(calls, isLookup))
+	isOther := func(call *conv.ToolExcerpt) bool { return !isChange(call) }
+	i := max(0, slices.IndexFunc(calls, isOther))
 	return slices.Delete(calls, i, i+1)
 }
 
@@ -128,12 +135,13 @@ func (c *core) isSummary(p *conv.Posted, by event.Author) bool {
 	if c.bot == nil || !by.IsBot() || !p.Note || p.Notice || p.Verification != nil {
 		return false
 	}
-	return c.withBot() || len(c.bot.Calls) > 0 || c.offersSummary()
+	return c.withBot() || len(c.bot.Calls) > 0 || c.hasSummary()
 }
 
-// offersSummary reports whether the conversation has a summary, and still waits for an agent.
-func (c *core) offersSummary() bool {
-	return c.status == conv.Status_NEW && c.bot.GetSummarySeq() != 0
+// hasSummary reports whether the next offer would show a summary. It is kept until an agent is
+// assigned, also in a conversation that has ended, because that can be reopened.
+func (c *core) hasSummary() bool {
+	return c.bot.GetSummarySeq() != 0
 }
 
 func (c *core) applySummary(text string, seq uint64) {
@@ -145,7 +153,7 @@ func (c *core) applySummary(text string, seq uint64) {
 
 // dropSummary forgets the bot's summary, and the calls for the next one.
 func (c *core) dropSummary() {
-	if c.bot.GetSummarySeq() != 0 || len(c.bot.GetCalls()) > 0 {
+	if c.hasSummary() || len(c.bot.GetCalls()) > 0 {
 		c.changeBot(func(s *conv.BotState) { s.Summary, s.SummarySeq, s.Calls = "", 0, nil })
 	}
 }

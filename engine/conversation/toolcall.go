@@ -164,7 +164,7 @@ func (d *draft) toolVerdict(a *entity.Answered, sent *hook.Delivery) {
 	step.Status, step.TookMs = result.Status, result.TookMs
 	d.emitAs(toolNote(step, clip(result.Text, MaxToolResult)), event.Bot(idOf(call.Bot)), id.ID{})
 	switch {
-	case call.Changes && d.offersSummary(): // the summary precedes the result
+	case !d.withBot() && call.Changes && d.hasSummary(): // the summary precedes the result
 		line := SummarizeToolCall(step, call.Arguments, result.Text)
 		d.postSummary(d.resultFact(call, result.State) + "\n\n- " + line)
 	case !d.withBot():
@@ -254,8 +254,8 @@ func (d *draft) settleToolCall(before *core) {
 		}
 	}
 	awaited := before.toolCall.GetState() == conv.ToolState_TOOL_AWAITING_APPROVAL
-	if awaited && d.toolCall == nil && d.offersSummary() { // which asks for the approval
-		d.postSummary(d.confirmed(before.toolCall) + ", but it was not approved, and is not done.")
+	if awaited && d.toolCall == nil && d.hasSummary() { // the summary still asks for the approval
+		d.postSummary(d.confirmed(before.toolCall) + ", but it is not done, and no longer waits for approval.")
 	}
 }
 

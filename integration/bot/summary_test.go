@@ -19,6 +19,10 @@ func (r *toolRig) requestAgent(c string) {
 
 func TestEveryHandoverListsTheCallsOnce(t *testing.T) {
 	const lookup = "- track `" + order7 + "`: done `{\"status\":\"shipped\"}`"
+	const unknown = "The customer has confirmed “Cancel”, but its result is unknown. " +
+		"Check in the other system whether it was done before you repeat it.\n\n" +
+		"- cancel `" + order7 + "`: unknown (no answer)"
+	const notDone = "The customer has confirmed “Refund”, but it is not done, and no longer waits for approval."
 	for _, tt := range []struct {
 		name     string
 		handOver func(r *toolRig, c string)
@@ -51,9 +55,7 @@ func TestEveryHandoverListsTheCallsOnce(t *testing.T) {
 			r.press(c, 0)
 			r.requestAgent(c)
 			r.after(35 * time.Second)
-		}, "The customer has confirmed “Cancel”, but its result is unknown. " +
-			"Check in the other system whether it was done before you repeat it.\n\n" +
-			"- cancel `" + order7 + "`: unknown (no answer)"},
+		}, unknown},
 		{"an agent takes it, and so has no offer", func(r *toolRig, c string) {
 			r.Connect(gatewaytest.Ana)
 			done[any](r.rig, r.admin, "assign", map[string]string{"conv": c, "agent": id.Format(id.Agent, gatewaytest.Ana)})
@@ -72,7 +74,22 @@ func TestEveryHandoverListsTheCallsOnce(t *testing.T) {
 			r.press(c, 0)
 			call := r.Conversation(refOf(c).ID).ToolCall.Id
 			done[any](r.rig, r.admin, "review_tool_call", map[string]any{"conv": c, "call": call, "approve": false})
-		}, "The customer has confirmed “Refund”, but it was not approved, and is not done."},
+		}, notDone},
+		{"it is resolved before an approval, and reopened", func(r *toolRig, c string) {
+			r.write(c, "Refund it", ot.Call("refund", order7))
+			r.press(c, 0)
+			done[any](r.rig, r.admin, "set_status", protocol.SetStatus{Conv: c, Status: "resolved"})
+			r.write(c, "Hello?")
+		}, notDone},
+		{"it is resolved before a result, and reopened", func(r *toolRig, c string) {
+			r.shopAnswers(ot.Hang)
+			r.write(c, "Cancel it", ot.Call("cancel", order7))
+			r.press(c, 0)
+			r.requestAgent(c)
+			done[any](r.rig, r.admin, "set_status", protocol.SetStatus{Conv: c, Status: "resolved"})
+			r.after(35 * time.Second)
+			r.write(c, "Hello?")
+		}, unknown},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			withTools(t, func(r *toolRig) {
@@ -106,13 +123,14 @@ func TestASummaryHasTheLastFiveCalls(t *testing.T) {
 	})
 }
 
-func TestNeitherLookupsNorALongTextPushAChangeOutOfAnOffer(t *testing.T) {
+func TestNeitherOtherCallsNorALongTextPushAChangeOutOfAnOffer(t *testing.T) {
 	withTools(t, func(r *toolRig) {
 		c := r.ask(1, "Cancel 7", ot.Call("cancel", order7))
 		r.model.Script(ot.Say("[CHAT] Anything else?"))
 		r.press(c, 0)
 		for range 5 {
-			r.write(c, "And now?", ot.Call("track", order7), ot.Say("On its way."))
+			rejected, unconfirmed := ot.Call("cancel", "no JSON"), ot.Call("cancel", `{"order":"8"}`)
+			r.write(c, "And 8?", ot.Call("track", order7), rejected, unconfirmed)
 		}
 		r.write(c, "A person, please", ot.Say("[HANDOVER] "+strings.Repeat("Is upset. ", 60)))
 		got := r.row(c).Summary
