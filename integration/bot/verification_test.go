@@ -89,7 +89,9 @@ func TestAddressAndCodeCountAfterAQuestionInBetween(t *testing.T) {
 		c := r.ask(1, "Where is 7?", ot.Call("orders", order7))
 		r.write(c, "Why do you need it?", ot.Say("[CHAT] To protect your order."))
 		r.write(c, "邮箱：cy@example.com")
-		r.write(c, "I got no code", ot.Say("[CHAT] Is the address right?"))
+		for range 3 {
+			r.write(c, "I got no code", ot.Say("[CHAT] Is the address right?"))
+		}
 		r.write(c, "Email:cy@example.org")
 		r.write(c, "https://shop.example/?email=bo@example.org", ot.Say("[CHAT] Fine."))
 		for range 3 {

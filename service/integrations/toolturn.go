@@ -111,28 +111,29 @@ var enteredCode = regexp.MustCompile(`\b\d{3}[ -]?\d{3}\b`)
 var namedCode = regexp.MustCompile(
 	`(?i)(?:\b(?:code|c[oó]digo|kod)\b|رمز)[ :]*\pL*[ :]*(` + enteredCode.String() + `)`)
 
-// maxAsides is how many messages of the model may stand between the question for an address and
-// the address. After more, the customer has gone on without the verification.
-const maxAsides = 2
+// maxRepliesBetween is how many messages of the model may stand between the question for an address
+// and the address. After more, the customer has gone on without the verification.
+const maxRepliesBetween = 2
 
 // verificationInput returns the step for the last address or code in the customer's unanswered
-// messages, or nil if they are for the model. Once the model has written since the question, only a
-// message that is nothing but an address counts, or a code that can still be entered, if it is alone
-// or is called a code.
+// messages, or nil if they are for the model. Once the model has written since the question:
+//   - an address counts if it is the whole message, within maxRepliesBetween or while a code is valid;
+//   - a valid code counts if it is the whole message, or is called a code.
 func (t *turn) verificationInput(events []event.Event) *conv.Verify {
 	v := t.view.Verification
 	if v == nil {
 		return nil
 	}
-	asides := 0
+	replies := 0
 	for _, e := range events {
 		if e.Seq > v.Asked && e.By.IsBot() {
-			asides++
+			replies++
 		}
 	}
-	pending := v.Asked != 0 && v.Asked >= t.view.Bot.From && asides <= maxAsides
-	asked := pending && asides == 0
-	takesCode := asked && v.Email != "" || conversation.AwaitsCode(v, t.svc.Now().UnixMilli())
+	awaitsCode := conversation.AwaitsCode(v, t.svc.Now().UnixMilli())
+	pending := v.Asked != 0 && v.Asked >= t.view.Bot.From && (replies <= maxRepliesBetween || awaitsCode)
+	asked := pending && replies == 0
+	takesCode := asked && v.Email != "" || awaitsCode
 	mayChange := v.VerifiedAt != 0 && v.Email != "" && t.repliesToRefusal()
 	for _, e := range slices.Backward(events) {
 		if e.By.IsBot() || e.Seq < t.view.Bot.From {
