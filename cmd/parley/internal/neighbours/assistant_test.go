@@ -70,8 +70,8 @@ func TestLlamaCallsAToolAndTakesItsResult(t *testing.T) {
 // overLimit matches the failures of a small model that repeats itself, and of a slow machine.
 var overLimit = regexp.MustCompile(`limit of tokens|no answer in time|taken too long`)
 
-// The test follows docs/integrate/tools.md. It logs the report, and asserts only what holds for any
-// model and machine.
+// The test follows docs/integrate/tools.md. It logs the report, and asserts nothing about the
+// quality of the answers. At least half of the questions have to stay within the limits.
 func TestTheShopsAssistantIsMeasuredWithARealModel(t *testing.T) {
 	testlevel.Proof(t)
 	_, url := startLlama(t, *chatModelFlag, "--chat-template-file", chatTemplate, "--temp", "0", "--parallel", "1")
