@@ -40,6 +40,8 @@ type ssoRig struct {
 
 	down, userinfoDown bool
 	secretExpired      bool
+	secretInForm       bool
+	slowBasicAuth      bool // a request with the secret in its header gets no answer in time
 	published, signing byte // the numbers of keys
 	challenge          string
 	claims, userinfo   jwt.MapClaims
@@ -61,6 +63,14 @@ func (r *ssoRig) save() answer { return r.call(r.admin, "put_sign_in", r.setting
 func (r *ssoRig) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	key := func(n byte) ed25519.PrivateKey { return ed25519.NewKeyFromSeed([]byte{31: n}) }
 	_, secret, _ := req.BasicAuth()
+	if r.secretInForm {
+		secret = url.QueryEscape(req.FormValue("client_secret"))
+	}
+	if r.slowBasicAuth && secret != "" {
+		_ = req.ParseForm() // the server notices a closed connection only after the body
+		<-req.Context().Done()
+		return
+	}
 	w.Header().Set("Content-Type", "application/json")
 	var body jwt.MapClaims
 	switch path := strings.TrimPrefix(req.URL.Path, "/tenant/"); {
@@ -226,6 +236,16 @@ func TestSSONamesAnExpiredSecret(t *testing.T) {
 		r := newSSORig(t, gatewaytest.Options{})
 		r.secretExpired = true
 		refusedWith(t, r.signIn(nil), "sso_failed", "the client secret has expired", "AADSTS7000222")
+	})
+}
+
+func TestSSOSendsTheSecretInTheFormAfterARefusalButNotAfterATimeout(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newSSORig(t, gatewaytest.Options{})
+		r.secretInForm = true
+		must[protocol.TokenOK](t, r.signIn(nil))
+		r.secretInForm, r.slowBasicAuth = false, true
+		refusedWith(t, r.signIn(nil), "sso_failed", "the provider cannot be reached")
 	})
 }
 

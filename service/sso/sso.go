@@ -106,7 +106,7 @@ func (f *Flow) Exchange(ctx context.Context, code string) (Person, error) {
 		return Person{}, err
 	}
 	ctx = oidc.ClientContext(ctx, f.client())
-	token, err := f.config(p).Exchange(ctx, code, oauth2.VerifierOption(f.Verifier))
+	token, err := f.redeem(ctx, p, code)
 	if refused, ok := errors.AsType[*oauth2.RetrieveError](err); ok {
 		return Person{}, refusal(refused)
 	} else if err != nil {
@@ -131,6 +131,20 @@ func (f *Flow) Exchange(ctx context.Context, code string) (Person, error) {
 	}
 	maps.Copy(all, claims)
 	return Person{Claims: all}, nil
+}
+
+// redeem sends the client secret in the header, and after a refusal in the form, because providers
+// differ. The library would also repeat a request that has timed out, and report the used code as the cause.
+func (f *Flow) redeem(ctx context.Context, p *oidc.Provider, code string) (*oauth2.Token, error) {
+	config, verifier := f.config(p), oauth2.VerifierOption(f.Verifier)
+	config.Endpoint.AuthStyle = oauth2.AuthStyleInHeader
+	token, err := config.Exchange(ctx, code, verifier)
+	_, refused := errors.AsType[*oauth2.RetrieveError](err)
+	if !refused {
+		return token, err
+	}
+	config.Endpoint.AuthStyle = oauth2.AuthStyleInParams
+	return config.Exchange(ctx, code, verifier)
 }
 
 // secretExpired is the number by which Entra ID tells an expired client secret from a wrong one.

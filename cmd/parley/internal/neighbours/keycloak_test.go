@@ -84,6 +84,9 @@ func signatures(s *signOn) {
 		"providerType": "org.keycloak.keys.KeyProvider", "config": {"priority": ["1000"]}}`)
 	s.expectRole("bo", "agent")
 
+	// Keycloak would otherwise generate this key during a sign-in, which can take longer than parley waits.
+	s.realm.change(s.t, http.MethodPost, "/components", `{"name": "pss", "providerId": "rsa-generated",
+		"providerType": "org.keycloak.keys.KeyProvider", "config": {"algorithm": ["PS256"]}}`)
 	s.configure(func(p *protocol.PutSignIn) { // this claim is only in userinfo, which is signed too
 		p.GroupsClaim = "realm_access.roles"
 		p.Mappings = []protocol.GroupMapping{{Group: "chat-supervisor", Role: "supervisor"}}
