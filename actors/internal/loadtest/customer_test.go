@@ -48,15 +48,17 @@ func (c *client) ask(target id.Ref, key id.ID, body event.Message) actors.Answer
 const patience = 5 * time.Minute
 
 // insist repeats a command with one key until it is decided, and sometimes once more. It takes effect once in any case.
+// A refusal is not remembered, so a refused command could succeed if it were repeated.
 func (c *client) insist(target id.Ref, body event.Message) actors.Answer {
 	key := c.key()
 	for end := time.Now().Add(patience); ; {
 		a := c.ask(target, key, body)
 		switch {
 		case a.Err == nil:
-			if c.dice.IntN(8) == 0 {
-				if b := c.ask(target, key, body); b.Err == nil && (b.Refusal == nil) != (a.Refusal == nil) {
-					c.T.Errorf("%s: answered %v, and then %v under the same key", c.name, a.Refusal, b.Refusal)
+			if c.dice.IntN(8) == 0 && a.Refusal == nil {
+				again := c.ask(target, key, body)
+				if again.Refusal != nil {
+					c.T.Errorf("%s: accepted, and then answered %v under the same key", c.name, again.Refusal)
 				}
 			}
 			return a
