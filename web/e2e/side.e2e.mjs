@@ -165,6 +165,9 @@ test('ci: an agent forwards from a merged ticket, and passes a late answer on to
   await page.getByRole('tab', { name: 'Reply', selected: true }).waitFor();
   await marta.box.and(page.locator(':focus')).waitFor();
 
+  // While the timeline follows its end, it can remove a row that has the focus. So the agent leaves the end first.
+  await page.getByRole('log', { name: 'Messages' }).press('Home');
+  await page.waitForFunction(() => document.querySelector('.log').scrollTop === 0);
   // The focus is not lost with the button that undoes the merge.
   await page.getByRole('button', { name: 'Undo merge' }).press('Enter');
   await page.locator('.merged-source').waitFor({ state: 'detached' });
