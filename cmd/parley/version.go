@@ -9,7 +9,7 @@ import (
 // The version and its commit. A plain build has the number of the next release and "-dev", whether or not the clone has tags. The
 // linker sets both for a release build (tools/release.sh).
 var (
-	version = "0.5.0-dev"
+	version = "0.6.0-dev"
 	commit  string
 )
 
