@@ -44,6 +44,8 @@ type Message struct {
 
 	ToolCalls  []ToolCall `json:"tool_calls,omitempty"`   // of the assistant
 	ToolCallID string     `json:"tool_call_id,omitempty"` // of a result
+
+	Reasoning string `json:"reasoning_content,omitempty"` // as in Completion
 }
 
 // Request asks for the next message of the assistant.
@@ -65,18 +67,14 @@ type Completion struct {
 	Tokens int    // of prompt and answer; an estimate if the server has reported none
 
 	Call *Function // the first tool that the model has called; nil = none
+	// Reasoning and Signature belong to Call. Some models need them back in later prompts.
+	Reasoning string
+	Signature json.RawMessage
 }
 
 // Client is safe for use from any goroutine. Its zero value is ready.
 type Client struct {
 	dialects sync.Map // by the address and the name of a Model
-}
-
-// dialect is what a client has learnt about a model.
-type dialect struct {
-	noMaxTokens, noStream, noStreamOptions bool // it has refused the parameter
-	answered                               bool
-	thinks                                 bool // an answer has begun with reasoning that only its closing tag marks
 }
 
 // Limits of a request.
@@ -98,10 +96,11 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 	giveUp := r.Now().Add(r.IdleTimeout)
 	name := Model{URL: m.URL, Name: m.Name}
 	known, _ := c.dialects.Load(name)
-	d, _ := known.(dialect)
+	stored, _ := known.(dialect)
+	d, unsigned := stored, false
 
 	for retries := 0; ; {
-		s := stream{mayThink: d.thinks || !d.answered, progress: func(text string) {
+		s := stream{maxTokens: r.MaxTokens, mayThink: d.thinks || !d.answered, progress: func(text string) {
 			idle.Reset(r.IdleTimeout)
 			if r.Progress != nil {
 				r.Progress(text)
@@ -109,18 +108,25 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 		}}
 		err := s.request(ctx, out, m, d.body(m, &r), r.Now)
 		if err == nil {
-			if thinks := s.thoughtUnmarked(); !d.answered || thinks && !d.thinks {
-				d.answered, d.thinks = true, thinks
+			d.answered, d.thinks = true, d.thinks || s.thoughtUnmarked()
+			if d != stored { // only now, because a refusal may have quoted the prompt
 				c.dialects.Store(name, d)
 			}
-			return Completion{Text: strings.TrimSpace(s.text()), Tokens: s.tokens(&r), Call: s.call()}, nil
+			return s.completion(&r), nil
 		}
 		cutOff := ctx.Err() != nil // the server has the prompt, and may reason without showing it
 		failed := explain(cmp.Or(context.Cause(ctx), err), m.Key)
 		if next := d.after(failed); next != d {
 			d = next
-			c.dialects.Store(name, d)
 			continue
+		}
+		if failed.refusesSignature && !unsigned { // one of another model or key is not valid
+			unsigned = true
+			r.Messages = withSignatures(r.Messages, func(json.RawMessage) json.RawMessage { return nil })
+			continue
+		}
+		if d.noReasoningWithTools && len(r.Tools) > 0 && (failed.refusesReasoning || failed.param == "reasoning_effort") {
+			failed.Reason = "the model takes tools only in the Responses API, so choose another model"
 		}
 		wait := max(failed.retryAfter, backoff.Delay(firstBackoff, time.Minute, retries))
 		if retries++; failed.temporary && s.written == 0 && retries <= maxRetries && wait < giveUp.Sub(r.Now()) && backoff.Sleep(ctx, wait) {
@@ -137,35 +143,12 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 	}
 }
 
-// body encodes a request. It has no temperature, because reasoning models refuse all but their default.
-func (d dialect) body(m Model, r *Request) []byte {
-	body := map[string]any{"model": m.Name, "messages": r.Messages, "stream": !d.noStream}
-	var extra map[string]json.RawMessage
-	_ = json.Unmarshal([]byte(m.ExtraBody), &extra) // it fails only for the empty text
-	for name, value := range extra {
-		body[name] = value
-	}
-	if len(r.Tools) > 0 {
-		body["tools"] = r.Tools
-	}
-	if d.noMaxTokens {
-		body["max_completion_tokens"] = r.MaxTokens
-	} else {
-		body["max_tokens"] = r.MaxTokens // some local servers ignore the newer name, and would have no limit
-	}
-	if !d.noStream && !d.noStreamOptions {
-		body["stream_options"] = map[string]bool{"include_usage": true}
-	}
-	encoded, _ := json.Marshal(body) // these types always encode
-	return encoded
-}
-
 // CheckExtraBody returns why a text cannot be the ExtraBody of a Model. It must be empty, or a JSON object without the fields on which the
 // client depends.
 func CheckExtraBody(text string) error {
 	var fields map[string]json.RawMessage
 	if text != "" && (json.Unmarshal([]byte(text), &fields) != nil || fields == nil) {
-		return errors.New(`they are not a JSON object such as {"reasoning_effort": "low"}`)
+		return errors.New(`they are not a JSON object such as {"reasoning_effort": "none"}`)
 	}
 	for _, name := range []string{"model", "messages", "stream", "stream_options", "max_tokens", "max_completion_tokens", "n"} {
 		if fields[name] != nil {
@@ -173,16 +156,6 @@ func CheckExtraBody(text string) error {
 		}
 	}
 	return nil
-}
-
-// after returns the dialect without the parameter that an error refuses.
-func (d dialect) after(e *Error) dialect {
-	if e.Status == http.StatusBadRequest || e.Status == http.StatusUnprocessableEntity {
-		d.noMaxTokens = d.noMaxTokens || strings.Contains(e.Detail, "max_tokens") && strings.Contains(e.Detail, "max_completion_tokens")
-		d.noStream = d.noStream || e.param == "stream" // OpenAI streams some models only for verified organizations
-		d.noStreamOptions = d.noStreamOptions || strings.Contains(e.Detail, "stream_options")
-	}
-	return d
 }
 
 // endpoint returns the address of a path such as /embeddings at a server.
@@ -239,7 +212,7 @@ const bytesPerToken = 3
 // Estimate returns about how many tokens the prompt of a request has.
 func (r *Request) Estimate() (tokens int) {
 	for _, m := range r.Messages {
-		tokens += 4 + len(m.Content)/bytesPerToken
+		tokens += 4 + (len(m.Content)+len(m.Reasoning))/bytesPerToken
 		for _, call := range m.ToolCalls {
 			tokens += (len(call.Function.Name) + len(call.Function.Arguments)) / bytesPerToken
 		}

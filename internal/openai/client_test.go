@@ -34,6 +34,9 @@ func TestComplete(t *testing.T) {
 	}{
 		{name: "stream", script: script{ot.Say("Hello!")}, tokens: ot.Tokens, want: "Hello!"},
 		{name: "no usage and no DONE", script: script{ot.Steps(hello, stop)}, tokens: estimate, want: "Hello!"},
+		{name: "usage and DONE without a finish reason", script: script{ot.Steps(hello, ot.Usage, ot.Done)}, tokens: ot.Tokens, want: "Hello!"},
+		{name: "all tokens and no finish reason", tokens: 50, want: "limit of tokens", failed: true,
+			script: script{ot.Steps(hello, ot.Raw(`data: {"usage":{"completion_tokens":50}}`+"\n\n"), ot.Done)}},
 		{name: "cut after the finish reason", script: script{ot.Steps(hello, stop, ot.Cut)}, tokens: estimate, want: "Hello!"},
 		{name: "comments, CRLF and no space", tokens: estimate, want: "Hello!",
 			script: script{ot.Raw(":\r\n\r\nevent: message\r\n" + `data:{"choices":[{"delta":{"content":"Hello!"},"finish_reason":"stop"}]}` + "\r\n\r\n")}},

@@ -27,6 +27,8 @@ type Error struct {
 	param      string // the field of the request that the server refuses
 	temporary  bool
 	retryAfter time.Duration
+
+	refusesReasoning, missesReasoning, refusesSignature bool // the body matches the pattern of that name
 }
 
 // Error returns the reason.
@@ -51,6 +53,11 @@ func refusal(resp *http.Response, now time.Time) *Error {
 	}
 	if exceededContext.Match(body) { // only the reason is logged, and the status does not tell what to change
 		e.Reason = "the prompt is longer than the context of the model"
+	}
+	if e.Status == http.StatusBadRequest { // a gateway has the provider's words outside of its message
+		e.refusesReasoning = refusesReasoning.Match(body)
+		e.missesReasoning = missesReasoning.Match(body)
+		e.refusesSignature = refusesSignature.Match(body)
 	}
 	e.retryAfter = outgoing.RetryAfter(resp.Header, now)
 	e.temporary = e.Status >= 500 || e.Status == http.StatusTooManyRequests && !strings.Contains(string(body), "insufficient_quota")

@@ -74,14 +74,17 @@ func (c *content) UnmarshalJSON(data []byte) error {
 
 // stream is the answer to one attempt.
 type stream struct {
-	progress func(text string)
-	mayThink bool // the text may be reasoning until a closing tag comes
+	maxTokens int // of the request
+	progress  func(text string)
+	mayThink  bool // the text may be reasoning until a closing tag comes
 
-	content strings.Builder
-	first   firstCall
-	written int // bytes of content, reasoning and calls
-	finish  string
-	usage   int
+	content      strings.Builder
+	reasoning    strings.Builder // up to maxText
+	first        firstCall
+	written      int // bytes of content, reasoning and calls
+	finish       string
+	usage        int
+	answerTokens int // the part of usage that the model has written
 }
 
 func malformed() *Error { return &Error{Reason: "the answer is not in the format of chat completions"} }
@@ -127,6 +130,7 @@ func (s *stream) readEvents(r io.Reader) error {
 			return reported(&chunk{Error: value})
 		case string(field) != "data" || len(value) == 0:
 		case string(value) == "[DONE]":
+			s.finishWithoutReason()
 			return nil
 		default:
 			if err := s.add(value); err != nil {
@@ -135,6 +139,17 @@ func (s *stream) readEvents(r io.Reader) error {
 		}
 	}
 	return lines.Err()
+}
+
+// finishWithoutReason ends a stream that has its usage and no finish reason, as those of Snowflake do.
+func (s *stream) finishWithoutReason() {
+	switch {
+	case s.finish != "" || s.usage == 0:
+	case s.maxTokens > 0 && s.answerTokens >= s.maxTokens:
+		s.finish = "length"
+	default:
+		s.finish = "stop"
+	}
 }
 
 func reported(c *chunk) *Error {
@@ -151,7 +166,7 @@ func (s *stream) add(data []byte) error {
 		return reported(&c)
 	}
 	if n := max(c.Usage.Total, c.Usage.Prompt+c.Usage.Completion); n > 0 && n <= maxUsage {
-		s.usage = n
+		s.usage, s.answerTokens = n, c.Usage.Completion
 	}
 	if len(c.Choices) == 0 {
 		return nil
@@ -178,7 +193,11 @@ func (s *stream) write(d *delta) error {
 		return outgoing.ErrTooLarge
 	}
 	s.content.WriteString(d.Content.text)
-	s.written += len(d.Content.text) + d.Content.other + len(cmp.Or(d.ReasoningContent, d.Reasoning))
+	reasoning := cmp.Or(d.ReasoningContent, d.Reasoning)
+	if s.reasoning.Len()+len(reasoning) <= maxText {
+		s.reasoning.WriteString(reasoning)
+	}
+	s.written += len(d.Content.text) + d.Content.other + len(reasoning)
 	_, _, closed := s.afterReasoning()
 	if s.mayThink && !closed || s.first.begun { // the text before a call is no answer
 		s.progress("")
@@ -219,6 +238,15 @@ func (s *stream) text() string {
 		}
 	}
 	return text
+}
+
+// completion returns the answer of a stream that has ended well.
+func (s *stream) completion(r *Request) Completion {
+	c := Completion{Text: strings.TrimSpace(s.text()), Tokens: s.tokens(r)}
+	if s.first.begun {
+		c.Call, c.Reasoning, c.Signature = s.first.function(), s.reasoning.String(), s.first.signature
+	}
+	return c
 }
 
 // tokens returns the reported usage, or an estimate.

@@ -1,6 +1,7 @@
 package openai
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"strings"
@@ -24,6 +25,8 @@ type ToolCall struct {
 	ID       string   `json:"id"`
 	Type     string   `json:"type"` // function
 	Function Function `json:"function"`
+
+	Signature json.RawMessage `json:"extra_content,omitempty"` // as in Completion
 }
 
 // Function is a tool with its arguments, as the model has written them.
@@ -40,6 +43,7 @@ type callDelta struct {
 		Name      string          `json:"name"`
 		Arguments json.RawMessage `json:"arguments"` // a string, or an object at some servers
 	} `json:"function"`
+	Signature json.RawMessage `json:"extra_content"` // Gemini
 }
 
 // firstCall collects the first call of an answer. Later ones are dropped: the model can make them
@@ -48,7 +52,9 @@ type firstCall struct {
 	begun, ended bool
 	index        int
 	id, name     string
+	namedAgain   bool // a later part has repeated the name, and may have begun another call
 	arguments    strings.Builder
+	signature    json.RawMessage
 }
 
 // add applies a part, and returns how many bytes the model has written in it.
@@ -60,19 +66,34 @@ func (c *firstCall) add(d *callDelta) int {
 	if !c.begun {
 		c.begun, c.index, c.id = true, d.Index, d.ID
 	}
-	// Whole answers have no index, and only the id tells their calls apart.
-	c.ended = c.ended || d.ID != "" && d.ID != c.id && d.Index == c.index
 	if d.Index == c.index && !c.ended {
-		c.name = cmp.Or(c.name, d.Function.Name)
-		c.arguments.WriteString(arguments)
+		c.continueWith(d, arguments)
 	}
 	return len(d.Function.Name) + len(arguments)
 }
 
-// call returns the first call of the answer, or nil.
-func (s *stream) call() *Function {
-	if !s.first.begun {
-		return nil
+// continueWith applies a part with the call's index. Whole answers and some streams have no index,
+// so that only the id or the name tells their calls apart.
+func (c *firstCall) continueWith(d *callDelta, arguments string) {
+	named := c.name != "" && d.Function.Name != ""
+	c.ended = d.ID != "" && d.ID != c.id || named && d.Function.Name != c.name
+	if c.ended {
+		return
 	}
-	return &Function{Name: s.first.name, Arguments: s.first.arguments.String()}
+	c.name = cmp.Or(c.name, d.Function.Name)
+	c.namedAgain = c.namedAgain || named
+	c.arguments.WriteString(arguments)
+	if c.signature == nil && bytes.HasPrefix(d.Signature, []byte("{")) {
+		c.signature = d.Signature
+	}
+}
+
+// function returns the call. What follows its complete arguments and a second name is another call.
+func (c *firstCall) function() *Function {
+	f := &Function{Name: c.name, Arguments: c.arguments.String()}
+	var first json.RawMessage
+	if c.namedAgain && json.NewDecoder(strings.NewReader(f.Arguments)).Decode(&first) == nil {
+		f.Arguments = string(first)
+	}
+	return f
 }

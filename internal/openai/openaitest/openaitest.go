@@ -76,15 +76,20 @@ func Say(text string) http.HandlerFunc {
 	return Steps(Role, Text(text), Finish("stop"), Usage, Done)
 }
 
-// Call streams the call of a tool, with the arguments in pieces of three characters.
+// Call streams the call of a tool.
 func Call(tool, arguments string) http.HandlerFunc {
+	return Steps(CallDeltas(tool, arguments), Finish("tool_calls"), Usage, Done)
+}
+
+// CallDeltas sends a call, with the arguments in pieces of three characters.
+func CallDeltas(tool, arguments string) http.HandlerFunc {
 	const begin = `{"tool_calls":[{"index":0,"id":"call_1","type":"function","function":{"name":%s,"arguments":""}}]}`
 	const more = `{"tool_calls":[{"index":0,"function":{"arguments":%s}}]}`
 	steps := []http.HandlerFunc{Role, choice(fmt.Sprintf(begin, quote(tool)), "null")}
 	for piece := range slices.Chunk([]rune(arguments), 3) {
 		steps = append(steps, choice(fmt.Sprintf(more, quote(string(piece))), "null"))
 	}
-	return Steps(append(steps, Finish("tool_calls"), Usage, Done)...)
+	return Steps(steps...)
 }
 
 // Steps makes an answer of parts.
@@ -192,3 +197,7 @@ func RateLimited(seconds int) http.HandlerFunc {
 // NoMaxTokens is the answer of a reasoning model to max_tokens.
 var NoMaxTokens = Refuse(http.StatusBadRequest, "unsupported_parameter",
 	"Unsupported parameter: 'max_tokens' is not supported with this model. Use 'max_completion_tokens' instead.")
+
+// NoReasoningContent is DeepSeek's answer to a prompt that lacks its earlier reasoning.
+var NoReasoningContent = Refuse(http.StatusBadRequest, "invalid_request_error",
+	"The `reasoning_content` in the thinking mode must be passed back to the API.")
