@@ -188,7 +188,8 @@ var notExported = map[string]string{
 		conv.KindSet.subject conv.Started.subject conv.Started.page conv.View.comment
 		conv.ArticleCard.title conv.ArticleCard.url conv.ToolCall.arguments
 		conv.ToolExcerpt.arguments conv.ToolExcerpt.result`,
-	"copies of an address that the record or a message of the customer has": "conv.Verification.email conv.ToolCall.email",
+	"copies of an address that the record or a message of the customer has": "conv.Verification.email conv.ToolCall.email conv.ToolStep.email",
+	"what a model needs back, which nobody can read in parley":              "conv.ModelReasoning.text conv.ModelReasoning.signature",
 	"headers of e-mails, which name other people": `conv.MailPeople.copies conv.Posted.mail_id
 		conv.View.copied conv.View.copies conv.View.blind_copied`,
 	"copies of the headers of side conversations": "conv.SideThread.subject conv.SideThread.to conv.SideThread.cc",

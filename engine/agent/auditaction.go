@@ -33,6 +33,7 @@ func (m *Machine) noteAuditAction(c *agt.AuditAction, by event.Author, env *enti
 	case c.Body == nil || c.GetMessageDeleted() != nil || !validName(c.GetExported()+c.GetDisplayMade()+c.GetDisplayEnded()+c.GetSignInFailed().GetAddress()):
 		return entity.Outcome{}, entity.ErrInvalid
 	case cmp.Or(c.GetTakenOver(), c.GetResolved(), c.GetTransferred(), c.GetAssigned()) != nil && by.Kind != event.Actor_ENTITY,
+		c.GetToolReview() != nil && by.Kind != event.Actor_ENTITY,
 		c.GetSignInFailed() != nil && by.Kind != event.Actor_SYSTEM:
 		return entity.Outcome{}, entity.ErrForbidden
 	}

@@ -26,6 +26,8 @@ func DeedNoted(e *event.Event, agent id.ID) *Entry {
 		kind = EntryKind_INTERVENTION
 	case *agt.AuditAction_PanelButton_:
 		kind = EntryKind_PANEL
+	case *agt.AuditAction_ToolReview_:
+		kind = EntryKind_APPROVAL
 	default:
 		return nil
 	}

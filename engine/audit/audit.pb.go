@@ -44,6 +44,7 @@ const (
 	EntryKind_SIGN_IN          EntryKind = 11 // sign-ins, failed ones, passwords and sign-in links
 	EntryKind_BAN              EntryKind = 12 // somebody banned a customer, or lifted a ban
 	EntryKind_PANEL            EntryKind = 13 // somebody pressed a button of a panel
+	EntryKind_APPROVAL         EntryKind = 14 // somebody approved or declined a change that an assistant has proposed
 )
 
 // Enum value maps for EntryKind.
@@ -63,6 +64,7 @@ var (
 		11: "SIGN_IN",
 		12: "BAN",
 		13: "PANEL",
+		14: "APPROVAL",
 	}
 	EntryKind_value = map[string]int32{
 		"ENTRY_KIND_UNSET": 0,
@@ -79,6 +81,7 @@ var (
 		"SIGN_IN":          11,
 		"BAN":              12,
 		"PANEL":            13,
+		"APPROVAL":         14,
 	}
 )
 
@@ -353,7 +356,7 @@ type Entry struct {
 	After         *cfg.Event             `protobuf:"bytes,7,opt,name=after,proto3" json:"after,omitempty"`
 	Secrets       []string               `protobuf:"bytes,8,rep,name=secrets,proto3" json:"secrets,omitempty"`                    // those that were changed
 	State         *State                 `protobuf:"bytes,9,opt,name=state,proto3" json:"state,omitempty"`                        // STATE: of the entity, an agent
-	Deed          *agt.AuditAction       `protobuf:"bytes,10,opt,name=deed,proto3" json:"deed,omitempty"`                         // EXPORT to DISPLAY, INTERVENTION and PANEL
+	Deed          *agt.AuditAction       `protobuf:"bytes,10,opt,name=deed,proto3" json:"deed,omitempty"`                         // EXPORT to DISPLAY, INTERVENTION, PANEL and APPROVAL
 	Content       *Content               `protobuf:"bytes,11,opt,name=content,proto3" json:"content,omitempty"`                   // CONTENT
 	SignIn        *SignIn                `protobuf:"bytes,12,opt,name=sign_in,json=signIn,proto3" json:"sign_in,omitempty"`       // SIGN_IN: of the entity, an agent
 	Ban           *Ban                   `protobuf:"bytes,13,opt,name=ban,proto3" json:"ban,omitempty"`                           // BAN: of the entity, a contact
@@ -1306,7 +1309,7 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\x06shards\x18\x02 \x03(\rR\x06shards\"P\n" +
 	"\vAgentStates\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12+\n" +
-	"\x06states\x18\x02 \x03(\v2\x13.parley.audit.StateR\x06states*\xc9\x01\n" +
+	"\x06states\x18\x02 \x03(\v2\x13.parley.audit.StateR\x06states*\xd7\x01\n" +
 	"\tEntryKind\x12\x14\n" +
 	"\x10ENTRY_KIND_UNSET\x10\x00\x12\f\n" +
 	"\bSETTINGS\x10\x01\x12\n" +
@@ -1324,7 +1327,8 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\x12\v\n" +
 	"\aSIGN_IN\x10\v\x12\a\n" +
 	"\x03BAN\x10\f\x12\t\n" +
-	"\x05PANEL\x10\rB\x15Z\x13parley/engine/auditb\x06proto3"
+	"\x05PANEL\x10\r\x12\f\n" +
+	"\bAPPROVAL\x10\x0eB\x15Z\x13parley/engine/auditb\x06proto3"
 
 var (
 	file_engine_audit_audit_proto_rawDescOnce sync.Once

@@ -38,11 +38,20 @@ func (t *Tool) Title() string {
 
 // ParameterTitle returns what customers read for a parameter, as Title does.
 func (t *Tool) ParameterTitle(name string) string {
+	return titleOrName(t.ParameterTitles()[name], name)
+}
+
+// ParameterTitles returns the ParameterTitle of each property of the schema, by its name.
+func (t *Tool) ParameterTitles() map[string]string {
 	var schema struct {
 		Properties map[string]struct{ Title string }
 	}
 	_ = json.Unmarshal([]byte(t.Parameters), &schema) // a property may be true in place of a schema
-	return titleOrName(schema.Properties[name].Title, name)
+	titles := map[string]string{}
+	for name, property := range schema.Properties {
+		titles[name] = titleOrName(property.Title, name)
+	}
+	return titles
 }
 
 func titleOrName(title, name string) string {

@@ -37,3 +37,15 @@ func (d *draft) noteAuditAction(by, had id.ID, noted *agt.AuditAction) {
 		d.send(id.Agent, by, &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: noted}})
 	}
 }
+
+// noteToolReview reports the sender's decision about the open call, also in their own conversation.
+func (d *draft) noteToolReview(approved bool) {
+	if d.env.ClusterVersion < FingerprintsSince {
+		return
+	}
+	review := &agt.AuditAction_ToolReview{
+		Bot: d.toolCall.Bot, Tool: d.toolCall.Name, Approved: approved,
+		Conversation: d.auditActionOf(d.assignee(), id.ID{}),
+	}
+	d.noteAuditAction(d.in.By.ID, id.ID{}, &agt.AuditAction{Body: &agt.AuditAction_ToolReview_{ToolReview: review}})
+}

@@ -32,6 +32,14 @@ func ValidChoices(all []*conv.Choice) bool {
 	return true
 }
 
+// HasReservedValue reports whether a choice has a value of parley's own buttons. With another label,
+// it would let a customer confirm a change or give a rating without knowing.
+func HasReservedValue(all []*conv.Choice) bool {
+	return slices.ContainsFunc(all, func(c *conv.Choice) bool {
+		return IsToolValue(c.GetValue()) || strings.HasPrefix(c.GetValue(), ratingValuePrefix)
+	})
+}
+
 // ChoiceOf returns the choice with a value, or nil.
 func ChoiceOf(all []*conv.Choice, value string) *conv.Choice {
 	if i := slices.IndexFunc(all, func(c *conv.Choice) bool { return c.GetValue() == value }); i >= 0 {
@@ -47,7 +55,7 @@ func (d *draft) checkChoices(p *conv.Post) error {
 	switch {
 	case len(p.Choices) == 0:
 		return nil
-	case p.Note || !ValidChoices(p.Choices):
+	case p.Note || !ValidChoices(p.Choices) || HasReservedValue(p.Choices):
 		return entity.Invalid("choices")
 	case d.env.ClusterVersion < 4:
 		return entity.ErrClusterVersion

@@ -118,7 +118,7 @@ func (c *core) applyErased(at int64) {
 	c.ratingState = nil
 	c.copies, c.copied, c.ruleState = nil, nil, nil
 	c.blindCopied, c.sides = nil, nil
-	c.toolCall, c.verification = nil, nil
+	c.toolCall, c.verification, c.sentChanges = nil, nil, nil
 	c.dropSummary()
 	c.record, c.last, c.attributes, c.mentioned, c.invitations, c.unknown = nil, lastMessage{}, nil, nil, nil, nil
 }

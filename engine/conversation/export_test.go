@@ -53,6 +53,10 @@ func Differ(a, b *State) string {
 		return fmt.Sprintf("call: %v and %v, code: %v and %v", x.toolCall, y.toolCall, x.verification, y.verification)
 	}
 	x.toolCall, y.toolCall, x.verification, y.verification = nil, nil, nil, nil
+	if !proto.Equal(&conv.View{SentChanges: x.sentChanges}, &conv.View{SentChanges: y.sentChanges}) {
+		return fmt.Sprintf("sent changes: %v and %v", x.sentChanges, y.sentChanges)
+	}
+	x.sentChanges, y.sentChanges = nil, nil
 	if !proto.Equal(&conv.View{Merged: x.merged, Merging: x.merging}, &conv.View{Merged: y.merged, Merging: y.merging}) {
 		return fmt.Sprintf("merges: %v, %v and %v, %v", x.merged, x.merging, y.merged, y.merging)
 	}

@@ -65,6 +65,7 @@ type fields struct {
 	messaging        *conv.Messaging
 	bot              *conv.BotState
 	toolCall         *conv.ToolCall
+	sentChanges      []*conv.SentChange
 	verification     *conv.Verification
 	invitations      []*conv.Invitation
 	transfers        []id.ID
@@ -179,6 +180,7 @@ func (f *fields) toState() *conv.State {
 		Messaging:        f.messaging,
 		Bot:              f.bot,
 		ToolCall:         f.toolCall,
+		SentChanges:      f.sentChanges,
 		Verification:     f.verification,
 		Muted:            f.muted,
 		Invitations:      f.invitations,
@@ -280,6 +282,7 @@ func (f *fields) fromState(m *conv.State) {
 	f.messaging = m.Messaging
 	f.bot = m.Bot
 	f.toolCall = m.ToolCall
+	f.sentChanges = m.SentChanges
 	f.verification = m.Verification
 	f.muted = m.Muted
 	f.invitations = m.Invitations
@@ -369,6 +372,7 @@ func (f *fields) toView(earlier *conv.View) *conv.View {
 		Messaging:        f.messaging,
 		Bot:              f.bot,
 		ToolCall:         f.toolCall,
+		SentChanges:      f.sentChanges,
 		Verification:     f.verification,
 		Muted:            f.muted,
 		Invitations:      f.invitations,
@@ -449,6 +453,7 @@ func (f *fields) fromView(m *conv.View) {
 	f.messaging = m.Messaging
 	f.bot = m.Bot
 	f.toolCall = m.ToolCall
+	f.sentChanges = m.SentChanges
 	f.verification = m.Verification
 	f.muted = m.Muted
 	f.invitations = m.Invitations

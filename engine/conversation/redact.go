@@ -155,6 +155,9 @@ func Redacted(e *event.Event, r *conv.Redaction) *conv.Event {
 	case r.Message.GetWithSubject() && body.GetKindSet() != nil:
 		body.GetKindSet().Subject = ""
 	}
+	if e.Seq >= seq && body.GetPosted() != nil { // a model may have repeated the text in its reasoning
+		body.GetPosted().Reasoning = nil
+	}
 	side := body.GetPosted().GetSide()
 	if side != nil && (e.Seq == seq || masksSideSubject(r.Message, side.Id)) {
 		side.Subject = redact.Range(side.Subject, 0, MaxSideSubject)

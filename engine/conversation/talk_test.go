@@ -94,6 +94,7 @@ func (k *talk) env() *entity.Env {
 	return &entity.Env{
 		Self: self, Now: k.now, Config: k.cfg, ClusterVersion: k.version, NextEffect: k.effects + 1,
 		Number: func() uint64 { return 129 },
+		Derive: func(purpose string, value []byte) id.ID { return centre.KeyedHash(nil, purpose, value) },
 		NewID: func() (i id.ID) {
 			k.ids++
 			copy(i[:], "r")

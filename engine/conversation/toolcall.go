@@ -3,6 +3,7 @@ package conversation
 import (
 	"cmp"
 	"encoding/binary"
+	"fmt"
 	"strings"
 
 	"parley/engine/centre"
@@ -27,25 +28,53 @@ func (d *draft) callTool(c *conv.CallTool) error {
 	}
 	tool := d.env.Config.Assistant(d.in.By.ID).Tool(c.Name)
 	step := &conv.ToolStep{Call: d.seq + 1, Name: tool.GetName(), Changes: tool.GetChanges()}
+	first := &conv.Posted{Tool: step, Quoted: c.Arguments}
+	if d.env.ClusterVersion >= FingerprintsSince {
+		first.Reasoning = c.Reasoning
+	}
 	switch {
 	case tool == nil:
-		d.rejectToolCall(step, ToolNoSuchTool, c.Name+" "+c.Arguments)
+		first.Quoted = c.Name + " " + c.Arguments
+		d.rejectToolCall(first, ToolNoSuchTool)
+		d.continueTurn()
 	case c.Rejected != "":
-		d.rejectToolCall(step, c.Rejected, c.Arguments)
+		d.rejectToolCall(first, c.Rejected)
+		d.continueTurn()
 	case !tool.Public && !IsVerified(d.view(nil), d.now()):
 		return entity.ErrForbidden
 	case c.Arguments == "" || !short(c.Arguments, MaxToolArguments):
 		return entity.Invalid("arguments")
 	case tool.Changes:
-		step.State = conv.ToolState_TOOL_PROPOSED
-		d.emit(toolNote(step, c.Arguments))
-		d.askToConfirm(tool)
+		d.proposeChange(tool, first, c.UnsettledIn)
 	default:
-		step.State = conv.ToolState_TOOL_RUNNING
-		d.emit(toolNote(step, c.Arguments))
+		d.beginToolCall(first, conv.ToolState_TOOL_RUNNING)
 		d.sendToolCall()
 	}
 	return nil
+}
+
+// proposeChange asks the customer to confirm a change, unless it would be made a second time.
+// unsettledIn is as in conv.CallTool.
+func (d *draft) proposeChange(tool *centre.Tool, first *conv.Posted, unsettledIn uint64) {
+	step := first.Tool
+	if d.env.ClusterVersion >= FingerprintsSince {
+		step.Fingerprint = ToolFingerprint(d.env.Derive, tool.Name, first.Quoted)
+		step.Email = VerifiedEmail(d.verification, d.now())
+		step.Proof = d.proof(step.Email)
+	}
+	switch {
+	case d.hasSent(step.Fingerprint):
+		d.rejectToolCall(first, ToolRepeated)
+		d.continueTurn()
+	case unsettledIn != 0:
+		d.rejectToolCall(first, ToolRepeated)
+		fact := fmt.Sprintf("The customer has asked again for “%s”, which is still open or has an unknown "+
+			"result in conversation #%d. It was not sent again.", clip(tool.Title(), MaxChoiceLabel), unsettledIn)
+		d.handOverWithFact(fact, toolRepeatedText)
+	default:
+		d.beginToolCall(first, conv.ToolState_TOOL_PROPOSED)
+		d.askToConfirm(tool)
+	}
 }
 
 // checkAssistantStep checks that a call or a step of the verification is the assistant's answer
@@ -64,10 +93,17 @@ func (d *draft) checkAssistantStep(replyTo uint64) error {
 	return nil
 }
 
-func (d *draft) rejectToolCall(step *conv.ToolStep, reason, arguments string) {
-	step.State, step.Reason = conv.ToolState_TOOL_REJECTED, reason
-	d.emit(toolNote(step, clip(arguments, MaxToolArguments)))
-	d.continueTurn()
+// beginToolCall emits the first note of a call. first has its step, arguments and reasoning.
+func (d *draft) beginToolCall(first *conv.Posted, state conv.ToolState) {
+	first.Tool.State = state
+	note := toolNote(first.Tool, clip(first.Quoted, MaxToolArguments))
+	note.GetPosted().Reasoning = first.Reasoning
+	d.emit(note)
+}
+
+func (d *draft) rejectToolCall(first *conv.Posted, reason string) {
+	first.Tool.Reason = reason
+	d.beginToolCall(first, conv.ToolState_TOOL_REJECTED)
 }
 
 // continueTurn lets the assistant go on after the last event, which is a note.
@@ -132,10 +168,12 @@ func (d *draft) reviewToolCall(who *centre.Agent, c *conv.ReviewToolCall) error 
 	case d.toolCall.GetState() != conv.ToolState_TOOL_AWAITING_APPROVAL || d.toolCall.Id != c.Call:
 		return ErrNoToolCall
 	case !c.Approve:
+		d.noteToolReview(false)
 		d.emit(toolNote(d.nextToolStep(conv.ToolState_TOOL_CANCELLED, ToolNotApproved), ""))
 	case d.openTool() == nil:
 		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolRemoved)
 	default:
+		d.noteToolReview(true)
 		d.emit(toolNote(d.nextToolStep(conv.ToolState_TOOL_RUNNING, ""), ""))
 		d.sendToolCall()
 	}
@@ -212,10 +250,10 @@ func (d *draft) resultFact(call *conv.ToolCall, result conv.ToolState) string {
 
 // handOverWithFact hands the conversation over in the name of its bot, with a summary and an
 // automatic text for the customer.
-func (d *draft) handOverWithFact(fact, text string) {
+func (d *draft) handOverWithFact(fact, text string, buttons ...*conv.Choice) {
 	actor := d.actor
 	d.actor = event.Bot(idOf(d.bot.Id))
-	d.tellCustomer(d.actor, d.render(centre.CustomerReader, text))
+	d.tellCustomer(d.actor, d.render(centre.CustomerReader, text), buttons...)
 	d.postSummary(fact)
 	d.handOver(conv.Handover_HANDOVER_BOT, id.ID{})
 	d.actor = actor
@@ -237,10 +275,12 @@ func (d *draft) settleToolCall(before *core) {
 		}
 	case conv.ToolState_TOOL_AWAITING_APPROVAL:
 		switch {
+		case d.withdraws(before):
+			d.cancelConfirmed(ToolDeclined)
 		case d.withBot():
-			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolHandedOver)
+			d.cancelConfirmed(ToolHandedOver)
 		case d.customerChanged(before):
-			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolCustomerChanged)
+			d.cancelConfirmed(ToolCustomerChanged)
 		case d.ended() && (d.muted || d.mailStopped()): // the team does not want to go on
 			d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolEnded)
 		case d.ended():
@@ -257,6 +297,13 @@ func (d *draft) settleToolCall(before *core) {
 	if awaited && d.toolCall == nil && d.hasSummary() { // the summary still asks for the approval
 		d.postSummary(d.confirmed(before.toolCall) + ", but it is not done, and no longer waits for approval.")
 	}
+}
+
+// cancelConfirmed cancels a change that awaits approval. The customer was told that it waits, and no
+// agent has decided, so nobody else would tell them.
+func (d *draft) cancelConfirmed(reason string) {
+	d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, reason)
+	d.tellCustomer(event.System, d.cancelledText(reason))
 }
 
 // followUp creates a linked ticket for a call that needs an agent, in a conversation that will

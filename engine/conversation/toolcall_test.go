@@ -82,7 +82,15 @@ func toolSteps(k *talk) {
 	if _, err := k.answered(effect, "", result); err != nil {
 		k.t.Fatalf("verdict: %v", err)
 	}
-	k.do(robin, k.callTool("cancel"))
+	change := k.callTool("cancel")
+	change.GetCallTool().Reasoning = &conv.ModelReasoning{Text: "It has to be cancelled.", Signature: `{"s":1}`}
+	k.do(robin, change)
+	k.do(customer, pressChoice(k.shownChoices()[0]))
+	effect, _ = k.toolEffect()
+	if _, err := k.answered(effect, "", result); err != nil {
+		k.t.Fatalf("verdict: %v", err)
+	}
+	k.do(robin, k.callTool("refund"))
 	k.cfg.Mailboxes = mailboxes
 }
 

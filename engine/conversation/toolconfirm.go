@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -15,6 +16,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/redact"
+	"parley/engine/spelling"
 )
 
 // This file has the question with which the customer confirms a change. Its text follows from the
@@ -33,6 +35,11 @@ func toolValue(call *conv.ToolCall, answer string) string {
 	return fmt.Sprintf("%s%d:%d:%s", toolValuePrefix, call.Id, call.At, answer)
 }
 
+// toolButton returns a button of the open call with an automatic text.
+func (d *draft) toolButton(label, answer string) *conv.Choice {
+	return &conv.Choice{Label: d.render(centre.CustomerReader, label), Value: toolValue(d.toolCall, answer)}
+}
+
 // askToConfirm shows the open call to the customer, with two buttons.
 func (d *draft) askToConfirm(tool *centre.Tool) {
 	call := d.toolCall
@@ -41,11 +48,8 @@ func (d *draft) askToConfirm(tool *centre.Tool) {
 		label = d.render(centre.CustomerReader, confirmLabel)
 	}
 	question := &conv.Posted{
-		Text: d.render(centre.CustomerReader, confirmText) + "\n\n" + description,
-		Choices: []*conv.Choice{
-			{Label: label, Value: toolValue(call, "yes")},
-			{Label: d.render(centre.CustomerReader, declineLabel), Value: toolValue(call, "no")},
-		},
+		Text:    d.render(centre.CustomerReader, confirmText) + "\n\n" + description,
+		Choices: []*conv.Choice{{Label: label, Value: toolValue(call, "yes")}, d.toolButton(declineLabel, "no")},
 	}
 	if !d.canAsk(question) {
 		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, ToolNoButtons)
@@ -119,31 +123,85 @@ func shownValue(raw json.RawMessage) string {
 	return b.String()
 }
 
-// answerProposal handles the customer's message after the question. Only the very next message can
-// confirm a change, so neither an old button nor a second press does.
+// Typed answers to the question, in the languages of the widget.
+var (
+	yesWords = strings.Fields(spelling.Phrase("yes yeah yep ok okay sure confirm confirmed ja bestätigen " +
+		"sí vale confirmar confirmo oui confirmer tak potwierdzam نعم تأكيد"))
+	noWords     = strings.Fields(spelling.Phrase("no nein non nie لا"))
+	politeWords = strings.Fields(spelling.Phrase("please thanks thank you bitte danke por favor gracias " +
+		"merci svp proszę dziękuję شكرا"))
+)
+
+// typedAnswer reports whether a message is no press, and has some of these words and only polite others.
+func typedAnswer(p *conv.Posted, answers []string) bool {
+	if p.Value != "" || len(p.Attachments) > 0 || !short(p.Text, MaxChoiceLabel) {
+		return false
+	}
+	words := strings.FieldsFunc(spelling.Phrase(OwnWords(p)), func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r)
+	})
+	words = slices.DeleteFunc(words, func(word string) bool { return slices.Contains(politeWords, word) })
+	isOther := func(word string) bool { return !slices.Contains(answers, word) }
+	return len(words) > 0 && !slices.ContainsFunc(words, isOther)
+}
+
+// answerProposal handles the customer's message after the question. Any message but a typed "yes"
+// ends the question, so neither an old button nor a second press confirms a change.
 func (d *draft) answerProposal(p *conv.Post) {
 	call, tool := d.toolCall, d.openTool()
+	typedYes := typedAnswer(d.customerMessage(), yesWords)
 	switch {
 	case p.Value == toolValue(call, "no"):
 		d.cancelProposal(ToolDeclined)
-	case p.Value != toolValue(call, "yes"):
+	case p.Value != toolValue(call, "yes") && !typedYes:
 		d.cancelProposal(ToolOtherMessage)
 	case d.now()-call.At > confirmWithin.Milliseconds():
 		d.cancelProposal(ToolExpired)
 	case tool == nil:
 		d.cancelProposal(ToolRemoved)
+	case typedYes: // the chat shows only the buttons of the last message
+		hint := d.render(centre.CustomerReader, pressButtonText) + "\n\n**" + d.titleOf(call) + "**"
+		d.tellCustomer(event.Bot(idOf(call.Bot)), hint, d.toolButton(confirmLabel, "yes"), d.toolButton(declineLabel, "no"))
 	case tool.Approval:
 		d.advanceToolCall(conv.ToolState_TOOL_AWAITING_APPROVAL, "")
-		fact := d.confirmed(call) + ". It waits for your approval."
-		recorded := Customer(d.view(nil)).Email
-		if call.Email != "" && recorded != "" && call.Email != recorded {
-			fact += " They have proven another address than that of their record."
-		}
-		d.handOverWithFact(fact, toolApprovalText)
+		fact := d.confirmed(call) + ". It waits for your approval. " + d.proofFact(call)
+		d.handOverWithFact(fact, toolApprovalText, d.toolButton(withdrawLabel, "no"))
 	default:
 		d.advanceToolCall(conv.ToolState_TOOL_RUNNING, "")
 		d.sendToolCall()
 	}
+}
+
+// proofFact tells the approver of a change who has asked for it.
+func (d *draft) proofFact(call *conv.ToolCall) string {
+	recorded := Customer(d.view(nil)).Email
+	switch proof := d.proof(call.Email); {
+	case proof == conv.ToolProof_PROOF_NONE:
+		return "They are not verified."
+	case proof == conv.ToolProof_PROOF_SIGN_IN:
+		return "They are signed in on the site."
+	case recorded != "" && call.Email != recorded:
+		return "They have proven another address than that of their record."
+	}
+	return "They have proven their address with a code."
+}
+
+// customerMessage returns the message that the customer has sent with this decision, or an empty one.
+func (d *draft) customerMessage() *conv.Posted {
+	for _, e := range d.out.Events {
+		p := e.Body.(*conv.Event).GetPosted()
+		if p != nil && !p.Note && !p.Notice && d.byCustomer(cmp.Or(e.By, d.sender)) {
+			return p
+		}
+	}
+	return &conv.Posted{}
+}
+
+// withdraws reports whether the customer takes back the change that awaits approval. A typed "no"
+// counts only right after the assistant's last message, because it may answer an agent later.
+func (d *draft) withdraws(before *core) bool {
+	p := d.customerMessage()
+	return p.Value == toolValue(d.toolCall, "no") || before.lastByBot() && typedAnswer(p, noWords)
 }
 
 // isOldButton reports whether a message, which is not yet applied, presses a button of a call that
@@ -163,7 +221,7 @@ func (d *draft) refuseOldButton() {
 // cancelProposal tells the customer that the change was not made, whatever the model writes next.
 // After a "no" that is the whole answer.
 func (d *draft) cancelProposal(reason string) {
-	bot, text := event.Bot(idOf(d.toolCall.Bot)), d.render(centre.CustomerReader, toolCancelledText)
+	bot, text := event.Bot(idOf(d.toolCall.Bot)), d.cancelledText(reason)
 	if reason == ToolDeclined {
 		d.advanceToolCall(conv.ToolState_TOOL_CANCELLED, reason)
 		d.tellCustomer(bot, text)
@@ -174,9 +232,17 @@ func (d *draft) cancelProposal(reason string) {
 	d.continueTurn()
 }
 
+// cancelledText tells the customer that a change was not made, and why if they could not know.
+func (d *draft) cancelledText(reason string) string {
+	if reason == ToolCustomerChanged {
+		return d.render(centre.CustomerReader, toolCustomerChangedText)
+	}
+	return d.render(centre.CustomerReader, toolCancelledText)
+}
+
 // tellCustomer sends an automatic text, unless the channel would refuse it.
-func (d *draft) tellCustomer(by event.Author, text string) {
-	message := &conv.Posted{Text: text, Mailed: !by.IsBot() && d.expectsMail()}
+func (d *draft) tellCustomer(by event.Author, text string, buttons ...*conv.Choice) {
+	message := &conv.Posted{Text: text, Choices: buttons, Mailed: !by.IsBot() && d.expectsMail()}
 	if d.checkReply(message) == nil {
 		d.emitAs(&conv.Event{Body: &conv.Event_Posted{Posted: message}}, by, id.ID{})
 	}

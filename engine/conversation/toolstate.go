@@ -21,7 +21,7 @@ const (
 	ToolNoSuchTool       = "no_such_tool"
 	ToolInvalidArguments = "invalid_arguments"
 	ToolMaskedArguments  = "masked_arguments" // the inbox would mask a part of them
-	ToolRepeated         = "repeated"         // the conversation has made this change before
+	ToolRepeated         = "repeated"         // this change was sent before, or is open in another conversation
 )
 
 // Why a call was cancelled.
@@ -37,7 +37,8 @@ const (
 	ToolRemoved         = "removed"    // the tool or the arguments
 )
 
-// Why a call has failed, or its result is unknown. ToolRemoved and ToolCustomerChanged occur too.
+// Why a call has failed, or its result is unknown. ToolRemoved, ToolCustomerChanged and ToolRepeated
+// occur too.
 const (
 	ToolRefused     = "refused"      // the status is 3xx or 4xx
 	ToolServerError = "server_error" // the status is 5xx, or asks for a later attempt
@@ -57,6 +58,7 @@ func ToolIsRunning(v *conv.View) bool {
 func (c *core) applyToolStep(p *conv.Posted, e *event.Event, at int64) {
 	c.keepForSummary(p, e.Seq)
 	step := p.Tool
+	c.keepSentChange(step, at)
 	switch step.State {
 	case conv.ToolState_TOOL_DONE, conv.ToolState_TOOL_CANCELLED,
 		conv.ToolState_TOOL_REJECTED, conv.ToolState_TOOL_FOLLOWED_UP:
@@ -71,7 +73,7 @@ func (c *core) applyToolStep(p *conv.Posted, e *event.Event, at int64) {
 	if step.Call == e.Seq {
 		c.toolCall = &conv.ToolCall{
 			Id: e.Seq, At: at, Bot: e.By.ID.Bytes(), Name: step.Name, Arguments: p.Quoted,
-			Changes: step.Changes, Email: verifiedEmail(c.verification, at),
+			Changes: step.Changes, Email: VerifiedEmail(c.verification, at), Fingerprint: step.Fingerprint,
 		}
 	}
 	c.changeToolCall(func(call *conv.ToolCall) {

@@ -38,6 +38,30 @@ Nie
 [ar]
 لا`
 
+const withdrawLabel = `Withdraw request
+[de]
+Anfrage zurückziehen
+[es]
+Retirar solicitud
+[fr]
+Retirer la demande
+[pl]
+Wycofaj prośbę
+[ar]
+سحب الطلب`
+
+const pressButtonText = `To confirm, please press the button.
+[de]
+Zum Bestätigen drücken Sie bitte die Schaltfläche.
+[es]
+Para confirmar, pulse el botón.
+[fr]
+Pour confirmer, veuillez appuyer sur le bouton.
+[pl]
+Aby potwierdzić, naciśnij przycisk.
+[ar]
+للتأكيد، يرجى الضغط على الزر.`
+
 const toolDoneText = `Done:
 [de]
 Erledigt:
@@ -61,6 +85,30 @@ Cette modification n’a pas été effectuée.
 Ta zmiana nie została wprowadzona.
 [ar]
 لم يُجرَ هذا التغيير.`
+
+const toolCustomerChangedText = `Your e-mail address or sign-in has changed, so the change that you asked for was not made.
+[de]
+Ihre E-Mail-Adresse oder Anmeldung hat sich geändert. Die gewünschte Änderung wurde deshalb nicht vorgenommen.
+[es]
+Su dirección de correo o su sesión ha cambiado, por lo que no se ha realizado el cambio que pidió.
+[fr]
+Votre adresse e-mail ou votre connexion a changé. La modification demandée n’a donc pas été effectuée.
+[pl]
+Twój adres e-mail lub logowanie się zmieniły, więc zamówiona zmiana nie została wprowadzona.
+[ar]
+تغيّر عنوان بريدك الإلكتروني أو تسجيل دخولك، لذلك لم يُجرَ التغيير الذي طلبته.`
+
+const toolRepeatedText = `You have asked for this before. A person will check it and answer you here.
+[de]
+Sie haben das schon einmal angefragt. Ein Mensch prüft es und antwortet Ihnen hier.
+[es]
+Ya lo había solicitado antes. Una persona lo comprobará y le responderá aquí.
+[fr]
+Vous l’avez déjà demandé. Une personne va le vérifier et vous répondra ici.
+[pl]
+Ta prośba została już złożona. Sprawdzi ją człowiek i odpowie tutaj.
+[ar]
+سبق أن طلبت ذلك. سيتحقق شخص من الأمر ويرد عليك هنا.`
 
 const oldButtonText = `That button has expired or was already used.
 [de]

@@ -40,15 +40,33 @@ func AwaitsCode(v *conv.Verification, now int64) bool {
 
 // IsVerified reports whether the customer may use tools that are not public.
 func IsVerified(v *conv.View, now int64) bool {
-	return v.Verified && channel.SignsIn(v.Channel) || verifiedEmail(v.Verification, now) != ""
+	return v.Verified && channel.SignsIn(v.Channel) || VerifiedEmail(v.Verification, now) != ""
 }
 
-// verifiedEmail returns the address whose code the customer has entered recently, or "".
-func verifiedEmail(v *conv.Verification, now int64) string {
+// VerifiedEmail returns the address whose code the customer has entered recently, or "".
+func VerifiedEmail(v *conv.Verification, now int64) string {
 	if v.GetVerifiedAt() == 0 || now-v.VerifiedAt > verifiedFor.Milliseconds() {
 		return ""
 	}
 	return v.Email
+}
+
+// EnteredCode reports whether the customer has entered a code that was sent to the address that
+// agents see, however long ago.
+func EnteredCode(v *conv.View) bool {
+	return v.Verification.GetVerifiedAt() != 0 && v.Verification.Email != "" &&
+		v.Verification.Email == Customer(v).Email
+}
+
+// proof returns how the customer is verified. email is the address of their code, or "".
+func (c *core) proof(email string) conv.ToolProof {
+	switch {
+	case email != "":
+		return conv.ToolProof_PROOF_CODE
+	case c.verified && channel.SignsIn(c.channel):
+		return conv.ToolProof_PROOF_SIGN_IN
+	}
+	return conv.ToolProof_PROOF_NONE
 }
 
 // verify handles a step of the verification. The service has compared the code, and has counted a

@@ -5,7 +5,7 @@ type Audit struct {
 	Since   int64  `json:"since,omitempty" doc:"what happened at that time or later"`
 	Until   int64  `json:"until,omitempty" doc:"what happened before that time"`
 	Who     string `json:"who,omitempty" doc:"agent who did it; left out: anybody"`
-	Kind    string `json:"kind,omitempty" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban,panel" doc:"left out: everything"`
+	Kind    string `json:"kind,omitempty" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban,panel,approval" doc:"left out: everything"`
 	History string `json:"history,omitempty" doc:"only the changes of one object, with its versions: its id, settings for the centre, or sign_in; deleted_rules and deleted_policies list the deletions. Not with kind. Needs cluster version 5"`
 	After   string `json:"after,omitempty" doc:"cursor of the last entry of the page before"`
 	Limit   int    `json:"limit,omitempty" doc:"1 to 200; left out: 50"`
@@ -23,16 +23,17 @@ type AuditEntry struct {
 	Cursor string   `json:"cursor" class:"plain"`
 	At     int64    `json:"at"`
 	By     AuditWho `json:"by"`
-	Kind   string   `json:"kind" class:"plain" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban,panel" doc:"rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file, or sent to a third party; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a category of articles, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted; panel: a button of a panel was pressed"`
+	Kind   string   `json:"kind" class:"plain" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban,panel,approval" doc:"rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file, or sent to a third party; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a category of articles, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted; panel: a button of a panel was pressed; approval: a change that an assistant has proposed was approved or declined"`
 
 	Object   *AuditObject  `json:"object,omitempty" doc:"of the configuration, or the content with its name at that time; of a state or a sign-in: the agent, left out if nobody has the name that was tried"`
 	State    *AgentState   `json:"state,omitempty"`
 	File     string        `json:"file,omitempty" class:"text" doc:"name of an export"`
 	Domains  []string      `json:"domains,omitempty" class:"plain" doc:"of the third parties who got an e-mail"`
-	Did      string        `json:"did,omitempty" class:"plain" enum:"deleted,restored,erased,made,ended,changed,resolved,transferred,assigned,merged,unmerged,deleted_message,redacted_message,signed_in,signed_in_by_link,signed_in_by_sso,set_second_factor,removed_second_factor,sign_in_failed,set_password,issued_link,forwarded,added_copies,banned,lifted_ban,accepted_mail,erased_mail,accepted_sender,removed_sender" doc:"of an e-mail to a third party, an intervention, a removal, a display, content, a sign-in or a ban"`
+	Did      string        `json:"did,omitempty" class:"plain" enum:"deleted,restored,erased,made,ended,changed,resolved,transferred,assigned,merged,unmerged,deleted_message,redacted_message,signed_in,signed_in_by_link,signed_in_by_sso,set_second_factor,removed_second_factor,sign_in_failed,set_password,issued_link,forwarded,added_copies,banned,lifted_ban,accepted_mail,erased_mail,accepted_sender,removed_sender,approved,declined" doc:"of an e-mail to a third party, an intervention, a removal, a display, content, a sign-in, a ban or an approval"`
 	Contact  string        `json:"contact,omitempty" class:"plain" doc:"the customer who was erased or banned"`
 	Team     string        `json:"team,omitempty" class:"plain" doc:"name of a link for wall displays"`
 	Button   string        `json:"button,omitempty" class:"plain" doc:"id of the button of a panel, which is the object"`
+	Tool     string        `json:"tool,omitempty" class:"plain" doc:"of an approval: the name of the tool, whose assistant is the object"`
 	Conv     string        `json:"conv,omitempty" class:"plain"`
 	Number   uint64        `json:"number,omitempty" doc:"of the conversation, as people see it; left out for accepted_mail"`
 	Owner    *Named        `json:"owner,omitempty" doc:"who had the conversation; of a deleted message its author, left out for the customer"`

@@ -38,6 +38,9 @@ func (w *writer) diffRow(a, b *Row) {
 	if a.Verified != b.Verified && !w.null(`,"verified":`, !b.Verified) {
 		w.value(`,"verified":`, b.Verified)
 	}
+	if a.EnteredCode != b.EnteredCode && !w.null(`,"entered_code":`, !b.EnteredCode) {
+		w.value(`,"entered_code":`, b.EnteredCode)
+	}
 	if a.Page != b.Page && !w.null(`,"page":`, b.Page == "") {
 		w.text(`,"page":`, b.Page)
 	}

@@ -27,6 +27,16 @@ type ToolStep struct {
 type ToolNote struct {
 	Call uint64 `json:"call" doc:"seq of the call's first note, whose quoted has the arguments. That of a later one has the result"`
 	ToolStep
+	Title  string      `json:"title,omitempty" class:"text" doc:"of a change: what customers read for it, as the tool has it now"`
+	Labels []ToolLabel `json:"labels,omitempty" doc:"in the first note of a change: what customers read for its parameters"`
+	Proof  string      `json:"proof,omitempty" class:"plain" enum:"none,sign_in,code" doc:"in the first note of a change: how the customer was verified"`
+	Email  string      `json:"email,omitempty" class:"contact" doc:"with the proof code: where the code was sent"`
+}
+
+// ToolLabel is the title of a parameter.
+type ToolLabel struct {
+	Name  string `json:"name" class:"text"`
+	Title string `json:"title" class:"text"`
 }
 
 // TestedToolCall is a call that an assistant has made in a test.

@@ -47,6 +47,7 @@ type Row struct {
 	Name            string `json:"name" class:"mixed"`
 	Email           string `json:"email,omitempty" class:"contact"`
 	Verified        bool   `json:"verified,omitempty" doc:"the site has signed who the customer is; name and email may still be typed"`
+	EnteredCode     bool   `json:"entered_code,omitempty" doc:"the customer has entered a code that the assistant has sent to email"`
 	Page            string `json:"page,omitempty" class:"hidden"`
 	Language        string `json:"language,omitempty" class:"plain"`
 	Owner           *Named `json:"owner,omitempty" doc:"to whom it is assigned, or was when it ended"`

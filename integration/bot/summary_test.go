@@ -67,7 +67,7 @@ func TestEveryHandoverListsTheCallsOnce(t *testing.T) {
 		{"a change needs approval", func(r *toolRig, c string) {
 			r.write(c, "Refund it", ot.Call("refund", order7))
 			r.press(c, 0)
-		}, "The customer has confirmed “Refund”. It waits for your approval.\n\n" +
+		}, "The customer has confirmed “Refund”. It waits for your approval. They are not verified.\n\n" +
 			"- refund `" + order7 + "`: awaiting approval\n" + lookup},
 		{"a supervisor declines a change in the queue", func(r *toolRig, c string) {
 			r.write(c, "Refund it", ot.Call("refund", order7))

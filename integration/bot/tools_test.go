@@ -308,7 +308,7 @@ func TestAChangeIsSentOnceAfterItsPress(t *testing.T) {
 func TestAButtonThatIsNoLongerValidSendsNothing(t *testing.T) {
 	for reason, meanwhile := range map[string]func(r *toolRig, c string){
 		"declined":      func(r *toolRig, c string) { r.press(c, 1) },
-		"other_message": func(r *toolRig, c string) { r.write(c, "Yes", ot.Say("[CHAT] Shall I?")) },
+		"other_message": func(r *toolRig, c string) { r.write(c, "Yes, and 8", ot.Say("[CHAT] Shall I?")) },
 		"handed_over":   func(r *toolRig, c string) { done[any](r.rig, r.admin, "handover", protocol.Handover{Conv: c}) },
 		"removed": func(r *toolRig, c string) {
 			part := []protocol.TextRange{{Field: "quoted", Start: 10, End: 11}}
@@ -332,13 +332,13 @@ func TestAButtonThatIsNoLongerValidSendsNothing(t *testing.T) {
 func TestTheModelCannotClaimAChangeThatWasNotConfirmed(t *testing.T) {
 	withTools(t, func(r *toolRig) {
 		c := r.ask(1, "Cancel 7", ot.Call("track", order7), ot.Call("cancel", order7))
-		r.write(c, "Yes", ot.Say("It is cancelled."), ot.Say("Wants to cancel."))
+		r.write(c, "Yes, and 8", ot.Say("It is cancelled."), ot.Say("Wants to cancel."))
 		history := r.history(r.customer, c)
 		if strings.Contains(history, "is cancelled") || !strings.Contains(history, "This change was not made.") {
 			t.Errorf("the customer reads %s", history)
 		}
 		messages := r.model.Requests()[2].Messages
-		if last := messages[len(messages)-1]; last.Content != "Yes" {
+		if last := messages[len(messages)-1]; last.Content != "Yes, and 8" {
 			t.Errorf("the prompt ends with %+v", last)
 		}
 	})
@@ -456,7 +456,7 @@ func TestAHandoverAfterACancelledChangeIsAnnouncedInAChannel(t *testing.T) {
 		connector := "Bearer " + done[protocol.Credentials](r.rig, r.admin, "put_channel", channel).Token
 		r.model.Script(ot.Call("cancel", order7), ot.Say("[HANDOVER] Wants to cancel."))
 		var c string
-		for _, text := range []string{"Cancel 7", "Yes"} {
+		for _, text := range []string{"Cancel 7", "Yes, and 8"} {
 			m := protocol.Receive{Inbox: inbox, ID: text, From: protocol.ExternalSender{ID: "42"}, Text: text}
 			c = done[protocol.ReceiveOK](r.rig, connector, "receive", m).Conv
 			r.after(time.Second)

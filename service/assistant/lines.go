@@ -94,7 +94,8 @@ func (a *Assistant) dialogue(system string, lines []Line) []openai.Message {
 		switch {
 		case l.Call != nil:
 			call, result := a.callMessages(l.Call, i)
-			add(openai.Assistant, "").ToolCalls = []openai.ToolCall{call}
+			m := add(openai.Assistant, "")
+			m.ToolCalls, m.Reasoning = []openai.ToolCall{call}, a.Masker.Mask(l.Call.Reasoning.GetText())
 			messages = append(messages, result)
 		case l.Customer:
 			if messages[len(messages)-1].Role == openai.ToolRole {

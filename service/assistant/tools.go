@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"parley/engine/centre"
 	"parley/engine/conversation"
@@ -19,6 +20,9 @@ import (
 const (
 	maxCalls   = 5    // since the customer's last message
 	maxResults = 8000 // code points of all results; older ones are left out
+
+	maxReasoning = 8000     // code points of one call
+	maxSignature = 32 << 10 // bytes; a longer one is dropped
 )
 
 // Call is the call of a tool.
@@ -26,6 +30,8 @@ type Call struct {
 	Step      *conv.ToolStep // the last one. A new call that is valid has no state
 	Arguments string
 	Result    string // the body of the answer
+
+	Reasoning *conv.ModelReasoning // may be nil
 }
 
 // answered reports whether the tool has given a result, or a lookup has said why it has none.
@@ -70,14 +76,28 @@ func (a *Assistant) check(f *openai.Function, lines []Line) *Call {
 	if call.Arguments != normal { // the log would have other arguments than the model meant
 		return reject(conversation.ToolMaskedArguments)
 	}
+	// The conversation checks this too, but knows no change from before cluster version 7.
+	canonical := conversation.CanonicalArguments(normal)
 	same := func(l Line) bool {
-		return l.Call != nil && l.Call.Step.Name == f.Name && l.Call.Arguments == normal &&
+		return l.Call != nil && l.Call.Step.Name == f.Name && conversation.CanonicalArguments(l.Call.Arguments) == canonical &&
 			(l.Call.Step.State == conv.ToolState_TOOL_DONE || l.Call.Step.State == conv.ToolState_TOOL_UNKNOWN)
 	}
 	if tool.Changes && (slices.ContainsFunc(lines, same) || slices.ContainsFunc(a.History, same)) {
 		return reject(conversation.ToolRepeated)
 	}
 	return call
+}
+
+// reasoningOf returns what has to be stored with the call of an answer, or nil.
+func reasoningOf(got *openai.Completion) *conv.ModelReasoning {
+	r := &conv.ModelReasoning{Text: shorten(got.Reasoning, maxReasoning)}
+	if len(got.Signature) <= maxSignature && utf8.Valid(got.Signature) {
+		r.Signature = string(got.Signature)
+	}
+	if r.Text == "" && r.Signature == "" {
+		return nil
+	}
+	return r
 }
 
 // textOrCall asks the model, and returns its text, its call, or neither if that is of no use. earlier
@@ -97,6 +117,7 @@ func (a *Assistant) textOrCall(
 	}
 	if got.Call != nil {
 		call := a.check(got.Call, lines)
+		call.Reasoning = reasoningOf(&got)
 		if len(earlier) == 0 || !call.repeatsLookup(earlier[0]) {
 			return "", call, nil
 		}
@@ -160,7 +181,7 @@ func (a *Assistant) Result(c *Call) string {
 	case conversation.ToolCustomerChanged:
 		return "Nothing was done, because the customer's identity has changed. Call the tool again."
 	case conversation.ToolRepeated:
-		return "Error: this change was sent before in this conversation, and is not repeated."
+		return "Error: this change was sent before, and is not repeated."
 	}
 	if c.Step.State == conv.ToolState_TOOL_CANCELLED {
 		return "Nothing was done, because the customer has not confirmed it."
@@ -180,7 +201,8 @@ func (a *Assistant) callMessages(c *Call, n int) (openai.ToolCall, openai.Messag
 	}
 	callID := fmt.Sprintf("call%05d", n) // Mistral requires nine letters and digits
 	result := openai.Message{Role: openai.ToolRole, ToolCallID: callID, Content: a.Result(c)}
-	return openai.ToolCall{ID: callID, Type: "function", Function: function}, result
+	signature := json.RawMessage(c.Reasoning.GetSignature())
+	return openai.ToolCall{ID: callID, Type: "function", Function: function, Signature: signature}, result
 }
 
 // callsOfTurns returns the calls since the beginning of the customer's last turns, the newest first.

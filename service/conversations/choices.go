@@ -32,6 +32,9 @@ func readChoices(x *service.Exec, given []protocol.Choice, note bool) ([]*conv.C
 		return nil, service.Invalid("choices").Say("Each choice needs a label of one line with up to %d characters, and its own value with up to %d.",
 			conversation.MaxChoiceLabel, conversation.MaxChoiceValue)
 	}
+	if conversation.HasReservedValue(all) {
+		return nil, service.Invalid("choices").Say("Values that begin with parley:tool: or parley:rate: are reserved.")
+	}
 	return all, nil
 }
 

@@ -116,9 +116,9 @@ func publicEvents(ctx context.Context, e *service.Env, v *conv.View) ([]event.Ev
 // whoever has written the first message. Texts are masked again, because they may be older than that setting of the inbox.
 func linesOf(e *service.Env, v *conv.View, events []event.Event) (lines []assistant.Line) {
 	scope := wire.ScopeOf(centre.ProgramReader, v, e.Backend.Config())
-	arguments := map[uint64]string{} // by call
+	begun := map[uint64]assistant.Call{} // by seq
 	for i := range events {
-		call := endedCall(v, &events[i], arguments)
+		call := endedCall(v, &events[i], begun)
 		if call != nil {
 			call.Arguments = assistant.MaskData(e.Masker(v), call.Arguments)
 			call.Result = assistant.MaskData(e.Masker(v), call.Result)

@@ -120,9 +120,8 @@ func withoutToolMessages(public, all []event.Event) []event.Event {
 	})
 }
 
-// endedCall returns the call that ends with an event, or nil. It keeps the arguments of first steps
-// in the map.
-func endedCall(v *conv.View, e *event.Event, arguments map[uint64]string) *assistant.Call {
+// endedCall returns the call that ends with an event, or nil. It keeps what first steps have in the map.
+func endedCall(v *conv.View, e *event.Event, begun map[uint64]assistant.Call) *assistant.Call {
 	p := postedOf(e)
 	if p.GetTool() == nil {
 		return nil
@@ -131,13 +130,22 @@ func endedCall(v *conv.View, e *event.Event, arguments map[uint64]string) *assis
 	if slices.Contains(v.Deleted, e.Seq) {
 		data = ""
 	}
+	call := begun[p.Tool.Call]
+	call.Step = p.Tool
 	if p.Tool.Call == e.Seq {
-		arguments[e.Seq], data = data, ""
+		call.Arguments = data
+		// The reasoning may repeat any earlier message.
+		if !slices.ContainsFunc(v.Deleted, func(seq uint64) bool { return seq <= e.Seq }) {
+			call.Reasoning = p.Reasoning
+		}
+		begun[e.Seq] = call
+	} else {
+		call.Result = data
 	}
 	switch p.Tool.State {
 	case conv.ToolState_TOOL_PROPOSED, conv.ToolState_TOOL_AWAITING_APPROVAL,
 		conv.ToolState_TOOL_RUNNING, conv.ToolState_TOOL_FOLLOWED_UP:
 		return nil
 	}
-	return &assistant.Call{Step: p.Tool, Arguments: arguments[p.Tool.Call], Result: data}
+	return &call
 }

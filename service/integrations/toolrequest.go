@@ -44,17 +44,18 @@ const (
 func (svc *Service) SendToolCall(ctx context.Context, bot *centre.Integration, v *conv.View) (*conv.ToolResult, error) {
 	call := v.ToolCall
 	tool := bot.GetBot().GetAssistant().Tool(call.Name)
-	unmerged := event.Clone(v)
-	unmerged.Record = nil // an agent's merge proves nothing about the other record
-	customer, err := ProvenCustomer(ctx, svc.Backend, unmerged)
+	customer, err := svc.toolCustomer(ctx, v, call.Email)
 	if err != nil {
 		return nil, err
 	}
-	if call.Email != "" {
-		customer.Email, customer.EmailVerified = call.Email, true
-	}
-	if !customer.EmailVerified { // a receiver could look up the orders of an address that anybody can type
-		customer.Email = ""
+	var twin *conv.View // the customer has confirmed the same change there since this one was proposed
+	if len(call.Fingerprint) > 0 {
+		var bad *protocol.Error
+		twin, bad = svc.findUnsettled(ctx, v, customer.Email, call.Fingerprint,
+			conv.ToolState_TOOL_RUNNING, conv.ToolState_TOOL_UNKNOWN)
+		if bad != nil {
+			return nil, bad
+		}
 	}
 	// An earlier node may have sent the call, so the result of one that is not sent here is unknown.
 	notSent := &conv.ToolResult{State: conv.ToolState_TOOL_UNKNOWN}
@@ -68,6 +69,8 @@ func (svc *Service) SendToolCall(ctx context.Context, bot *centre.Integration, v
 		notSent.Reason = conversation.ToolCustomerChanged
 	case svc.Now().Sub(due) > toolDelay || fromBackup:
 		notSent.Reason = conversation.ToolInterrupted
+	case twin != nil:
+		notSent.Reason = conversation.ToolRepeated
 	}
 	if notSent.Reason != "" {
 		return notSent, nil
@@ -78,6 +81,26 @@ func (svc *Service) SendToolCall(ctx context.Context, bot *centre.Integration, v
 		Conversation: wire.PanelConversation(v, svc.Backend.Config()),
 	})
 	return result, ctx.Err()
+}
+
+// toolCustomer returns the customer as a tool gets them. codeEmail is the address of the code that
+// they have entered, or "".
+//
+// Errors: those of the backend.
+func (svc *Service) toolCustomer(ctx context.Context, v *conv.View, codeEmail string) (*protocol.PanelCustomer, error) {
+	unmerged := event.Clone(v)
+	unmerged.Record = nil // an agent's merge proves nothing about the other record
+	customer, err := ProvenCustomer(ctx, svc.Backend, unmerged)
+	if err != nil {
+		return nil, err
+	}
+	if codeEmail != "" {
+		customer.Email, customer.EmailVerified = codeEmail, true
+	}
+	if !customer.EmailVerified { // a receiver could look up the orders of an address that anybody can type
+		customer.Email = ""
+	}
+	return customer, nil
 }
 
 func toolKey(key id.ID) string { return "call_" + key.String() }

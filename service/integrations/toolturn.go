@@ -38,9 +38,24 @@ func (t *turn) callTool(ctx context.Context, call *assistant.Call) *protocol.Err
 		}
 		return t.verify(ctx, step)
 	}
-	return t.command(ctx, &conv.Command{Body: &conv.Command_CallTool{CallTool: &conv.CallTool{
-		ReplyToSeq: t.view.Bot.Latest, Name: call.Step.Name, Arguments: call.Arguments, Rejected: call.Step.Reason,
-	}}})
+	c := &conv.CallTool{
+		ReplyToSeq: t.view.Bot.Latest, Name: call.Step.Name, Arguments: call.Arguments,
+		Rejected: call.Step.Reason, Reasoning: call.Reasoning,
+	}
+	if c.Rejected == "" && tool.Changes {
+		customer, err := t.svc.toolCustomer(ctx, t.view, conversation.VerifiedEmail(t.view.Verification, now))
+		if err != nil {
+			return service.Fault(err)
+		}
+		fingerprint := conversation.ToolFingerprint(t.svc.Backend.Derive, c.Name, c.Arguments)
+		other, bad := t.svc.findUnsettled(ctx, t.view, customer.Email, fingerprint,
+			conv.ToolState_TOOL_AWAITING_APPROVAL, conv.ToolState_TOOL_RUNNING, conv.ToolState_TOOL_UNKNOWN)
+		if bad != nil {
+			return bad
+		}
+		c.UnsettledIn = other.GetNumber()
+	}
+	return t.command(ctx, &conv.Command{Body: &conv.Command_CallTool{CallTool: c}})
 }
 
 // verify takes a step of the verification, or hands the conversation over if no code can be sent.

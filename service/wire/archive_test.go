@@ -36,7 +36,7 @@ var notArchived = map[string]string{
 	"buttons":           "Posted.choices Posted.value Posted.asks_rating Posted.detected_language",
 	"article cards":     "Posted.article",
 	"mentions in notes": "Posted.team_members",
-	"calls of tools":    "Posted.tool Posted.verification",
+	"calls of tools":    "Posted.tool Posted.verification Posted.reasoning",
 	"offers":            "Event.offered Event.offer_ended Event.seeking Event.seek_ended Event.not_held Event.return_waits Event.owner_lost",
 	"invitations":       "Event.invited Event.invitation_ended Event.joined Event.left",
 	"links":             "Event.linked",

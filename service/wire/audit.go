@@ -22,7 +22,7 @@ import (
 var entryKinds = map[audit.EntryKind]string{audit.EntryKind_SETTINGS: "settings", audit.EntryKind_RIGHTS: "rights", audit.EntryKind_STATE: "state",
 	audit.EntryKind_EXPORT: "export", audit.EntryKind_OBSERVED: "observed", audit.EntryKind_TAKE_OVER: "take_over", audit.EntryKind_INTERVENTION: "intervention",
 	audit.EntryKind_REMOVAL: "removal", audit.EntryKind_DISPLAY: "display", audit.EntryKind_CONTENT: "content", audit.EntryKind_SIGN_IN: "sign_in", audit.EntryKind_BAN: "ban",
-	audit.EntryKind_PANEL: "panel"}
+	audit.EntryKind_PANEL: "panel", audit.EntryKind_APPROVAL: "approval"}
 
 var signInTypes = map[audit.SignIn_Type]string{audit.SignIn_WITH_PASSWORD: "signed_in", audit.SignIn_WITH_LINK: "signed_in_by_link", audit.SignIn_FAILED: "sign_in_failed",
 	audit.SignIn_WITH_SSO: "signed_in_by_sso", audit.SignIn_SECOND_FACTOR_SET: "set_second_factor", audit.SignIn_SECOND_FACTOR_REMOVED: "removed_second_factor",
@@ -152,6 +152,12 @@ func addAction(out *protocol.AuditEntry, d *agt.AuditAction, c *centre.Config) {
 		out.Did, out.Contact = "erased", id.Format(id.Contact, id.FromBytes(b.ErasedContact))
 	case *agt.AuditAction_PanelButton_:
 		out.Object, out.Button, of = integrationObject(b.PanelButton.Panel, c), b.PanelButton.Button, b.PanelButton.Conversation
+	case *agt.AuditAction_ToolReview_:
+		out.Object, out.Tool, of = integrationObject(b.ToolReview.Bot, c), b.ToolReview.Tool, b.ToolReview.Conversation
+		out.Did = "declined"
+		if b.ToolReview.Approved {
+			out.Did = "approved"
+		}
 	case *agt.AuditAction_DisplayMade:
 		out.Did, out.Team = "made", b.DisplayMade
 	case *agt.AuditAction_DisplayEnded:

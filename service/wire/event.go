@@ -174,7 +174,7 @@ func body(s *Scope, e *event.Event) (string, any) {
 func messageBody(s *Scope, e *event.Event, p *conv.Posted) protocol.MessageBody {
 	m := protocol.MessageBody{PublicMessage: message(s, e, p), Note: p.Note, To: s.agentOrNone(p.To), Via: p.Via, Doubt: p.Doubt, SentAt: p.SentAt, Notice: p.Notice}
 	m.SentBy, m.Failed = s.agentOrNone(p.SentBy), p.Failed
-	m.Tool = toolNote(p.Tool)
+	m.Tool = toolNote(s, e, p.Tool)
 	m.MergedFrom = p.MergedFrom.GetNumber()
 	m.MergedFromConv = mergedFrom(e, p)
 	switch {

@@ -2,9 +2,13 @@ package wire
 
 import (
 	"encoding/json"
+	"maps"
+	"slices"
 
 	"parley/engine/centre"
 	"parley/engine/conversation"
+	"parley/engine/event"
+	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
 )
@@ -32,9 +36,30 @@ func ToolStep(s *conv.ToolStep) protocol.ToolStep {
 	}
 }
 
-func toolNote(s *conv.ToolStep) *protocol.ToolNote {
-	if s == nil {
+var toolProofs = map[conv.ToolProof]string{
+	conv.ToolProof_PROOF_NONE: "none", conv.ToolProof_PROOF_SIGN_IN: "sign_in", conv.ToolProof_PROOF_CODE: "code",
+}
+
+// toolNote returns the step of a note, or nil. A change has the words in which the customer confirms it.
+func toolNote(s *Scope, e *event.Event, step *conv.ToolStep) *protocol.ToolNote {
+	if step == nil {
 		return nil
 	}
-	return &protocol.ToolNote{Call: s.Call, ToolStep: ToolStep(s)}
+	note := &protocol.ToolNote{Call: step.Call, ToolStep: ToolStep(step), Proof: toolProofs[step.Proof], Email: step.Email}
+	bot := e.By.ID
+	if !e.By.IsBot() { // an agent has reviewed the call
+		bot = id.FromBytes(s.View.GetBot().GetId())
+	}
+	tool := s.Config.Assistant(bot).Tool(step.Name)
+	if tool == nil || !step.Changes {
+		return note
+	}
+	note.Title = tool.Title()
+	if step.Call == e.Seq {
+		titles := tool.ParameterTitles()
+		for _, name := range slices.Sorted(maps.Keys(titles)) {
+			note.Labels = append(note.Labels, protocol.ToolLabel{Name: name, Title: titles[name]})
+		}
+	}
+	return note
 }

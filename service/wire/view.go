@@ -66,6 +66,7 @@ func fillRow(r *protocol.Row, line *protocol.Line, v *conv.View, c *centre.Confi
 		Peek: c.Inbox(id.FromBytes(v.Inbox)).GetPeek(), Handover: handovers.at(v.Bot.GetHandover()), Summary: v.Bot.GetSummary(),
 	}
 	copyToRow(r, v)
+	r.EnteredCode = conversation.EnteredCode(v)
 	r.Messaging = messaging(v, c)
 	r.InboxMail = c.Mailboxes[id.FromBytes(v.Inbox)].GetSmtp() != nil
 	r.Mail = v.Kind == conv.Kind_KIND_TICKET && customer.Email != "" && r.InboxMail

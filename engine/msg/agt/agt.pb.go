@@ -3304,6 +3304,7 @@ type AuditAction struct {
 	//	*AuditAction_MessageDeleted
 	//	*AuditAction_MessageRedacted
 	//	*AuditAction_PanelButton_
+	//	*AuditAction_ToolReview_
 	Body          isAuditAction_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3535,6 +3536,15 @@ func (x *AuditAction) GetPanelButton() *AuditAction_PanelButton {
 	return nil
 }
 
+func (x *AuditAction) GetToolReview() *AuditAction_ToolReview {
+	if x != nil {
+		if x, ok := x.Body.(*AuditAction_ToolReview_); ok {
+			return x.ToolReview
+		}
+	}
+	return nil
+}
+
 type isAuditAction_Body interface {
 	isAuditAction_Body()
 }
@@ -3623,6 +3633,10 @@ type AuditAction_PanelButton_ struct {
 	PanelButton *AuditAction_PanelButton `protobuf:"bytes,1130,opt,name=panel_button,json=panelButton,proto3,oneof"` // the agent has pressed it; since cluster version 4
 }
 
+type AuditAction_ToolReview_ struct {
+	ToolReview *AuditAction_ToolReview `protobuf:"bytes,2700,opt,name=tool_review,json=toolReview,proto3,oneof"` // since cluster version 7
+}
+
 func (*AuditAction_Exported) isAuditAction_Body() {}
 
 func (*AuditAction_Observed) isAuditAction_Body() {}
@@ -3664,6 +3678,8 @@ func (*AuditAction_MessageDeleted) isAuditAction_Body() {}
 func (*AuditAction_MessageRedacted) isAuditAction_Body() {}
 
 func (*AuditAction_PanelButton_) isAuditAction_Body() {}
+
+func (*AuditAction_ToolReview_) isAuditAction_Body() {}
 
 // PushSubscription is a browser that shows notifications while no page of it is open (RFC 8030): a row named by the sign-in.
 type PushSubscription struct {
@@ -4876,6 +4892,75 @@ func (x *Link) GetUntil() int64 {
 	return 0
 }
 
+// ToolReview is a decision about a change. It has no arguments, which an erasure would have to remove.
+type AuditAction_ToolReview struct {
+	state         protoimpl.MessageState    `protogen:"open.v1"`
+	Bot           []byte                    `protobuf:"bytes,1,opt,name=bot,proto3" json:"bot,omitempty"`
+	Tool          string                    `protobuf:"bytes,2,opt,name=tool,proto3" json:"tool,omitempty"`
+	Conversation  *AuditAction_Conversation `protobuf:"bytes,3,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Approved      bool                      `protobuf:"varint,4,opt,name=approved,proto3" json:"approved,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AuditAction_ToolReview) Reset() {
+	*x = AuditAction_ToolReview{}
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AuditAction_ToolReview) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AuditAction_ToolReview) ProtoMessage() {}
+
+func (x *AuditAction_ToolReview) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AuditAction_ToolReview.ProtoReflect.Descriptor instead.
+func (*AuditAction_ToolReview) Descriptor() ([]byte, []int) {
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 0}
+}
+
+func (x *AuditAction_ToolReview) GetBot() []byte {
+	if x != nil {
+		return x.Bot
+	}
+	return nil
+}
+
+func (x *AuditAction_ToolReview) GetTool() string {
+	if x != nil {
+		return x.Tool
+	}
+	return ""
+}
+
+func (x *AuditAction_ToolReview) GetConversation() *AuditAction_Conversation {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *AuditAction_ToolReview) GetApproved() bool {
+	if x != nil {
+		return x.Approved
+	}
+	return false
+}
+
 type AuditAction_PanelButton struct {
 	state         protoimpl.MessageState    `protogen:"open.v1"`
 	Panel         []byte                    `protobuf:"bytes,1,opt,name=panel,proto3" json:"panel,omitempty"`
@@ -4888,7 +4973,7 @@ type AuditAction_PanelButton struct {
 
 func (x *AuditAction_PanelButton) Reset() {
 	*x = AuditAction_PanelButton{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4900,7 +4985,7 @@ func (x *AuditAction_PanelButton) String() string {
 func (*AuditAction_PanelButton) ProtoMessage() {}
 
 func (x *AuditAction_PanelButton) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4913,7 +4998,7 @@ func (x *AuditAction_PanelButton) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction_PanelButton.ProtoReflect.Descriptor instead.
 func (*AuditAction_PanelButton) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 0}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 1}
 }
 
 func (x *AuditAction_PanelButton) GetPanel() []byte {
@@ -4954,7 +5039,7 @@ type AuditAction_FailedSignIns struct {
 
 func (x *AuditAction_FailedSignIns) Reset() {
 	*x = AuditAction_FailedSignIns{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[53]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4966,7 +5051,7 @@ func (x *AuditAction_FailedSignIns) String() string {
 func (*AuditAction_FailedSignIns) ProtoMessage() {}
 
 func (x *AuditAction_FailedSignIns) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[53]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4979,7 +5064,7 @@ func (x *AuditAction_FailedSignIns) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction_FailedSignIns.ProtoReflect.Descriptor instead.
 func (*AuditAction_FailedSignIns) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 1}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 2}
 }
 
 func (x *AuditAction_FailedSignIns) GetAttempts() uint32 {
@@ -5010,7 +5095,7 @@ type AuditAction_Conversation struct {
 
 func (x *AuditAction_Conversation) Reset() {
 	*x = AuditAction_Conversation{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[54]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5022,7 +5107,7 @@ func (x *AuditAction_Conversation) String() string {
 func (*AuditAction_Conversation) ProtoMessage() {}
 
 func (x *AuditAction_Conversation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[54]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5035,7 +5120,7 @@ func (x *AuditAction_Conversation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction_Conversation.ProtoReflect.Descriptor instead.
 func (*AuditAction_Conversation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 2}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 3}
 }
 
 func (x *AuditAction_Conversation) GetId() []byte {
@@ -5326,7 +5411,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fsubscription\x18\x01 \x01(\v2\x1c.parley.agt.PushSubscriptionR\fsubscription\"1\n" +
 	"\x10PushUnsubscribed\x12\x1d\n" +
 	"\n" +
-	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\xf4\r\n" +
+	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\xdd\x0f\n" +
 	"\vAuditAction\x12#\n" +
 	"\bexported\x18\xf2\x02 \x01(\tB\x04\x80\xb5\x18\x01H\x00R\bexported\x12C\n" +
 	"\bobserved\x18\xf3\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\bobserved\x12F\n" +
@@ -5349,7 +5434,15 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x0esign_in_failed\x18\xa6\x04 \x01(\v2%.parley.agt.AuditAction.FailedSignInsH\x00R\fsignInFailed\x12P\n" +
 	"\x0fmessage_deleted\x18\xa7\x04 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\x0emessageDeleted\x12R\n" +
 	"\x10message_redacted\x18\xdc\v \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\x0fmessageRedacted\x12I\n" +
-	"\fpanel_button\x18\xea\b \x01(\v2#.parley.agt.AuditAction.PanelButtonH\x00R\vpanelButton\x1a\xa5\x01\n" +
+	"\fpanel_button\x18\xea\b \x01(\v2#.parley.agt.AuditAction.PanelButtonH\x00R\vpanelButton\x12F\n" +
+	"\vtool_review\x18\x8c\x15 \x01(\v2\".parley.agt.AuditAction.ToolReviewH\x00R\n" +
+	"toolReview\x1a\x9e\x01\n" +
+	"\n" +
+	"ToolReview\x12\x10\n" +
+	"\x03bot\x18\x01 \x01(\fR\x03bot\x12\x18\n" +
+	"\x04tool\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04tool\x12H\n" +
+	"\fconversation\x18\x03 \x01(\v2$.parley.agt.AuditAction.ConversationR\fconversation\x12\x1a\n" +
+	"\bapproved\x18\x04 \x01(\bR\bapproved\x1a\xa5\x01\n" +
 	"\vPanelButton\x12\x14\n" +
 	"\x05panel\x18\x01 \x01(\fR\x05panel\x12\x1c\n" +
 	"\x06button\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06button\x12H\n" +
@@ -5539,7 +5632,7 @@ func file_engine_msg_agt_agt_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_agt_agt_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_engine_msg_agt_agt_proto_msgTypes = make([]protoimpl.MessageInfo, 55)
+var file_engine_msg_agt_agt_proto_msgTypes = make([]protoimpl.MessageInfo, 56)
 var file_engine_msg_agt_agt_proto_goTypes = []any{
 	(Presence)(0),                     // 0: parley.agt.Presence
 	(Ask)(0),                          // 1: parley.agt.Ask
@@ -5596,9 +5689,10 @@ var file_engine_msg_agt_agt_proto_goTypes = []any{
 	(*Head)(nil),                      // 52: parley.agt.Head
 	(*Session)(nil),                   // 53: parley.agt.Session
 	(*Link)(nil),                      // 54: parley.agt.Link
-	(*AuditAction_PanelButton)(nil),   // 55: parley.agt.AuditAction.PanelButton
-	(*AuditAction_FailedSignIns)(nil), // 56: parley.agt.AuditAction.FailedSignIns
-	(*AuditAction_Conversation)(nil),  // 57: parley.agt.AuditAction.Conversation
+	(*AuditAction_ToolReview)(nil),    // 55: parley.agt.AuditAction.ToolReview
+	(*AuditAction_PanelButton)(nil),   // 56: parley.agt.AuditAction.PanelButton
+	(*AuditAction_FailedSignIns)(nil), // 57: parley.agt.AuditAction.FailedSignIns
+	(*AuditAction_Conversation)(nil),  // 58: parley.agt.AuditAction.Conversation
 }
 var file_engine_msg_agt_agt_proto_depIdxs = []int32{
 	4,  // 0: parley.agt.Command.reserve:type_name -> parley.agt.Reserve
@@ -5658,41 +5752,43 @@ var file_engine_msg_agt_agt_proto_depIdxs = []int32{
 	0,  // 54: parley.agt.PresenceSet.presence:type_name -> parley.agt.Presence
 	47, // 55: parley.agt.PresenceSet.call:type_name -> parley.agt.Call
 	43, // 56: parley.agt.PushSubscribed.subscription:type_name -> parley.agt.PushSubscription
-	57, // 57: parley.agt.AuditAction.observed:type_name -> parley.agt.AuditAction.Conversation
-	57, // 58: parley.agt.AuditAction.taken_over:type_name -> parley.agt.AuditAction.Conversation
-	57, // 59: parley.agt.AuditAction.forwarded:type_name -> parley.agt.AuditAction.Conversation
-	57, // 60: parley.agt.AuditAction.copies_added:type_name -> parley.agt.AuditAction.Conversation
-	57, // 61: parley.agt.AuditAction.deleted:type_name -> parley.agt.AuditAction.Conversation
-	57, // 62: parley.agt.AuditAction.restored:type_name -> parley.agt.AuditAction.Conversation
-	57, // 63: parley.agt.AuditAction.erased:type_name -> parley.agt.AuditAction.Conversation
-	57, // 64: parley.agt.AuditAction.resolved:type_name -> parley.agt.AuditAction.Conversation
-	57, // 65: parley.agt.AuditAction.transferred:type_name -> parley.agt.AuditAction.Conversation
-	57, // 66: parley.agt.AuditAction.merged:type_name -> parley.agt.AuditAction.Conversation
-	57, // 67: parley.agt.AuditAction.unmerged:type_name -> parley.agt.AuditAction.Conversation
-	57, // 68: parley.agt.AuditAction.assigned:type_name -> parley.agt.AuditAction.Conversation
-	56, // 69: parley.agt.AuditAction.sign_in_failed:type_name -> parley.agt.AuditAction.FailedSignIns
-	57, // 70: parley.agt.AuditAction.message_deleted:type_name -> parley.agt.AuditAction.Conversation
-	57, // 71: parley.agt.AuditAction.message_redacted:type_name -> parley.agt.AuditAction.Conversation
-	55, // 72: parley.agt.AuditAction.panel_button:type_name -> parley.agt.AuditAction.PanelButton
-	1,  // 73: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
-	0,  // 74: parley.agt.Call.before:type_name -> parley.agt.Presence
-	0,  // 75: parley.agt.View.presence:type_name -> parley.agt.Presence
-	44, // 76: parley.agt.View.reservations:type_name -> parley.agt.Reservation
-	48, // 77: parley.agt.View.done:type_name -> parley.agt.Done
-	51, // 78: parley.agt.View.second_factor:type_name -> parley.agt.SecondFactor
-	50, // 79: parley.agt.View.tokens:type_name -> parley.agt.Token
-	43, // 80: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
-	46, // 81: parley.agt.View.mentions:type_name -> parley.agt.Mention
-	45, // 82: parley.agt.View.wrap_ups:type_name -> parley.agt.WrapUp
-	0,  // 83: parley.agt.Head.presence:type_name -> parley.agt.Presence
-	47, // 84: parley.agt.Head.call:type_name -> parley.agt.Call
-	45, // 85: parley.agt.Head.wrap_ups:type_name -> parley.agt.WrapUp
-	57, // 86: parley.agt.AuditAction.PanelButton.conversation:type_name -> parley.agt.AuditAction.Conversation
-	87, // [87:87] is the sub-list for method output_type
-	87, // [87:87] is the sub-list for method input_type
-	87, // [87:87] is the sub-list for extension type_name
-	87, // [87:87] is the sub-list for extension extendee
-	0,  // [0:87] is the sub-list for field type_name
+	58, // 57: parley.agt.AuditAction.observed:type_name -> parley.agt.AuditAction.Conversation
+	58, // 58: parley.agt.AuditAction.taken_over:type_name -> parley.agt.AuditAction.Conversation
+	58, // 59: parley.agt.AuditAction.forwarded:type_name -> parley.agt.AuditAction.Conversation
+	58, // 60: parley.agt.AuditAction.copies_added:type_name -> parley.agt.AuditAction.Conversation
+	58, // 61: parley.agt.AuditAction.deleted:type_name -> parley.agt.AuditAction.Conversation
+	58, // 62: parley.agt.AuditAction.restored:type_name -> parley.agt.AuditAction.Conversation
+	58, // 63: parley.agt.AuditAction.erased:type_name -> parley.agt.AuditAction.Conversation
+	58, // 64: parley.agt.AuditAction.resolved:type_name -> parley.agt.AuditAction.Conversation
+	58, // 65: parley.agt.AuditAction.transferred:type_name -> parley.agt.AuditAction.Conversation
+	58, // 66: parley.agt.AuditAction.merged:type_name -> parley.agt.AuditAction.Conversation
+	58, // 67: parley.agt.AuditAction.unmerged:type_name -> parley.agt.AuditAction.Conversation
+	58, // 68: parley.agt.AuditAction.assigned:type_name -> parley.agt.AuditAction.Conversation
+	57, // 69: parley.agt.AuditAction.sign_in_failed:type_name -> parley.agt.AuditAction.FailedSignIns
+	58, // 70: parley.agt.AuditAction.message_deleted:type_name -> parley.agt.AuditAction.Conversation
+	58, // 71: parley.agt.AuditAction.message_redacted:type_name -> parley.agt.AuditAction.Conversation
+	56, // 72: parley.agt.AuditAction.panel_button:type_name -> parley.agt.AuditAction.PanelButton
+	55, // 73: parley.agt.AuditAction.tool_review:type_name -> parley.agt.AuditAction.ToolReview
+	1,  // 74: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
+	0,  // 75: parley.agt.Call.before:type_name -> parley.agt.Presence
+	0,  // 76: parley.agt.View.presence:type_name -> parley.agt.Presence
+	44, // 77: parley.agt.View.reservations:type_name -> parley.agt.Reservation
+	48, // 78: parley.agt.View.done:type_name -> parley.agt.Done
+	51, // 79: parley.agt.View.second_factor:type_name -> parley.agt.SecondFactor
+	50, // 80: parley.agt.View.tokens:type_name -> parley.agt.Token
+	43, // 81: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
+	46, // 82: parley.agt.View.mentions:type_name -> parley.agt.Mention
+	45, // 83: parley.agt.View.wrap_ups:type_name -> parley.agt.WrapUp
+	0,  // 84: parley.agt.Head.presence:type_name -> parley.agt.Presence
+	47, // 85: parley.agt.Head.call:type_name -> parley.agt.Call
+	45, // 86: parley.agt.Head.wrap_ups:type_name -> parley.agt.WrapUp
+	58, // 87: parley.agt.AuditAction.ToolReview.conversation:type_name -> parley.agt.AuditAction.Conversation
+	58, // 88: parley.agt.AuditAction.PanelButton.conversation:type_name -> parley.agt.AuditAction.Conversation
+	89, // [89:89] is the sub-list for method output_type
+	89, // [89:89] is the sub-list for method input_type
+	89, // [89:89] is the sub-list for extension type_name
+	89, // [89:89] is the sub-list for extension extendee
+	0,  // [0:89] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_agt_agt_proto_init() }
@@ -5772,6 +5868,7 @@ func file_engine_msg_agt_agt_proto_init() {
 		(*AuditAction_MessageDeleted)(nil),
 		(*AuditAction_MessageRedacted)(nil),
 		(*AuditAction_PanelButton_)(nil),
+		(*AuditAction_ToolReview_)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -5779,7 +5876,7 @@ func file_engine_msg_agt_agt_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_agt_agt_proto_rawDesc), len(file_engine_msg_agt_agt_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   55,
+			NumMessages:   56,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -922,6 +922,59 @@ func (ToolState) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
 }
 
+// ToolProof is how the customer has proven who they are.
+type ToolProof int32
+
+const (
+	ToolProof_PROOF_UNSET   ToolProof = 0
+	ToolProof_PROOF_NONE    ToolProof = 1
+	ToolProof_PROOF_SIGN_IN ToolProof = 2
+	ToolProof_PROOF_CODE    ToolProof = 3
+)
+
+// Enum value maps for ToolProof.
+var (
+	ToolProof_name = map[int32]string{
+		0: "PROOF_UNSET",
+		1: "PROOF_NONE",
+		2: "PROOF_SIGN_IN",
+		3: "PROOF_CODE",
+	}
+	ToolProof_value = map[string]int32{
+		"PROOF_UNSET":   0,
+		"PROOF_NONE":    1,
+		"PROOF_SIGN_IN": 2,
+		"PROOF_CODE":    3,
+	}
+)
+
+func (x ToolProof) Enum() *ToolProof {
+	p := new(ToolProof)
+	*p = x
+	return p
+}
+
+func (x ToolProof) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ToolProof) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[15].Descriptor()
+}
+
+func (ToolProof) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[15]
+}
+
+func (x ToolProof) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ToolProof.Descriptor instead.
+func (ToolProof) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
+}
+
 // Target is what a service level promises within a time.
 type Target int32
 
@@ -959,11 +1012,11 @@ func (x Target) String() string {
 }
 
 func (Target) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[15].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[16].Descriptor()
 }
 
 func (Target) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[15]
+	return &file_engine_msg_conv_conv_proto_enumTypes[16]
 }
 
 func (x Target) Number() protoreflect.EnumNumber {
@@ -972,7 +1025,7 @@ func (x Target) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Target.Descriptor instead.
 func (Target) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
 }
 
 // Result is what has become of a target.
@@ -1012,11 +1065,11 @@ func (x Result) String() string {
 }
 
 func (Result) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[16].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[17].Descriptor()
 }
 
 func (Result) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[16]
+	return &file_engine_msg_conv_conv_proto_enumTypes[17]
 }
 
 func (x Result) Number() protoreflect.EnumNumber {
@@ -1025,7 +1078,7 @@ func (x Result) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Result.Descriptor instead.
 func (Result) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
 }
 
 // TicketOrigin is what a ticket gave access to in the centre from which it was imported (service/origin.go).
@@ -1062,11 +1115,11 @@ func (x TicketOrigin) String() string {
 }
 
 func (TicketOrigin) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[17].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[18].Descriptor()
 }
 
 func (TicketOrigin) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[17]
+	return &file_engine_msg_conv_conv_proto_enumTypes[18]
 }
 
 func (x TicketOrigin) Number() protoreflect.EnumNumber {
@@ -1075,7 +1128,7 @@ func (x TicketOrigin) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TicketOrigin.Descriptor instead.
 func (TicketOrigin) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
 }
 
 // WokenBy is why a conversation looks for an agent again, if its customer knows nothing of that.
@@ -1112,11 +1165,11 @@ func (x WokenBy) String() string {
 }
 
 func (WokenBy) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[18].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[19].Descriptor()
 }
 
 func (WokenBy) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[18]
+	return &file_engine_msg_conv_conv_proto_enumTypes[19]
 }
 
 func (x WokenBy) Number() protoreflect.EnumNumber {
@@ -1125,7 +1178,7 @@ func (x WokenBy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use WokenBy.Descriptor instead.
 func (WokenBy) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
 }
 
 type Addition_Kind int32
@@ -1188,11 +1241,11 @@ func (x Addition_Kind) String() string {
 }
 
 func (Addition_Kind) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[19].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[20].Descriptor()
 }
 
 func (Addition_Kind) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[19]
+	return &file_engine_msg_conv_conv_proto_enumTypes[20]
 }
 
 func (x Addition_Kind) Number() protoreflect.EnumNumber {
@@ -1237,11 +1290,11 @@ func (x SideThread_State) String() string {
 }
 
 func (SideThread_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[20].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[21].Descriptor()
 }
 
 func (SideThread_State) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[20]
+	return &file_engine_msg_conv_conv_proto_enumTypes[21]
 }
 
 func (x SideThread_State) Number() protoreflect.EnumNumber {
@@ -1286,11 +1339,11 @@ func (x Verify_Code) String() string {
 }
 
 func (Verify_Code) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[21].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[22].Descriptor()
 }
 
 func (Verify_Code) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[21]
+	return &file_engine_msg_conv_conv_proto_enumTypes[22]
 }
 
 func (x Verify_Code) Number() protoreflect.EnumNumber {
@@ -1299,7 +1352,7 @@ func (x Verify_Code) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Verify_Code.Descriptor instead.
 func (Verify_Code) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95, 0}
 }
 
 type VerificationStep_Kind int32
@@ -1341,11 +1394,11 @@ func (x VerificationStep_Kind) String() string {
 }
 
 func (VerificationStep_Kind) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[22].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[23].Descriptor()
 }
 
 func (VerificationStep_Kind) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[22]
+	return &file_engine_msg_conv_conv_proto_enumTypes[23]
 }
 
 func (x VerificationStep_Kind) Number() protoreflect.EnumNumber {
@@ -1354,7 +1407,7 @@ func (x VerificationStep_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VerificationStep_Kind.Descriptor instead.
 func (VerificationStep_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96, 0}
 }
 
 type RatingRequest_State int32
@@ -1402,11 +1455,11 @@ func (x RatingRequest_State) String() string {
 }
 
 func (RatingRequest_State) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[23].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[24].Descriptor()
 }
 
 func (RatingRequest_State) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[23]
+	return &file_engine_msg_conv_conv_proto_enumTypes[24]
 }
 
 func (x RatingRequest_State) Number() protoreflect.EnumNumber {
@@ -1415,7 +1468,7 @@ func (x RatingRequest_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RatingRequest_State.Descriptor instead.
 func (RatingRequest_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125, 0}
 }
 
 type TextRange_Field int32
@@ -1451,11 +1504,11 @@ func (x TextRange_Field) String() string {
 }
 
 func (TextRange_Field) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[24].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[25].Descriptor()
 }
 
 func (TextRange_Field) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[24]
+	return &file_engine_msg_conv_conv_proto_enumTypes[25]
 }
 
 func (x TextRange_Field) Number() protoreflect.EnumNumber {
@@ -1464,7 +1517,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137, 0}
 }
 
 type Attachment struct {
@@ -9928,14 +9981,18 @@ func (x *ToolExcerpt) GetResultSeq() uint64 {
 // ToolStep makes a note a step in the call of a tool. Posted.quoted has the arguments in the first step of a call, and the result in its last
 // one. So masking and erasure cover both.
 type ToolStep struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Call          uint64                 `protobuf:"varint,1,opt,name=call,proto3" json:"call,omitempty"` // seq of the first step
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`  // empty = the assistant has no such tool
-	State         ToolState              `protobuf:"varint,3,opt,name=state,proto3,enum=parley.conv.ToolState" json:"state,omitempty"`
-	Reason        string                 `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"` // see engine/conversation/toolstate.go
-	Changes       bool                   `protobuf:"varint,5,opt,name=changes,proto3" json:"changes,omitempty"`
-	Status        int32                  `protobuf:"varint,6,opt,name=status,proto3" json:"status,omitempty"` // of the HTTP answer; 0 = there was none
-	TookMs        int64                  `protobuf:"varint,7,opt,name=took_ms,json=tookMs,proto3" json:"took_ms,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Call    uint64                 `protobuf:"varint,1,opt,name=call,proto3" json:"call,omitempty"` // seq of the first step
+	Name    string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`  // empty = the assistant has no such tool
+	State   ToolState              `protobuf:"varint,3,opt,name=state,proto3,enum=parley.conv.ToolState" json:"state,omitempty"`
+	Reason  string                 `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"` // see engine/conversation/toolstate.go
+	Changes bool                   `protobuf:"varint,5,opt,name=changes,proto3" json:"changes,omitempty"`
+	Status  int32                  `protobuf:"varint,6,opt,name=status,proto3" json:"status,omitempty"` // of the HTTP answer; 0 = there was none
+	TookMs  int64                  `protobuf:"varint,7,opt,name=took_ms,json=tookMs,proto3" json:"took_ms,omitempty"`
+	// The first step of a change has the next three, since cluster version 7.
+	Fingerprint   []byte    `protobuf:"bytes,2700,opt,name=fingerprint,proto3" json:"fingerprint,omitempty"` // a keyed hash of name and arguments, which masking keeps
+	Proof         ToolProof `protobuf:"varint,2701,opt,name=proof,proto3,enum=parley.conv.ToolProof" json:"proof,omitempty"`
+	Email         string    `protobuf:"bytes,2702,opt,name=email,proto3" json:"email,omitempty"` // as in ToolCall
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10019,6 +10076,133 @@ func (x *ToolStep) GetTookMs() int64 {
 	return 0
 }
 
+func (x *ToolStep) GetFingerprint() []byte {
+	if x != nil {
+		return x.Fingerprint
+	}
+	return nil
+}
+
+func (x *ToolStep) GetProof() ToolProof {
+	if x != nil {
+		return x.Proof
+	}
+	return ToolProof_PROOF_UNSET
+}
+
+func (x *ToolStep) GetEmail() string {
+	if x != nil {
+		return x.Email
+	}
+	return ""
+}
+
+// SentChange is a change that was made, or may have been made.
+type SentChange struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Fingerprint   []byte                 `protobuf:"bytes,1,opt,name=fingerprint,proto3" json:"fingerprint,omitempty"`               // as in ToolStep
+	UnknownAt     int64                  `protobuf:"varint,2,opt,name=unknown_at,json=unknownAt,proto3" json:"unknown_at,omitempty"` // when it has ended with an unknown result; 0 = it is done
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SentChange) Reset() {
+	*x = SentChange{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SentChange) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SentChange) ProtoMessage() {}
+
+func (x *SentChange) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SentChange.ProtoReflect.Descriptor instead.
+func (*SentChange) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+}
+
+func (x *SentChange) GetFingerprint() []byte {
+	if x != nil {
+		return x.Fingerprint
+	}
+	return nil
+}
+
+func (x *SentChange) GetUnknownAt() int64 {
+	if x != nil {
+		return x.UnknownAt
+	}
+	return 0
+}
+
+// ModelReasoning is what a model has sent with a call, and needs back with its result. Nobody else gets it.
+type ModelReasoning struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
+	Signature     string                 `protobuf:"bytes,2,opt,name=signature,proto3" json:"signature,omitempty"` // JSON with reasoning that the model's server has encrypted
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ModelReasoning) Reset() {
+	*x = ModelReasoning{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ModelReasoning) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ModelReasoning) ProtoMessage() {}
+
+func (x *ModelReasoning) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ModelReasoning.ProtoReflect.Descriptor instead.
+func (*ModelReasoning) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+}
+
+func (x *ModelReasoning) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *ModelReasoning) GetSignature() string {
+	if x != nil {
+		return x.Signature
+	}
+	return ""
+}
+
 // ToolCall is the state of a call that is open, or of a change without success that no agent has seen.
 type ToolCall struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -10029,15 +10213,16 @@ type ToolCall struct {
 	Arguments     string                 `protobuf:"bytes,5,opt,name=arguments,proto3" json:"arguments,omitempty"` // a JSON object; empty = masked, deleted, or of another customer
 	Changes       bool                   `protobuf:"varint,6,opt,name=changes,proto3" json:"changes,omitempty"`
 	State         ToolState              `protobuf:"varint,7,opt,name=state,proto3,enum=parley.conv.ToolState" json:"state,omitempty"`
-	Since         int64                  `protobuf:"varint,8,opt,name=since,proto3" json:"since,omitempty"` // when it has got that state
-	Email         string                 `protobuf:"bytes,9,opt,name=email,proto3" json:"email,omitempty"`  // which the customer had verified when it began
+	Since         int64                  `protobuf:"varint,8,opt,name=since,proto3" json:"since,omitempty"`               // when it has got that state
+	Email         string                 `protobuf:"bytes,9,opt,name=email,proto3" json:"email,omitempty"`                // which the customer had verified when it began
+	Fingerprint   []byte                 `protobuf:"bytes,2700,opt,name=fingerprint,proto3" json:"fingerprint,omitempty"` // as in ToolStep
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ToolCall) Reset() {
 	*x = ToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10049,7 +10234,7 @@ func (x *ToolCall) String() string {
 func (*ToolCall) ProtoMessage() {}
 
 func (x *ToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10062,7 +10247,7 @@ func (x *ToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolCall.ProtoReflect.Descriptor instead.
 func (*ToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *ToolCall) GetId() uint64 {
@@ -10128,6 +10313,13 @@ func (x *ToolCall) GetEmail() string {
 	return ""
 }
 
+func (x *ToolCall) GetFingerprint() []byte {
+	if x != nil {
+		return x.Fingerprint
+	}
+	return nil
+}
+
 // CallTool records what the model of an assistant has asked for.
 type CallTool struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -10135,13 +10327,15 @@ type CallTool struct {
 	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`                                  // as the model has written it
 	Arguments     string                 `protobuf:"bytes,3,opt,name=arguments,proto3" json:"arguments,omitempty"`
 	Rejected      string                 `protobuf:"bytes,4,opt,name=rejected,proto3" json:"rejected,omitempty"` // why it is not valid; empty = it is
+	Reasoning     *ModelReasoning        `protobuf:"bytes,2700,opt,name=reasoning,proto3" json:"reasoning,omitempty"`
+	UnsettledIn   uint64                 `protobuf:"varint,2701,opt,name=unsettled_in,json=unsettledIn,proto3" json:"unsettled_in,omitempty"` // the number of another conversation of the customer in which this change is open or unknown
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CallTool) Reset() {
 	*x = CallTool{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10153,7 +10347,7 @@ func (x *CallTool) String() string {
 func (*CallTool) ProtoMessage() {}
 
 func (x *CallTool) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10166,7 +10360,7 @@ func (x *CallTool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallTool.ProtoReflect.Descriptor instead.
 func (*CallTool) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *CallTool) GetReplyToSeq() uint64 {
@@ -10197,6 +10391,20 @@ func (x *CallTool) GetRejected() string {
 	return ""
 }
 
+func (x *CallTool) GetReasoning() *ModelReasoning {
+	if x != nil {
+		return x.Reasoning
+	}
+	return nil
+}
+
+func (x *CallTool) GetUnsettledIn() uint64 {
+	if x != nil {
+		return x.UnsettledIn
+	}
+	return 0
+}
+
 // ToolResult is the answer to the effect that sends a call.
 type ToolResult struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -10211,7 +10419,7 @@ type ToolResult struct {
 
 func (x *ToolResult) Reset() {
 	*x = ToolResult{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10223,7 +10431,7 @@ func (x *ToolResult) String() string {
 func (*ToolResult) ProtoMessage() {}
 
 func (x *ToolResult) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10236,7 +10444,7 @@ func (x *ToolResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolResult.ProtoReflect.Descriptor instead.
 func (*ToolResult) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *ToolResult) GetState() ToolState {
@@ -10285,7 +10493,7 @@ type ReviewToolCall struct {
 
 func (x *ReviewToolCall) Reset() {
 	*x = ReviewToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10297,7 +10505,7 @@ func (x *ReviewToolCall) String() string {
 func (*ReviewToolCall) ProtoMessage() {}
 
 func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10310,7 +10518,7 @@ func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReviewToolCall.ProtoReflect.Descriptor instead.
 func (*ReviewToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ReviewToolCall) GetCall() uint64 {
@@ -10340,7 +10548,7 @@ type Verify struct {
 
 func (x *Verify) Reset() {
 	*x = Verify{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10352,7 +10560,7 @@ func (x *Verify) String() string {
 func (*Verify) ProtoMessage() {}
 
 func (x *Verify) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10365,7 +10573,7 @@ func (x *Verify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verify.ProtoReflect.Descriptor instead.
 func (*Verify) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Verify) GetReplyToSeq() uint64 {
@@ -10407,7 +10615,7 @@ type VerificationStep struct {
 
 func (x *VerificationStep) Reset() {
 	*x = VerificationStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10419,7 +10627,7 @@ func (x *VerificationStep) String() string {
 func (*VerificationStep) ProtoMessage() {}
 
 func (x *VerificationStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10432,7 +10640,7 @@ func (x *VerificationStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerificationStep.ProtoReflect.Descriptor instead.
 func (*VerificationStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *VerificationStep) GetKind() VerificationStep_Kind {
@@ -10464,7 +10672,7 @@ type Verification struct {
 
 func (x *Verification) Reset() {
 	*x = Verification{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10476,7 +10684,7 @@ func (x *Verification) String() string {
 func (*Verification) ProtoMessage() {}
 
 func (x *Verification) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10489,7 +10697,7 @@ func (x *Verification) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verification.ProtoReflect.Descriptor instead.
 func (*Verification) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *Verification) GetEmail() string {
@@ -10546,7 +10754,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10558,7 +10766,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10571,7 +10779,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -10604,7 +10812,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10616,7 +10824,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10629,7 +10837,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -10653,7 +10861,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10665,7 +10873,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10678,7 +10886,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -10730,7 +10938,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10742,7 +10950,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10755,7 +10963,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -10806,7 +11014,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10818,7 +11026,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10831,7 +11039,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -10872,7 +11080,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10884,7 +11092,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10897,7 +11105,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -10949,7 +11157,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10961,7 +11169,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10974,7 +11182,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *Started) GetContact() []byte {
@@ -11181,7 +11389,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11193,7 +11401,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11206,7 +11414,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -11255,7 +11463,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11267,7 +11475,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11280,7 +11488,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -11307,7 +11515,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11319,7 +11527,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11332,7 +11540,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -11352,7 +11560,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11364,7 +11572,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11377,7 +11585,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -11422,6 +11630,7 @@ type Posted struct {
 	People           *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                                              // since cluster version 4
 	Side             *Side                  `protobuf:"bytes,2400,opt,name=side,proto3" json:"side,omitempty"`                                                 // of a note that is an e-mail to or from a third party. Since cluster version 6
 	Tool             *ToolStep              `protobuf:"bytes,2600,opt,name=tool,proto3" json:"tool,omitempty"`                                                 // of a note. Since cluster version 6
+	Reasoning        *ModelReasoning        `protobuf:"bytes,2700,opt,name=reasoning,proto3" json:"reasoning,omitempty"`                                       // of the first step of a call. Since cluster version 7
 	Verification     *VerificationStep      `protobuf:"bytes,2601,opt,name=verification,proto3" json:"verification,omitempty"`                                 // of the assistant's message or note. Since cluster version 6
 	SilentUntil      int64                  `protobuf:"varint,821,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"`                // when the customer is reminded or the conversation is parked (T23); 0 = unchanged. Since cluster version 4
 	Additions        []*Addition            `protobuf:"bytes,1700,rep,name=additions,proto3" json:"additions,omitempty"`                                       // as in Post, since cluster version 5. The last line has them without seq and excerpt
@@ -11431,7 +11640,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11443,7 +11652,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11456,7 +11665,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *Posted) GetText() string {
@@ -11690,6 +11899,13 @@ func (x *Posted) GetTool() *ToolStep {
 	return nil
 }
 
+func (x *Posted) GetReasoning() *ModelReasoning {
+	if x != nil {
+		return x.Reasoning
+	}
+	return nil
+}
+
 func (x *Posted) GetVerification() *VerificationStep {
 	if x != nil {
 		return x.Verification
@@ -11727,7 +11943,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11739,7 +11955,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11752,7 +11968,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -11821,7 +12037,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11833,7 +12049,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11846,7 +12062,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -11875,7 +12091,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11887,7 +12103,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11900,7 +12116,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Offered) GetR() []byte {
@@ -11942,7 +12158,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11954,7 +12170,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11967,7 +12183,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -12007,7 +12223,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12019,7 +12235,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12032,7 +12248,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -12107,7 +12323,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12119,7 +12335,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12132,7 +12348,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -12201,7 +12417,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12213,7 +12429,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12226,7 +12442,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -12257,7 +12473,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12269,7 +12485,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12282,7 +12498,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -12343,7 +12559,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12355,7 +12571,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12368,7 +12584,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -12440,7 +12656,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12452,7 +12668,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12465,7 +12681,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -12514,7 +12730,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12526,7 +12742,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12539,7 +12755,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -12572,7 +12788,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12584,7 +12800,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12597,7 +12813,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -12618,7 +12834,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12630,7 +12846,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12643,7 +12859,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -12675,7 +12891,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12687,7 +12903,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12700,7 +12916,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
 }
 
 type Rated struct {
@@ -12713,7 +12929,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12725,7 +12941,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12738,7 +12954,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -12768,7 +12984,7 @@ type RatingRequest struct {
 
 func (x *RatingRequest) Reset() {
 	*x = RatingRequest{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12780,7 +12996,7 @@ func (x *RatingRequest) String() string {
 func (*RatingRequest) ProtoMessage() {}
 
 func (x *RatingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12793,7 +13009,7 @@ func (x *RatingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingRequest.ProtoReflect.Descriptor instead.
 func (*RatingRequest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *RatingRequest) GetState() RatingRequest_State {
@@ -12841,7 +13057,7 @@ type RatingState struct {
 
 func (x *RatingState) Reset() {
 	*x = RatingState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12853,7 +13069,7 @@ func (x *RatingState) String() string {
 func (*RatingState) ProtoMessage() {}
 
 func (x *RatingState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12866,7 +13082,7 @@ func (x *RatingState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingState.ProtoReflect.Descriptor instead.
 func (*RatingState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *RatingState) GetPending() *RatingRequest {
@@ -12934,7 +13150,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12946,7 +13162,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12959,7 +13175,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -12978,7 +13194,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12990,7 +13206,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13003,7 +13219,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -13022,7 +13238,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13034,7 +13250,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13047,7 +13263,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -13065,7 +13281,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13077,7 +13293,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13090,7 +13306,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
 }
 
 type StatusSet struct {
@@ -13105,7 +13321,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13117,7 +13333,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13130,7 +13346,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -13170,7 +13386,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13182,7 +13398,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13195,7 +13411,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -13216,7 +13432,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13228,7 +13444,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13241,7 +13457,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -13269,7 +13485,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13281,7 +13497,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13294,7 +13510,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *Muted) GetOff() bool {
@@ -13328,7 +13544,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13340,7 +13556,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13353,7 +13569,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -13418,7 +13634,7 @@ type Redaction struct {
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13430,7 +13646,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13443,7 +13659,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -13486,7 +13702,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13498,7 +13714,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13511,7 +13727,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -13545,7 +13761,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13557,7 +13773,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13570,7 +13786,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -13605,7 +13821,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13617,7 +13833,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13630,7 +13846,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -13709,7 +13925,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13721,7 +13937,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13734,7 +13950,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -13782,7 +13998,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13794,7 +14010,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13807,7 +14023,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -13827,7 +14043,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13839,7 +14055,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13852,7 +14068,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Joined) GetR() []byte {
@@ -13880,7 +14096,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13892,7 +14108,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13905,7 +14121,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Left) GetR() []byte {
@@ -13938,7 +14154,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13950,7 +14166,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13963,7 +14179,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -13982,7 +14198,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13994,7 +14210,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14007,7 +14223,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -14027,7 +14243,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14039,7 +14255,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14052,7 +14268,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -14131,6 +14347,7 @@ type View struct {
 	Messaging         *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"` // only in a messaging channel
 	Bot               *BotState              `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`
 	ToolCall          *ToolCall              `protobuf:"bytes,2600,opt,name=tool_call,json=toolCall,proto3" json:"tool_call,omitempty"`
+	SentChanges       []*SentChange          `protobuf:"bytes,2700,rep,name=sent_changes,json=sentChanges,proto3" json:"sent_changes,omitempty"`
 	Verification      *Verification          `protobuf:"bytes,2601,opt,name=verification,proto3" json:"verification,omitempty"`
 	Muted             bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`
 	Invitations       []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`                           // open ones, and agents who take part
@@ -14161,7 +14378,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14173,7 +14390,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14186,7 +14403,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *View) GetId() []byte {
@@ -14602,6 +14819,13 @@ func (x *View) GetToolCall() *ToolCall {
 	return nil
 }
 
+func (x *View) GetSentChanges() []*SentChange {
+	if x != nil {
+		return x.SentChanges
+	}
+	return nil
+}
+
 func (x *View) GetVerification() *Verification {
 	if x != nil {
 		return x.Verification
@@ -14840,17 +15064,18 @@ type State struct {
 	SnoozedUntil     int64                  `protobuf:"varint,49,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"`       // 0 = until the customer writes, or not snoozed
 	SnoozeEndedAt    int64                  `protobuf:"varint,760,opt,name=snooze_ended_at,json=snoozeEndedAt,proto3" json:"snooze_ended_at,omitempty"` // when its snooze ended; 0 once an agent has replied, parked or resolved it
 	Channel          Channel                `protobuf:"varint,50,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
-	Messaging        *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"`               // only in a messaging channel
-	Bot              *BotState              `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`                           // none = no bot has had it
-	ToolCall         *ToolCall              `protobuf:"bytes,2600,opt,name=tool_call,json=toolCall,proto3" json:"tool_call,omitempty"` // none = no call is open
-	Verification     *Verification          `protobuf:"bytes,2601,opt,name=verification,proto3" json:"verification,omitempty"`         // none = the customer was not asked for a code
-	Muted            bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`                        // a message of the customer does not reopen it
-	Invitations      []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`             // open ones and agents who take part, oldest first
-	Transfers        [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                 // agents and queues that got it by a transfer since the customer last came, newest last
-	Verified         bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`                 // the site has signed who the customer is
-	Deleted          []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"`             // seqs of deleted messages
-	Mentioned        [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`                 // agents who were mentioned in notes, newest last
-	Record           *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`                      // what agents see instead of the contact; none = the contact itself
+	Messaging        *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"`                        // only in a messaging channel
+	Bot              *BotState              `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`                                    // none = no bot has had it
+	ToolCall         *ToolCall              `protobuf:"bytes,2600,opt,name=tool_call,json=toolCall,proto3" json:"tool_call,omitempty"`          // none = no call is open
+	SentChanges      []*SentChange          `protobuf:"bytes,2700,rep,name=sent_changes,json=sentChanges,proto3" json:"sent_changes,omitempty"` // the newest, oldest first
+	Verification     *Verification          `protobuf:"bytes,2601,opt,name=verification,proto3" json:"verification,omitempty"`                  // none = the customer was not asked for a code
+	Muted            bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`                                 // a message of the customer does not reopen it
+	Invitations      []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`                      // open ones and agents who take part, oldest first
+	Transfers        [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                          // agents and queues that got it by a transfer since the customer last came, newest last
+	Verified         bool                   `protobuf:"varint,100,opt,name=verified,proto3" json:"verified,omitempty"`                          // the site has signed who the customer is
+	Deleted          []uint64               `protobuf:"varint,90,rep,packed,name=deleted,proto3" json:"deleted,omitempty"`                      // seqs of deleted messages
+	Mentioned        [][]byte               `protobuf:"bytes,91,rep,name=mentioned,proto3" json:"mentioned,omitempty"`                          // agents who were mentioned in notes, newest last
+	Record           *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`                               // what agents see instead of the contact; none = the contact itself
 	Mail             *MailLedger            `protobuf:"bytes,120,opt,name=mail,proto3" json:"mail,omitempty"`
 	Copies           []string               `protobuf:"bytes,720,rep,name=copies,proto3" json:"copies,omitempty"`                                              // who gets a reply to all beside the customer: the people of the last e-mail
 	Copied           []string               `protobuf:"bytes,721,rep,name=copied,proto3" json:"copied,omitempty"`                                              // everybody who has been among them, newest last; their replies join the conversation
@@ -14878,7 +15103,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14890,7 +15115,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14903,7 +15128,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -15382,6 +15607,13 @@ func (x *State) GetToolCall() *ToolCall {
 	return nil
 }
 
+func (x *State) GetSentChanges() []*SentChange {
+	if x != nil {
+		return x.SentChanges
+	}
+	return nil
+}
+
 func (x *State) GetVerification() *Verification {
 	if x != nil {
 		return x.Verification
@@ -15606,7 +15838,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15618,7 +15850,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15631,7 +15863,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -15729,7 +15961,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15741,7 +15973,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15754,7 +15986,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -16501,7 +16733,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\targuments\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\targuments\x12\x1c\n" +
 	"\x06result\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x06result\x12\x1d\n" +
 	"\n" +
-	"result_seq\x18\x04 \x01(\x04R\tresultSeq\"\xcf\x01\n" +
+	"result_seq\x18\x04 \x01(\x04R\tresultSeq\"\xc4\x02\n" +
 	"\bToolStep\x12\x12\n" +
 	"\x04call\x18\x01 \x01(\x04R\x04call\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12,\n" +
@@ -16509,7 +16741,18 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06reason\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\x12\x18\n" +
 	"\achanges\x18\x05 \x01(\bR\achanges\x12\x16\n" +
 	"\x06status\x18\x06 \x01(\x05R\x06status\x12\x17\n" +
-	"\atook_ms\x18\a \x01(\x03R\x06tookMs\"\xf4\x01\n" +
+	"\atook_ms\x18\a \x01(\x03R\x06tookMs\x12'\n" +
+	"\vfingerprint\x18\x8c\x15 \x01(\fB\x04\x80\xb5\x18\x04R\vfingerprint\x12-\n" +
+	"\x05proof\x18\x8d\x15 \x01(\x0e2\x16.parley.conv.ToolProofR\x05proof\x12\x1b\n" +
+	"\x05email\x18\x8e\x15 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"S\n" +
+	"\n" +
+	"SentChange\x12&\n" +
+	"\vfingerprint\x18\x01 \x01(\fB\x04\x80\xb5\x18\x04R\vfingerprint\x12\x1d\n" +
+	"\n" +
+	"unknown_at\x18\x02 \x01(\x03R\tunknownAt\"N\n" +
+	"\x0eModelReasoning\x12\x18\n" +
+	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\"\n" +
+	"\tsignature\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\tsignature\"\x9d\x02\n" +
 	"\bToolCall\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x10\n" +
@@ -16519,13 +16762,16 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\achanges\x18\x06 \x01(\bR\achanges\x12,\n" +
 	"\x05state\x18\a \x01(\x0e2\x16.parley.conv.ToolStateR\x05state\x12\x14\n" +
 	"\x05since\x18\b \x01(\x03R\x05since\x12\x1a\n" +
-	"\x05email\x18\t \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"\x8c\x01\n" +
+	"\x05email\x18\t \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12'\n" +
+	"\vfingerprint\x18\x8c\x15 \x01(\fB\x04\x80\xb5\x18\x04R\vfingerprint\"\xec\x01\n" +
 	"\bCallTool\x12 \n" +
 	"\freply_to_seq\x18\x01 \x01(\x04R\n" +
 	"replyToSeq\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\x04name\x12\"\n" +
 	"\targuments\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\targuments\x12 \n" +
-	"\brejected\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\brejected\"\xa3\x01\n" +
+	"\brejected\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\brejected\x12:\n" +
+	"\treasoning\x18\x8c\x15 \x01(\v2\x1b.parley.conv.ModelReasoningR\treasoning\x12\"\n" +
+	"\funsettled_in\x18\x8d\x15 \x01(\x04R\vunsettledIn\"\xa3\x01\n" +
 	"\n" +
 	"ToolResult\x12,\n" +
 	"\x05state\x18\x01 \x01(\x0e2\x16.parley.conv.ToolStateR\x05state\x12\x1c\n" +
@@ -16637,7 +16883,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xa1\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xdd\n" +
 	"\n" +
 	"\x06Posted\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
@@ -16676,7 +16922,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\btemplate\x18\xd6\b \x01(\tB\x04\x80\xb5\x18\x04R\btemplate\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12&\n" +
 	"\x04side\x18\xe0\x12 \x01(\v2\x11.parley.conv.SideR\x04side\x12*\n" +
-	"\x04tool\x18\xa8\x14 \x01(\v2\x15.parley.conv.ToolStepR\x04tool\x12B\n" +
+	"\x04tool\x18\xa8\x14 \x01(\v2\x15.parley.conv.ToolStepR\x04tool\x12:\n" +
+	"\treasoning\x18\x8c\x15 \x01(\v2\x1b.parley.conv.ModelReasoningR\treasoning\x12B\n" +
 	"\fverification\x18\xa9\x14 \x01(\v2\x1d.parley.conv.VerificationStepR\fverification\x12\"\n" +
 	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\x124\n" +
 	"\tadditions\x18\xa4\r \x03(\v2\x15.parley.conv.AdditionR\tadditions\"\x84\x02\n" +
@@ -16874,7 +17121,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\x88\x17\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xc5\x17\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -16944,7 +17191,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\achannel\x18* \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x125\n" +
 	"\tmessaging\x18\xb8\b \x01(\v2\x16.parley.conv.MessagingR\tmessaging\x12(\n" +
 	"\x03bot\x18\xf2\a \x01(\v2\x15.parley.conv.BotStateR\x03bot\x123\n" +
-	"\ttool_call\x18\xa8\x14 \x01(\v2\x15.parley.conv.ToolCallR\btoolCall\x12>\n" +
+	"\ttool_call\x18\xa8\x14 \x01(\v2\x15.parley.conv.ToolCallR\btoolCall\x12;\n" +
+	"\fsent_changes\x18\x8c\x15 \x03(\v2\x17.parley.conv.SentChangeR\vsentChanges\x12>\n" +
 	"\fverification\x18\xa9\x14 \x01(\v2\x19.parley.conv.VerificationR\fverification\x12\x14\n" +
 	"\x05muted\x18F \x01(\bR\x05muted\x129\n" +
 	"\vinvitations\x18P \x03(\v2\x17.parley.conv.InvitationR\vinvitations\x12\x1c\n" +
@@ -16971,7 +17219,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xce\x1a\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\x8b\x1b\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -17054,7 +17302,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\achannel\x182 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x125\n" +
 	"\tmessaging\x18\xb8\b \x01(\v2\x16.parley.conv.MessagingR\tmessaging\x12(\n" +
 	"\x03bot\x18\xf2\a \x01(\v2\x15.parley.conv.BotStateR\x03bot\x123\n" +
-	"\ttool_call\x18\xa8\x14 \x01(\v2\x15.parley.conv.ToolCallR\btoolCall\x12>\n" +
+	"\ttool_call\x18\xa8\x14 \x01(\v2\x15.parley.conv.ToolCallR\btoolCall\x12;\n" +
+	"\fsent_changes\x18\x8c\x15 \x03(\v2\x17.parley.conv.SentChangeR\vsentChanges\x12>\n" +
 	"\fverification\x18\xa9\x14 \x01(\v2\x19.parley.conv.VerificationR\fverification\x12\x14\n" +
 	"\x05muted\x18F \x01(\bR\x05muted\x129\n" +
 	"\vinvitations\x18P \x03(\v2\x17.parley.conv.InvitationR\vinvitations\x12\x1c\n" +
@@ -17232,7 +17481,14 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\fTOOL_UNKNOWN\x10\x06\x12\x12\n" +
 	"\x0eTOOL_CANCELLED\x10\a\x12\x11\n" +
 	"\rTOOL_REJECTED\x10\b\x12\x14\n" +
-	"\x10TOOL_FOLLOWED_UP\x10\t*K\n" +
+	"\x10TOOL_FOLLOWED_UP\x10\t*O\n" +
+	"\tToolProof\x12\x0f\n" +
+	"\vPROOF_UNSET\x10\x00\x12\x0e\n" +
+	"\n" +
+	"PROOF_NONE\x10\x01\x12\x11\n" +
+	"\rPROOF_SIGN_IN\x10\x02\x12\x0e\n" +
+	"\n" +
+	"PROOF_CODE\x10\x03*K\n" +
 	"\x06Target\x12\x10\n" +
 	"\fTARGET_UNSET\x10\x00\x12\x0f\n" +
 	"\vFIRST_REPLY\x10\x01\x12\x0e\n" +
@@ -17267,8 +17523,8 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 	return file_engine_msg_conv_conv_proto_rawDescData
 }
 
-var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 25)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 150)
+var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 26)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 152)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -17285,487 +17541,495 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(MailState)(0),               // 12: parley.conv.MailState
 	(Handover)(0),                // 13: parley.conv.Handover
 	(ToolState)(0),               // 14: parley.conv.ToolState
-	(Target)(0),                  // 15: parley.conv.Target
-	(Result)(0),                  // 16: parley.conv.Result
-	(TicketOrigin)(0),            // 17: parley.conv.TicketOrigin
-	(WokenBy)(0),                 // 18: parley.conv.WokenBy
-	(Addition_Kind)(0),           // 19: parley.conv.Addition.Kind
-	(SideThread_State)(0),        // 20: parley.conv.SideThread.State
-	(Verify_Code)(0),             // 21: parley.conv.Verify.Code
-	(VerificationStep_Kind)(0),   // 22: parley.conv.VerificationStep.Kind
-	(RatingRequest_State)(0),     // 23: parley.conv.RatingRequest.State
-	(TextRange_Field)(0),         // 24: parley.conv.TextRange.Field
-	(*Attachment)(nil),           // 25: parley.conv.Attachment
-	(*Original)(nil),             // 26: parley.conv.Original
-	(*Rank)(nil),                 // 27: parley.conv.Rank
-	(*Wait)(nil),                 // 28: parley.conv.Wait
-	(*Command)(nil),              // 29: parley.conv.Command
-	(*Import)(nil),               // 30: parley.conv.Import
-	(*PastEvent)(nil),            // 31: parley.conv.PastEvent
-	(*ImportEnd)(nil),            // 32: parley.conv.ImportEnd
-	(*ImportState)(nil),          // 33: parley.conv.ImportState
-	(*ExpectOwner)(nil),          // 34: parley.conv.ExpectOwner
-	(*Start)(nil),                // 35: parley.conv.Start
-	(*CustomerAttributes)(nil),   // 36: parley.conv.CustomerAttributes
-	(*CreateTicket)(nil),         // 37: parley.conv.CreateTicket
-	(*Creation)(nil),             // 38: parley.conv.Creation
-	(*Link)(nil),                 // 39: parley.conv.Link
-	(*Merge)(nil),                // 40: parley.conv.Merge
-	(*Unmerge)(nil),              // 41: parley.conv.Unmerge
-	(*Merging)(nil),              // 42: parley.conv.Merging
-	(*Audience)(nil),             // 43: parley.conv.Audience
-	(*AddSource)(nil),            // 44: parley.conv.AddSource
-	(*MergeSource)(nil),          // 45: parley.conv.MergeSource
-	(*Merged)(nil),               // 46: parley.conv.Merged
-	(*Relay)(nil),                // 47: parley.conv.Relay
-	(*MergedFrom)(nil),           // 48: parley.conv.MergedFrom
-	(*Relayed)(nil),              // 49: parley.conv.Relayed
-	(*MessageCopy)(nil),          // 50: parley.conv.MessageCopy
-	(*Ticket)(nil),               // 51: parley.conv.Ticket
-	(*Live)(nil),                 // 52: parley.conv.Live
-	(*SetContact)(nil),           // 53: parley.conv.SetContact
-	(*Record)(nil),               // 54: parley.conv.Record
-	(*Post)(nil),                 // 55: parley.conv.Post
-	(*Addition)(nil),             // 56: parley.conv.Addition
-	(*Choice)(nil),               // 57: parley.conv.Choice
-	(*ArticleCard)(nil),          // 58: parley.conv.ArticleCard
-	(*ExternalAddress)(nil),      // 59: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 60: parley.conv.Receive
-	(*Delivery)(nil),             // 61: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 62: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 63: parley.conv.Resend
-	(*Messaging)(nil),            // 64: parley.conv.Messaging
-	(*MailPeople)(nil),           // 65: parley.conv.MailPeople
-	(*Side)(nil),                 // 66: parley.conv.Side
-	(*SideOrigin)(nil),           // 67: parley.conv.SideOrigin
-	(*SideThread)(nil),           // 68: parley.conv.SideThread
-	(*SidePost)(nil),             // 69: parley.conv.SidePost
-	(*SideReply)(nil),            // 70: parley.conv.SideReply
-	(*SideTicket)(nil),           // 71: parley.conv.SideTicket
-	(*Forward)(nil),              // 72: parley.conv.Forward
-	(*PostWithActions)(nil),      // 73: parley.conv.PostWithActions
-	(*Offer)(nil),                // 74: parley.conv.Offer
-	(*Accept)(nil),               // 75: parley.conv.Accept
-	(*Decline)(nil),              // 76: parley.conv.Decline
-	(*Holds)(nil),                // 77: parley.conv.Holds
-	(*Withdraw)(nil),             // 78: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 79: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 80: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 81: parley.conv.Reroute
-	(*Resolve)(nil),              // 82: parley.conv.Resolve
-	(*Reopen)(nil),               // 83: parley.conv.Reopen
-	(*End)(nil),                  // 84: parley.conv.End
-	(*Delete)(nil),               // 85: parley.conv.Delete
-	(*Restore)(nil),              // 86: parley.conv.Restore
-	(*Erase)(nil),                // 87: parley.conv.Erase
-	(*Assign)(nil),               // 88: parley.conv.Assign
-	(*Unassign)(nil),             // 89: parley.conv.Unassign
-	(*Transfer)(nil),             // 90: parley.conv.Transfer
-	(*HandOver)(nil),             // 91: parley.conv.HandOver
-	(*Invite)(nil),               // 92: parley.conv.Invite
-	(*Leave)(nil),                // 93: parley.conv.Leave
-	(*SetStatus)(nil),            // 94: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 95: parley.conv.SetPriority
-	(*Skills)(nil),               // 96: parley.conv.Skills
-	(*Mute)(nil),                 // 97: parley.conv.Mute
-	(*Transcript)(nil),           // 98: parley.conv.Transcript
-	(*SendMail)(nil),             // 99: parley.conv.SendMail
-	(*Announce)(nil),             // 100: parley.conv.Announce
-	(*MailFailed)(nil),           // 101: parley.conv.MailFailed
-	(*Mail)(nil),                 // 102: parley.conv.Mail
-	(*Banned)(nil),               // 103: parley.conv.Banned
-	(*Rate)(nil),                 // 104: parley.conv.Rate
-	(*Connected)(nil),            // 105: parley.conv.Connected
-	(*Disconnected)(nil),         // 106: parley.conv.Disconnected
-	(*Reply)(nil),                // 107: parley.conv.Reply
-	(*Event)(nil),                // 108: parley.conv.Event
-	(*BotAssigned)(nil),          // 109: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 110: parley.conv.HandedOver
-	(*BotState)(nil),             // 111: parley.conv.BotState
-	(*ToolExcerpt)(nil),          // 112: parley.conv.ToolExcerpt
-	(*ToolStep)(nil),             // 113: parley.conv.ToolStep
-	(*ToolCall)(nil),             // 114: parley.conv.ToolCall
-	(*CallTool)(nil),             // 115: parley.conv.CallTool
-	(*ToolResult)(nil),           // 116: parley.conv.ToolResult
-	(*ReviewToolCall)(nil),       // 117: parley.conv.ReviewToolCall
-	(*Verify)(nil),               // 118: parley.conv.Verify
-	(*VerificationStep)(nil),     // 119: parley.conv.VerificationStep
-	(*Verification)(nil),         // 120: parley.conv.Verification
-	(*RuleTimer)(nil),            // 121: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 122: parley.conv.RuleActed
-	(*RuleState)(nil),            // 123: parley.conv.RuleState
-	(*Clock)(nil),                // 124: parley.conv.Clock
-	(*Targets)(nil),              // 125: parley.conv.Targets
-	(*TargetsSet)(nil),           // 126: parley.conv.TargetsSet
-	(*Started)(nil),              // 127: parley.conv.Started
-	(*KindSet)(nil),              // 128: parley.conv.KindSet
-	(*Unattended)(nil),           // 129: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 130: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 131: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 132: parley.conv.Posted
-	(*Queued)(nil),               // 133: parley.conv.Queued
-	(*Overflow)(nil),             // 134: parley.conv.Overflow
-	(*Offered)(nil),              // 135: parley.conv.Offered
-	(*OfferEnded)(nil),           // 136: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 137: parley.conv.Assigned
-	(*Seeking)(nil),              // 138: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 139: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 140: parley.conv.Resolved
-	(*Reopened)(nil),             // 141: parley.conv.Reopened
-	(*Closed)(nil),               // 142: parley.conv.Closed
-	(*Unassigned)(nil),           // 143: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 144: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 145: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 146: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 147: parley.conv.Rated
-	(*RatingRequest)(nil),        // 148: parley.conv.RatingRequest
-	(*RatingState)(nil),          // 149: parley.conv.RatingState
-	(*NotHeld)(nil),              // 150: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 151: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 152: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 153: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 154: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 155: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 156: parley.conv.ActionRefused
-	(*Muted)(nil),                // 157: parley.conv.Muted
-	(*MessageRef)(nil),           // 158: parley.conv.MessageRef
-	(*Redaction)(nil),            // 159: parley.conv.Redaction
-	(*TextRange)(nil),            // 160: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 161: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 162: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 163: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 164: parley.conv.MailPlanned
-	(*Joined)(nil),               // 165: parley.conv.Joined
-	(*Left)(nil),                 // 166: parley.conv.Left
-	(*Transferred)(nil),          // 167: parley.conv.Transferred
-	(*Marks)(nil),                // 168: parley.conv.Marks
-	(*Mark)(nil),                 // 169: parley.conv.Mark
-	(*View)(nil),                 // 170: parley.conv.View
-	(*State)(nil),                // 171: parley.conv.State
-	(*MailLedger)(nil),           // 172: parley.conv.MailLedger
-	(*MailRange)(nil),            // 173: parley.conv.MailRange
-	nil,                          // 174: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 175: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 176: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 177: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 178: parley.event.Actor
-	(*centre.Value)(nil),         // 179: parley.centre.Value
-	(centre.Style)(0),            // 180: parley.centre.Style
-	(*act.Action)(nil),           // 181: parley.act.Action
+	(ToolProof)(0),               // 15: parley.conv.ToolProof
+	(Target)(0),                  // 16: parley.conv.Target
+	(Result)(0),                  // 17: parley.conv.Result
+	(TicketOrigin)(0),            // 18: parley.conv.TicketOrigin
+	(WokenBy)(0),                 // 19: parley.conv.WokenBy
+	(Addition_Kind)(0),           // 20: parley.conv.Addition.Kind
+	(SideThread_State)(0),        // 21: parley.conv.SideThread.State
+	(Verify_Code)(0),             // 22: parley.conv.Verify.Code
+	(VerificationStep_Kind)(0),   // 23: parley.conv.VerificationStep.Kind
+	(RatingRequest_State)(0),     // 24: parley.conv.RatingRequest.State
+	(TextRange_Field)(0),         // 25: parley.conv.TextRange.Field
+	(*Attachment)(nil),           // 26: parley.conv.Attachment
+	(*Original)(nil),             // 27: parley.conv.Original
+	(*Rank)(nil),                 // 28: parley.conv.Rank
+	(*Wait)(nil),                 // 29: parley.conv.Wait
+	(*Command)(nil),              // 30: parley.conv.Command
+	(*Import)(nil),               // 31: parley.conv.Import
+	(*PastEvent)(nil),            // 32: parley.conv.PastEvent
+	(*ImportEnd)(nil),            // 33: parley.conv.ImportEnd
+	(*ImportState)(nil),          // 34: parley.conv.ImportState
+	(*ExpectOwner)(nil),          // 35: parley.conv.ExpectOwner
+	(*Start)(nil),                // 36: parley.conv.Start
+	(*CustomerAttributes)(nil),   // 37: parley.conv.CustomerAttributes
+	(*CreateTicket)(nil),         // 38: parley.conv.CreateTicket
+	(*Creation)(nil),             // 39: parley.conv.Creation
+	(*Link)(nil),                 // 40: parley.conv.Link
+	(*Merge)(nil),                // 41: parley.conv.Merge
+	(*Unmerge)(nil),              // 42: parley.conv.Unmerge
+	(*Merging)(nil),              // 43: parley.conv.Merging
+	(*Audience)(nil),             // 44: parley.conv.Audience
+	(*AddSource)(nil),            // 45: parley.conv.AddSource
+	(*MergeSource)(nil),          // 46: parley.conv.MergeSource
+	(*Merged)(nil),               // 47: parley.conv.Merged
+	(*Relay)(nil),                // 48: parley.conv.Relay
+	(*MergedFrom)(nil),           // 49: parley.conv.MergedFrom
+	(*Relayed)(nil),              // 50: parley.conv.Relayed
+	(*MessageCopy)(nil),          // 51: parley.conv.MessageCopy
+	(*Ticket)(nil),               // 52: parley.conv.Ticket
+	(*Live)(nil),                 // 53: parley.conv.Live
+	(*SetContact)(nil),           // 54: parley.conv.SetContact
+	(*Record)(nil),               // 55: parley.conv.Record
+	(*Post)(nil),                 // 56: parley.conv.Post
+	(*Addition)(nil),             // 57: parley.conv.Addition
+	(*Choice)(nil),               // 58: parley.conv.Choice
+	(*ArticleCard)(nil),          // 59: parley.conv.ArticleCard
+	(*ExternalAddress)(nil),      // 60: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 61: parley.conv.Receive
+	(*Delivery)(nil),             // 62: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 63: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 64: parley.conv.Resend
+	(*Messaging)(nil),            // 65: parley.conv.Messaging
+	(*MailPeople)(nil),           // 66: parley.conv.MailPeople
+	(*Side)(nil),                 // 67: parley.conv.Side
+	(*SideOrigin)(nil),           // 68: parley.conv.SideOrigin
+	(*SideThread)(nil),           // 69: parley.conv.SideThread
+	(*SidePost)(nil),             // 70: parley.conv.SidePost
+	(*SideReply)(nil),            // 71: parley.conv.SideReply
+	(*SideTicket)(nil),           // 72: parley.conv.SideTicket
+	(*Forward)(nil),              // 73: parley.conv.Forward
+	(*PostWithActions)(nil),      // 74: parley.conv.PostWithActions
+	(*Offer)(nil),                // 75: parley.conv.Offer
+	(*Accept)(nil),               // 76: parley.conv.Accept
+	(*Decline)(nil),              // 77: parley.conv.Decline
+	(*Holds)(nil),                // 78: parley.conv.Holds
+	(*Withdraw)(nil),             // 79: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 80: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 81: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 82: parley.conv.Reroute
+	(*Resolve)(nil),              // 83: parley.conv.Resolve
+	(*Reopen)(nil),               // 84: parley.conv.Reopen
+	(*End)(nil),                  // 85: parley.conv.End
+	(*Delete)(nil),               // 86: parley.conv.Delete
+	(*Restore)(nil),              // 87: parley.conv.Restore
+	(*Erase)(nil),                // 88: parley.conv.Erase
+	(*Assign)(nil),               // 89: parley.conv.Assign
+	(*Unassign)(nil),             // 90: parley.conv.Unassign
+	(*Transfer)(nil),             // 91: parley.conv.Transfer
+	(*HandOver)(nil),             // 92: parley.conv.HandOver
+	(*Invite)(nil),               // 93: parley.conv.Invite
+	(*Leave)(nil),                // 94: parley.conv.Leave
+	(*SetStatus)(nil),            // 95: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 96: parley.conv.SetPriority
+	(*Skills)(nil),               // 97: parley.conv.Skills
+	(*Mute)(nil),                 // 98: parley.conv.Mute
+	(*Transcript)(nil),           // 99: parley.conv.Transcript
+	(*SendMail)(nil),             // 100: parley.conv.SendMail
+	(*Announce)(nil),             // 101: parley.conv.Announce
+	(*MailFailed)(nil),           // 102: parley.conv.MailFailed
+	(*Mail)(nil),                 // 103: parley.conv.Mail
+	(*Banned)(nil),               // 104: parley.conv.Banned
+	(*Rate)(nil),                 // 105: parley.conv.Rate
+	(*Connected)(nil),            // 106: parley.conv.Connected
+	(*Disconnected)(nil),         // 107: parley.conv.Disconnected
+	(*Reply)(nil),                // 108: parley.conv.Reply
+	(*Event)(nil),                // 109: parley.conv.Event
+	(*BotAssigned)(nil),          // 110: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 111: parley.conv.HandedOver
+	(*BotState)(nil),             // 112: parley.conv.BotState
+	(*ToolExcerpt)(nil),          // 113: parley.conv.ToolExcerpt
+	(*ToolStep)(nil),             // 114: parley.conv.ToolStep
+	(*SentChange)(nil),           // 115: parley.conv.SentChange
+	(*ModelReasoning)(nil),       // 116: parley.conv.ModelReasoning
+	(*ToolCall)(nil),             // 117: parley.conv.ToolCall
+	(*CallTool)(nil),             // 118: parley.conv.CallTool
+	(*ToolResult)(nil),           // 119: parley.conv.ToolResult
+	(*ReviewToolCall)(nil),       // 120: parley.conv.ReviewToolCall
+	(*Verify)(nil),               // 121: parley.conv.Verify
+	(*VerificationStep)(nil),     // 122: parley.conv.VerificationStep
+	(*Verification)(nil),         // 123: parley.conv.Verification
+	(*RuleTimer)(nil),            // 124: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 125: parley.conv.RuleActed
+	(*RuleState)(nil),            // 126: parley.conv.RuleState
+	(*Clock)(nil),                // 127: parley.conv.Clock
+	(*Targets)(nil),              // 128: parley.conv.Targets
+	(*TargetsSet)(nil),           // 129: parley.conv.TargetsSet
+	(*Started)(nil),              // 130: parley.conv.Started
+	(*KindSet)(nil),              // 131: parley.conv.KindSet
+	(*Unattended)(nil),           // 132: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 133: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 134: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 135: parley.conv.Posted
+	(*Queued)(nil),               // 136: parley.conv.Queued
+	(*Overflow)(nil),             // 137: parley.conv.Overflow
+	(*Offered)(nil),              // 138: parley.conv.Offered
+	(*OfferEnded)(nil),           // 139: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 140: parley.conv.Assigned
+	(*Seeking)(nil),              // 141: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 142: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 143: parley.conv.Resolved
+	(*Reopened)(nil),             // 144: parley.conv.Reopened
+	(*Closed)(nil),               // 145: parley.conv.Closed
+	(*Unassigned)(nil),           // 146: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 147: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 148: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 149: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 150: parley.conv.Rated
+	(*RatingRequest)(nil),        // 151: parley.conv.RatingRequest
+	(*RatingState)(nil),          // 152: parley.conv.RatingState
+	(*NotHeld)(nil),              // 153: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 154: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 155: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 156: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 157: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 158: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 159: parley.conv.ActionRefused
+	(*Muted)(nil),                // 160: parley.conv.Muted
+	(*MessageRef)(nil),           // 161: parley.conv.MessageRef
+	(*Redaction)(nil),            // 162: parley.conv.Redaction
+	(*TextRange)(nil),            // 163: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 164: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 165: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 166: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 167: parley.conv.MailPlanned
+	(*Joined)(nil),               // 168: parley.conv.Joined
+	(*Left)(nil),                 // 169: parley.conv.Left
+	(*Transferred)(nil),          // 170: parley.conv.Transferred
+	(*Marks)(nil),                // 171: parley.conv.Marks
+	(*Mark)(nil),                 // 172: parley.conv.Mark
+	(*View)(nil),                 // 173: parley.conv.View
+	(*State)(nil),                // 174: parley.conv.State
+	(*MailLedger)(nil),           // 175: parley.conv.MailLedger
+	(*MailRange)(nil),            // 176: parley.conv.MailRange
+	nil,                          // 177: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 178: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 179: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 180: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 181: parley.event.Actor
+	(*centre.Value)(nil),         // 182: parley.centre.Value
+	(centre.Style)(0),            // 183: parley.centre.Style
+	(*act.Action)(nil),           // 184: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	175, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	28,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
-	35,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
-	30,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
-	55,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	74,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	75,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	76,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	77,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	78,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	79,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	82,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	83,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	84,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	88,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	89,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	104, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	148, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
-	105, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	106, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	80,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	81,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	176, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	177, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	90,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	91,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	115, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
-	118, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
-	117, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
-	94,  // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	95,  // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	73,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	96,  // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	97,  // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	92,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	93,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	53,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	158, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	159, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	103, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	51,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	98,  // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	101, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	99,  // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	69,  // 44: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
-	70,  // 45: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
-	71,  // 46: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
-	100, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
-	60,  // 48: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	62,  // 49: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	63,  // 50: parley.conv.Command.resend:type_name -> parley.conv.Resend
-	26,  // 51: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	39,  // 52: parley.conv.Command.link:type_name -> parley.conv.Link
-	37,  // 53: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	85,  // 54: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	86,  // 55: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	52,  // 56: parley.conv.Command.live:type_name -> parley.conv.Live
-	40,  // 57: parley.conv.Command.merge:type_name -> parley.conv.Merge
-	41,  // 58: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
-	44,  // 59: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
-	45,  // 60: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
-	45,  // 61: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
-	45,  // 62: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
-	47,  // 63: parley.conv.Command.relay:type_name -> parley.conv.Relay
-	49,  // 64: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
-	87,  // 65: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	36,  // 66: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	34,  // 67: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	127, // 68: parley.conv.Import.started:type_name -> parley.conv.Started
-	31,  // 69: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	32,  // 70: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	46,  // 71: parley.conv.Import.merged:type_name -> parley.conv.Merged
-	178, // 72: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	108, // 73: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	179, // 74: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	147, // 75: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	175, // 76: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	180, // 77: parley.conv.Start.style:type_name -> parley.centre.Style
-	55,  // 78: parley.conv.Start.message:type_name -> parley.conv.Post
-	179, // 79: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	178, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	29,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	36,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	31,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
+	56,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
+	75,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	76,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	77,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	78,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	79,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	80,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	83,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	84,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	85,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	89,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	90,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	105, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	151, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
+	106, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	107, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	81,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	82,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	179, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	180, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	91,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	92,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	118, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
+	121, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
+	120, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
+	95,  // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	96,  // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	74,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	97,  // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	98,  // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	93,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	94,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	54,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	161, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	162, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	104, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	52,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	99,  // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	102, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	100, // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	70,  // 44: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
+	71,  // 45: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
+	72,  // 46: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
+	101, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	61,  // 48: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	63,  // 49: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	64,  // 50: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	27,  // 51: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	40,  // 52: parley.conv.Command.link:type_name -> parley.conv.Link
+	38,  // 53: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	86,  // 54: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	87,  // 55: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	53,  // 56: parley.conv.Command.live:type_name -> parley.conv.Live
+	41,  // 57: parley.conv.Command.merge:type_name -> parley.conv.Merge
+	42,  // 58: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
+	45,  // 59: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
+	46,  // 60: parley.conv.Command.update_source:type_name -> parley.conv.MergeSource
+	46,  // 61: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
+	46,  // 62: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
+	48,  // 63: parley.conv.Command.relay:type_name -> parley.conv.Relay
+	50,  // 64: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
+	88,  // 65: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	37,  // 66: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	35,  // 67: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	130, // 68: parley.conv.Import.started:type_name -> parley.conv.Started
+	32,  // 69: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	33,  // 70: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	47,  // 71: parley.conv.Import.merged:type_name -> parley.conv.Merged
+	181, // 72: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	109, // 73: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	182, // 74: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	150, // 75: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	178, // 76: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	183, // 77: parley.conv.Start.style:type_name -> parley.centre.Style
+	56,  // 78: parley.conv.Start.message:type_name -> parley.conv.Post
+	182, // 79: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 80: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	38,  // 81: parley.conv.Start.created:type_name -> parley.conv.Creation
-	179, // 82: parley.conv.Start.form:type_name -> parley.centre.Value
-	179, // 83: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	179, // 84: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	39,  // 81: parley.conv.Start.created:type_name -> parley.conv.Creation
+	182, // 82: parley.conv.Start.form:type_name -> parley.centre.Value
+	182, // 83: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	182, // 84: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
 	8,   // 85: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	39,  // 86: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	40,  // 86: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	8,   // 87: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
 	4,   // 88: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 89: parley.conv.Link.status:type_name -> parley.conv.Status
-	154, // 90: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
-	140, // 91: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
-	45,  // 92: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
-	43,  // 93: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	124, // 94: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	124, // 95: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
-	45,  // 96: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
-	55,  // 97: parley.conv.Relay.message:type_name -> parley.conv.Post
-	48,  // 98: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
-	43,  // 99: parley.conv.Relay.audience:type_name -> parley.conv.Audience
-	50,  // 100: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
-	55,  // 101: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	179, // 102: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	179, // 103: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	54,  // 104: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	25,  // 105: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	57,  // 106: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	58,  // 107: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
-	48,  // 108: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
-	59,  // 109: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	65,  // 110: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	72,  // 111: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	56,  // 112: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	19,  // 113: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	55,  // 114: parley.conv.Receive.message:type_name -> parley.conv.Post
+	157, // 90: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
+	143, // 91: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
+	46,  // 92: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
+	44,  // 93: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
+	127, // 94: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	127, // 95: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	46,  // 96: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
+	56,  // 97: parley.conv.Relay.message:type_name -> parley.conv.Post
+	49,  // 98: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
+	44,  // 99: parley.conv.Relay.audience:type_name -> parley.conv.Audience
+	51,  // 100: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
+	56,  // 101: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	182, // 102: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	182, // 103: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	55,  // 104: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	26,  // 105: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	58,  // 106: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	59,  // 107: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	49,  // 108: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
+	60,  // 109: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	66,  // 110: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	73,  // 111: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	57,  // 112: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	20,  // 113: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	56,  // 114: parley.conv.Receive.message:type_name -> parley.conv.Post
 	9,   // 115: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	61,  // 116: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	59,  // 117: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	61,  // 118: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	67,  // 119: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
-	50,  // 120: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
-	50,  // 121: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
-	20,  // 122: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
-	67,  // 123: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
-	55,  // 124: parley.conv.SidePost.message:type_name -> parley.conv.Post
-	50,  // 125: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
-	67,  // 126: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
-	55,  // 127: parley.conv.SideReply.message:type_name -> parley.conv.Post
-	68,  // 128: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
-	55,  // 129: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	181, // 130: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	156, // 131: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	62,  // 116: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	60,  // 117: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	62,  // 118: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	68,  // 119: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
+	51,  // 120: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
+	51,  // 121: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
+	21,  // 122: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	68,  // 123: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	56,  // 124: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	51,  // 125: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
+	68,  // 126: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	56,  // 127: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	69,  // 128: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
+	56,  // 129: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	184, // 130: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	159, // 131: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
 	10,  // 132: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
 	0,   // 133: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	175, // 134: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	178, // 134: parley.conv.Skills.required:type_name -> parley.centre.Requirement
 	11,  // 135: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
 	12,  // 136: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	181, // 137: parley.conv.Reply.action:type_name -> parley.act.Action
-	127, // 138: parley.conv.Event.started:type_name -> parley.conv.Started
-	132, // 139: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	133, // 140: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	135, // 141: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	136, // 142: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	137, // 143: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	138, // 144: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	139, // 145: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	140, // 146: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	141, // 147: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	142, // 148: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	143, // 149: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	144, // 150: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	145, // 151: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	146, // 152: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	147, // 153: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	148, // 154: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	150, // 155: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	151, // 156: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	161, // 157: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	152, // 158: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	153, // 159: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	176, // 160: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	177, // 161: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	154, // 162: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	155, // 163: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	156, // 164: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	96,  // 165: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	157, // 166: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	162, // 167: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	163, // 168: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	165, // 169: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	166, // 170: parley.conv.Event.left:type_name -> parley.conv.Left
-	109, // 171: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	110, // 172: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	167, // 173: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	53,  // 174: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	158, // 175: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	159, // 176: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	103, // 177: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	128, // 178: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	164, // 179: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	102, // 180: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	61,  // 181: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	26,  // 182: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	39,  // 183: parley.conv.Event.linked:type_name -> parley.conv.Link
-	129, // 184: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	131, // 185: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	130, // 186: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	42,  // 187: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	42,  // 188: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	46,  // 189: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	46,  // 190: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	45,  // 191: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	49,  // 192: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	85,  // 193: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	86,  // 194: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	87,  // 195: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	36,  // 196: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	121, // 197: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	122, // 198: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	126, // 199: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	184, // 137: parley.conv.Reply.action:type_name -> parley.act.Action
+	130, // 138: parley.conv.Event.started:type_name -> parley.conv.Started
+	135, // 139: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	136, // 140: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	138, // 141: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	139, // 142: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	140, // 143: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	141, // 144: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	142, // 145: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	143, // 146: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	144, // 147: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	145, // 148: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	146, // 149: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	147, // 150: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	148, // 151: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	149, // 152: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	150, // 153: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	151, // 154: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	153, // 155: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	154, // 156: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	164, // 157: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	155, // 158: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	156, // 159: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	179, // 160: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	180, // 161: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	157, // 162: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	158, // 163: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	159, // 164: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	97,  // 165: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	160, // 166: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	165, // 167: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	166, // 168: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	168, // 169: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	169, // 170: parley.conv.Event.left:type_name -> parley.conv.Left
+	110, // 171: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	111, // 172: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	170, // 173: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	54,  // 174: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	161, // 175: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	162, // 176: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	104, // 177: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	131, // 178: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	167, // 179: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	103, // 180: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	62,  // 181: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	27,  // 182: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	40,  // 183: parley.conv.Event.linked:type_name -> parley.conv.Link
+	132, // 184: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	134, // 185: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	133, // 186: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	43,  // 187: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	43,  // 188: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	47,  // 189: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	47,  // 190: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	46,  // 191: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	50,  // 192: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	86,  // 193: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	87,  // 194: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	88,  // 195: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	37,  // 196: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	124, // 197: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	125, // 198: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	129, // 199: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
 	13,  // 200: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
 	13,  // 201: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	112, // 202: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
-	113, // 203: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
+	113, // 202: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
+	114, // 203: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
 	14,  // 204: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
-	14,  // 205: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
-	14,  // 206: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
-	21,  // 207: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
-	22,  // 208: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
-	121, // 209: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	179, // 210: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	15,  // 211: parley.conv.Clock.target:type_name -> parley.conv.Target
-	16,  // 212: parley.conv.Clock.result:type_name -> parley.conv.Result
-	124, // 213: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	124, // 214: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	125, // 215: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	124, // 216: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	180, // 217: parley.conv.Started.style:type_name -> parley.centre.Style
-	149, // 218: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 219: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	39,  // 220: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 221: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	17,  // 222: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 223: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	180, // 224: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	25,  // 225: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	57,  // 226: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	58,  // 227: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	48,  // 228: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	50,  // 229: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	59,  // 230: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	65,  // 231: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	66,  // 232: parley.conv.Posted.side:type_name -> parley.conv.Side
-	113, // 233: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
-	119, // 234: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
-	56,  // 235: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	27,  // 236: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	134, // 237: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 238: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 239: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 240: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 241: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 242: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 243: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	23,  // 244: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	148, // 245: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 246: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	181, // 247: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	158, // 248: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	160, // 249: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	24,  // 250: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 251: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 252: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	174, // 253: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	180, // 254: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 255: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 256: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 257: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 258: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	45,  // 259: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	42,  // 260: parley.conv.View.merging:type_name -> parley.conv.Merging
-	33,  // 261: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	132, // 262: parley.conv.View.last:type_name -> parley.conv.Posted
-	149, // 263: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 264: parley.conv.View.kind:type_name -> parley.conv.Kind
-	39,  // 265: parley.conv.View.links:type_name -> parley.conv.Link
-	27,  // 266: parley.conv.View.rank:type_name -> parley.conv.Rank
-	168, // 267: parley.conv.View.marks:type_name -> parley.conv.Marks
-	179, // 268: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 269: parley.conv.View.channel:type_name -> parley.conv.Channel
-	64,  // 270: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	111, // 271: parley.conv.View.bot:type_name -> parley.conv.BotState
-	114, // 272: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
-	120, // 273: parley.conv.View.verification:type_name -> parley.conv.Verification
-	162, // 274: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	54,  // 275: parley.conv.View.record:type_name -> parley.conv.Record
-	68,  // 276: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	125, // 277: parley.conv.View.targets:type_name -> parley.conv.Targets
-	180, // 278: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 279: parley.conv.State.kind:type_name -> parley.conv.Kind
-	39,  // 280: parley.conv.State.links:type_name -> parley.conv.Link
-	45,  // 281: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	42,  // 282: parley.conv.State.merging:type_name -> parley.conv.Merging
-	33,  // 283: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 284: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 285: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 286: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 287: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	27,  // 288: parley.conv.State.rank:type_name -> parley.conv.Rank
-	138, // 289: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	149, // 290: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	132, // 291: parley.conv.State.last:type_name -> parley.conv.Posted
-	179, // 292: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 293: parley.conv.State.channel:type_name -> parley.conv.Channel
-	64,  // 294: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	111, // 295: parley.conv.State.bot:type_name -> parley.conv.BotState
-	114, // 296: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
-	120, // 297: parley.conv.State.verification:type_name -> parley.conv.Verification
-	162, // 298: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	54,  // 299: parley.conv.State.record:type_name -> parley.conv.Record
-	172, // 300: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	68,  // 301: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	18,  // 302: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	125, // 303: parley.conv.State.targets:type_name -> parley.conv.Targets
-	123, // 304: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	173, // 305: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	169, // 306: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	307, // [307:307] is the sub-list for method output_type
-	307, // [307:307] is the sub-list for method input_type
-	307, // [307:307] is the sub-list for extension type_name
-	307, // [307:307] is the sub-list for extension extendee
-	0,   // [0:307] is the sub-list for field type_name
+	15,  // 205: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
+	14,  // 206: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
+	116, // 207: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
+	14,  // 208: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
+	22,  // 209: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
+	23,  // 210: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
+	124, // 211: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	182, // 212: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	16,  // 213: parley.conv.Clock.target:type_name -> parley.conv.Target
+	17,  // 214: parley.conv.Clock.result:type_name -> parley.conv.Result
+	127, // 215: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	127, // 216: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	128, // 217: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	127, // 218: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	183, // 219: parley.conv.Started.style:type_name -> parley.centre.Style
+	152, // 220: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 221: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	40,  // 222: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 223: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	18,  // 224: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 225: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	183, // 226: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	26,  // 227: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	58,  // 228: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	59,  // 229: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	49,  // 230: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	51,  // 231: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	60,  // 232: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	66,  // 233: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	67,  // 234: parley.conv.Posted.side:type_name -> parley.conv.Side
+	114, // 235: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
+	116, // 236: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
+	122, // 237: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
+	57,  // 238: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	28,  // 239: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	137, // 240: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 241: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 242: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 243: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 244: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 245: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 246: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	24,  // 247: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	151, // 248: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 249: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	184, // 250: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	161, // 251: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	163, // 252: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	25,  // 253: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 254: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 255: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	177, // 256: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	183, // 257: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 258: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 259: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 260: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 261: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	46,  // 262: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	43,  // 263: parley.conv.View.merging:type_name -> parley.conv.Merging
+	34,  // 264: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	135, // 265: parley.conv.View.last:type_name -> parley.conv.Posted
+	152, // 266: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 267: parley.conv.View.kind:type_name -> parley.conv.Kind
+	40,  // 268: parley.conv.View.links:type_name -> parley.conv.Link
+	28,  // 269: parley.conv.View.rank:type_name -> parley.conv.Rank
+	171, // 270: parley.conv.View.marks:type_name -> parley.conv.Marks
+	182, // 271: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 272: parley.conv.View.channel:type_name -> parley.conv.Channel
+	65,  // 273: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	112, // 274: parley.conv.View.bot:type_name -> parley.conv.BotState
+	117, // 275: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
+	115, // 276: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
+	123, // 277: parley.conv.View.verification:type_name -> parley.conv.Verification
+	165, // 278: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	55,  // 279: parley.conv.View.record:type_name -> parley.conv.Record
+	69,  // 280: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	128, // 281: parley.conv.View.targets:type_name -> parley.conv.Targets
+	183, // 282: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 283: parley.conv.State.kind:type_name -> parley.conv.Kind
+	40,  // 284: parley.conv.State.links:type_name -> parley.conv.Link
+	46,  // 285: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	43,  // 286: parley.conv.State.merging:type_name -> parley.conv.Merging
+	34,  // 287: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 288: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 289: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 290: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 291: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	28,  // 292: parley.conv.State.rank:type_name -> parley.conv.Rank
+	141, // 293: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	152, // 294: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	135, // 295: parley.conv.State.last:type_name -> parley.conv.Posted
+	182, // 296: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 297: parley.conv.State.channel:type_name -> parley.conv.Channel
+	65,  // 298: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	112, // 299: parley.conv.State.bot:type_name -> parley.conv.BotState
+	117, // 300: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
+	115, // 301: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
+	123, // 302: parley.conv.State.verification:type_name -> parley.conv.Verification
+	165, // 303: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	55,  // 304: parley.conv.State.record:type_name -> parley.conv.Record
+	175, // 305: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	69,  // 306: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	19,  // 307: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	128, // 308: parley.conv.State.targets:type_name -> parley.conv.Targets
+	126, // 309: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	176, // 310: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	172, // 311: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	312, // [312:312] is the sub-list for method output_type
+	312, // [312:312] is the sub-list for method input_type
+	312, // [312:312] is the sub-list for extension type_name
+	312, // [312:312] is the sub-list for extension extendee
+	0,   // [0:312] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -17909,8 +18173,8 @@ func file_engine_msg_conv_conv_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
-			NumEnums:      25,
-			NumMessages:   150,
+			NumEnums:      26,
+			NumMessages:   152,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

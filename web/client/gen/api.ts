@@ -5903,7 +5903,7 @@ export interface components {
              * @description left out: everything
              * @enum {string}
              */
-            kind?: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content" | "sign_in" | "ban" | "panel";
+            kind?: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content" | "sign_in" | "ban" | "panel" | "approval";
             /**
              * Format: int64
              * @description 1 to 200; left out: 50
@@ -5958,10 +5958,10 @@ export interface components {
             count?: number;
             cursor: string;
             /**
-             * @description of an e-mail to a third party, an intervention, a removal, a display, content, a sign-in or a ban
+             * @description of an e-mail to a third party, an intervention, a removal, a display, content, a sign-in, a ban or an approval
              * @enum {string}
              */
-            did?: "deleted" | "restored" | "erased" | "made" | "ended" | "changed" | "resolved" | "transferred" | "assigned" | "merged" | "unmerged" | "deleted_message" | "redacted_message" | "signed_in" | "signed_in_by_link" | "signed_in_by_sso" | "set_second_factor" | "removed_second_factor" | "sign_in_failed" | "set_password" | "issued_link" | "forwarded" | "added_copies" | "banned" | "lifted_ban" | "accepted_mail" | "erased_mail" | "accepted_sender" | "removed_sender";
+            did?: "deleted" | "restored" | "erased" | "made" | "ended" | "changed" | "resolved" | "transferred" | "assigned" | "merged" | "unmerged" | "deleted_message" | "redacted_message" | "signed_in" | "signed_in_by_link" | "signed_in_by_sso" | "set_second_factor" | "removed_second_factor" | "sign_in_failed" | "set_password" | "issued_link" | "forwarded" | "added_copies" | "banned" | "lifted_ban" | "accepted_mail" | "erased_mail" | "accepted_sender" | "removed_sender" | "approved" | "declined";
             /** @description of the third parties who got an e-mail */
             domains?: string[];
             /** @description name of an export */
@@ -5969,10 +5969,10 @@ export interface components {
             /** @description the target of a merge that was made or undone */
             into?: components["schemas"]["MergedConversation"];
             /**
-             * @description rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file, or sent to a third party; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a category of articles, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted; panel: a button of a panel was pressed
+             * @description rights: agents that were added, or whose login, role, queues, access or account has changed, and API keys; settings: all else of the configuration; state: an agent accepts conversations, has a break and so on; export: something was saved as a file, or sent to a third party; observed, take_over: the conversation of another agent was opened or taken; intervention: somebody resolved, transferred or assigned a conversation that was not theirs, accepted a set-aside e-mail, or changed the accepted senders; removal: something was deleted, restored or erased, also a message by a supervisor; display: a link for wall displays was made or ended; content: an article, a category of articles, a shared view or a shared canned response was created, changed or deleted; sign_in: sign-ins, failed ones, passwords and sign-in links; ban: a customer was banned, or the ban was lifted; panel: a button of a panel was pressed; approval: a change that an assistant has proposed was approved or declined
              * @enum {string}
              */
-            kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content" | "sign_in" | "ban" | "panel";
+            kind: "settings" | "rights" | "state" | "export" | "observed" | "take_over" | "intervention" | "removal" | "display" | "content" | "sign_in" | "ban" | "panel" | "approval";
             /** @description the object was created */
             new?: boolean;
             /**
@@ -5989,6 +5989,8 @@ export interface components {
             team?: string;
             /** @description the queue to which it was transferred, or the agent to whom it was assigned */
             to?: components["schemas"]["Named"];
+            /** @description of an approval: the name of the tool, whose assistant is the object */
+            tool?: string;
             /**
              * Format: int64
              * @description end of a ban; left out: it has none
@@ -14128,6 +14130,8 @@ export interface components {
             email_failed?: boolean;
             /** Format: int64 */
             ended_at?: number;
+            /** @description the customer has entered a code that the assistant has sent to email */
+            entered_code?: boolean;
             /** @description the setting of the inbox */
             forward_domains?: string[];
             /**
@@ -15477,6 +15481,10 @@ export interface components {
             /** @description gets a signed POST for each call */
             url: string;
         };
+        ToolLabel: {
+            name: string;
+            title: string;
+        };
         ToolNote: {
             /**
              * Format: int64
@@ -15485,8 +15493,17 @@ export interface components {
             call: number;
             /** @description the tool changes something */
             changes?: boolean;
+            /** @description with the proof code: where the code was sent */
+            email?: string;
+            /** @description in the first note of a change: what customers read for its parameters */
+            labels?: components["schemas"]["ToolLabel"][];
             /** @description left out: the model has named a tool that does not exist */
             name?: string;
+            /**
+             * @description in the first note of a change: how the customer was verified
+             * @enum {string}
+             */
+            proof?: "none" | "sign_in" | "code";
             /** @enum {string} */
             reason?: "no_such_tool" | "invalid_arguments" | "masked_arguments" | "repeated" | "declined" | "not_approved" | "other_message" | "expired" | "handed_over" | "ended" | "customer_changed" | "no_buttons" | "removed" | "refused" | "server_error" | "no_answer" | "interrupted" | "truncated";
             /** @enum {string} */
@@ -15496,6 +15513,8 @@ export interface components {
              * @description of the HTTP answer
              */
             status?: number;
+            /** @description of a change: what customers read for it, as the tool has it now */
+            title?: string;
             /** Format: int64 */
             took_ms?: number;
         };

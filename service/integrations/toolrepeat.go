@@ -1,0 +1,80 @@
+package integrations
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+
+	"parley/engine/contact"
+	"parley/engine/conversation"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/engine/msg/idn"
+	"parley/gateway/protocol"
+	"parley/service"
+)
+
+// maxOtherConversations is in how many of a customer's newest conversations a change is looked for.
+const maxOtherConversations = 20
+
+// findUnsettled returns another conversation of the customer that has a change in one of some states,
+// or nil. email is the address that the customer has proven, or "". It reads the conversations, so
+// that nothing about a change is stored where an erasure of its conversation would miss it.
+//
+// Errors: those of the backend.
+func (svc *Service) findUnsettled(
+	ctx context.Context, v *conv.View, email string, fingerprint []byte, states ...conv.ToolState,
+) (*conv.View, *protocol.Error) {
+	lines, err := svc.otherConversations(ctx, v, email)
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range lines {
+		ref := id.Ref{Kind: id.Conversation, ID: id.FromBytes(l.Conversation)}
+		other, err := service.ViewOf[*conv.View](ctx, svc.Backend, ref)
+		if err != nil {
+			return nil, err
+		}
+		if slices.Contains(states, conversation.UnsettledState(other, fingerprint, svc.Now().UnixMilli())) {
+			return other, nil
+		}
+	}
+	return nil, nil
+}
+
+// otherConversations returns the newest conversations of the customer's record, of those that agents
+// have merged with it, and of those that have given an address. Each browser has a record of its own.
+func (svc *Service) otherConversations(
+	ctx context.Context, v *conv.View, email string,
+) ([]*ctc.Line, *protocol.Error) {
+	records := [][]byte{v.Contact, conversation.Customer(v).Contact}
+	if email != "" {
+		claims, err := service.ViewOf[*idn.View](ctx, svc.Backend, contact.Claimed(svc.Backend.Derive, email))
+		if err != nil {
+			return nil, err
+		}
+		records = append(records, claims.GetContacts()...)
+	}
+	var lines []*ctc.Line
+	read := map[id.ID]bool{}
+	for i := 0; i < len(records); i++ {
+		record := id.FromBytes(records[i])
+		if read[record] {
+			continue
+		}
+		read[record] = true
+		card, err := service.ViewOf[*ctc.View](ctx, svc.Backend, id.Ref{Kind: id.Contact, ID: record})
+		if err != nil {
+			return nil, err
+		}
+		lines = append(lines, card.GetConversations()...)
+		for _, merged := range card.GetMerged() {
+			records = append(records, merged.Contact)
+		}
+	}
+	lines = slices.DeleteFunc(lines, func(l *ctc.Line) bool { return bytes.Equal(l.Conversation, v.Id) })
+	slices.SortFunc(lines, func(a, b *ctc.Line) int { return cmp.Compare(b.At, a.At) })
+	return lines[:min(len(lines), maxOtherConversations)], nil
+}
