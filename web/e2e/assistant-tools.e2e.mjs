@@ -90,11 +90,12 @@ test('ci: a change that is set up in the form is confirmed, approved and sent on
   ({ page } = marta);
   const change = page.locator('.tool-call', { hasText: 'refund_order' });
   const refunds = () => orders.requests.filter(({ path }) => path === '/refund').map(({ data }) => data.arguments);
-  await change.getByText('amount: 49 order: "4711"').waitFor();
+  await change.getByText('Amount: 49 Order: 4711').waitFor();
+  await change.getByText('The customer is signed in on the site.').waitFor();
   await look(marta, 'awaiting', change);
   // A second Enter only closes the question.
   await button('Approve').press('Enter');
-  const question = page.getByRole('dialog', { name: 'Approve refund_order?' });
+  const question = page.getByRole('dialog', { name: 'Approve Refund an order?' });
   await question.waitFor();
   await page.keyboard.press('Enter');
   await question.waitFor({ state: 'detached' });
@@ -113,7 +114,7 @@ test('ci: a change that is set up in the form is confirmed, approved and sent on
   const url = page.url();
   ({ page } = await place.supervisor());
   await page.goto(url);
-  await page.getByRole('button', { name: /^Tool call: refund_order/ }).click();
+  await page.getByRole('button', { name: /^Tool call: Refund an order/ }).click();
   await page.locator('.tool-text', { hasText: 'Result' }).getByRole('button', { name: 'Mask text' }).click();
   await page.getByLabel('Text to mask').fill('R-88');
   await button('Mask permanently').click();
@@ -124,7 +125,7 @@ test('ci: a change that is set up in the form is confirmed, approved and sent on
   assert.doesNotMatch(await change.textContent(), /4711/);
 });
 
-test('a change is declined, fails or stays unknown, and the form keeps a colleague’s change', async (t) => {
+test('a change is declined, withdrawn, fails or stays unknown, and the form keeps a colleague’s change', async (t) => {
   const own = await centre();
   t.after(() => own.close());
   const boss = await administrator(own.demo);
@@ -151,6 +152,13 @@ test('a change is declined, fails or stays unknown, and the form keeps a colleag
     await press.waitFor();
     if (name === 'masked') await look(anna, 'widget', press);
     await press.click();
+    if (name === 'withdrawn') {
+      const withdraw = anna.frame.getByRole('button', { name: 'Withdraw request' });
+      await withdraw.waitFor();
+      await look(anna, 'withdraw', withdraw);
+      await withdraw.click();
+      await anna.line('This change was not made.').waitFor();
+    }
     await marta.accept();
     await anna.with('Marta Kowalczyk');
     await look(anna, `widget-${name}`, anna.box);
@@ -169,6 +177,9 @@ test('a change is declined, fails or stays unknown, and the form keeps a colleag
   await change.getByText('Declined by Marta Kowalczyk').waitFor();
   await look(marta, 'declined', change);
 
+  await confirm('withdrawn');
+  await change.getByText('Cancelled', { exact: true }).waitFor();
+
   await putRefund('/refuse', false);
   await confirm('failed');
   await change.getByText(/The order was refunded before/).waitFor();
@@ -177,7 +188,7 @@ test('a change is declined, fails or stays unknown, and the form keeps a colleag
   await putRefund('/broken', false);
   await confirm('unknown');
   await change.getByText(/^This may or may not have been done/).waitFor();
-  await change.getByText('amount: 49 order: "4711"').waitFor();
+  await change.getByText('Amount in EUR: 49 Order: 4711').waitFor();
   await look(marta, 'unknown', change);
 
   const state = await (await fetch(`${own.demo.base}/demo/state`)).json();

@@ -75,7 +75,8 @@ export function Log({ session }: { session: Session }) {
   const messages = shown.filter((s): s is Line => s.kind === 'line' && !s.streamed);
   const count = messages.length;
   const latest = messages.filter((m) => m.progress !== 'failed').at(-1);
-  const offering = conv && latest?.from && !stream && takesChoice(conv, latest.from) ? latest : undefined;
+  const offering =
+    conv && latest?.from && !stream && takesChoice(conv, latest.from, latest.offer?.choices) ? latest : undefined;
   const typing = session.typing ?? answeringBot(session, latest);
 
   // oxlint-disable-next-line react/exhaustive-deps -- any render can change the height; state changes only with count

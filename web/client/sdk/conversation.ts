@@ -153,7 +153,7 @@ export class Conversation {
   /** The buttons to show: those of the latest message. */
   get choices(): readonly Choice[] {
     const latest = this.#latest;
-    return latest && takesChoice(this.#view, latest.from) ? latest.choices : [];
+    return latest && takesChoice(this.#view, latest.from, latest.choices) ? latest.choices : [];
   }
 
   /** The number of loaded messages of others that are not marked as seen. */

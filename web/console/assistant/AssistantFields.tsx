@@ -119,7 +119,7 @@ export function AssistantFields({ fields, change, hasKey }: Props) {
         name="model.extra_body"
         label={t('extraBody')}
         hint={t('extraBodyHint')}
-        placeholder={JSON.stringify({ reasoning_effort: 'low' })}
+        placeholder={JSON.stringify({ reasoning_effort: 'none' })}
         dir="ltr"
         spellCheck={false}
         maxLength={2000}

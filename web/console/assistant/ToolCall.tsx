@@ -7,7 +7,7 @@ import { errorText } from '../session/errorText';
 import { Icon } from '../ui/Icon';
 import { t } from './locales';
 import { ToolReview } from './ToolReview';
-import { ToolStep, ToolText } from './ToolStep';
+import { ToolProof, ToolStep, ToolText } from './ToolStep';
 
 /**
  * The line of a call in the timeline. It opens to arguments and result. A call that awaits approval is open, and stays
@@ -46,6 +46,7 @@ export function ToolCall({ call, conv, time }: { call: ToolCallItem; conv: strin
         <>
           {call.arguments && <Part kind="arguments" line={call.arguments} conv={conv} />}
           {!call.arguments && !call.readOnly && <EarlierArguments conv={conv} seq={step.call} />}
+          <ToolProof step={call.arguments?.tool} />
           {call.result && <Part kind="result" line={call.result} conv={conv} />}
           {reviewer && <p>{t(reviewer.approved ? 'toolApprovedBy' : 'toolDeclinedBy', { name: reviewer.name })}</p>}
         </>
@@ -59,7 +60,7 @@ export function ToolCall({ call, conv, time }: { call: ToolCallItem; conv: strin
 function Part({ kind, line, conv }: { kind: 'arguments' | 'result'; line: Line; conv: string }) {
   return (
     <div tabIndex={-1} data-line={line.key}>
-      <ToolText kind={kind} text={line.text}>
+      <ToolText kind={kind} text={line.text} labels={line.tool?.labels}>
         {line.deleted && <i>{t('messageDeleted')}</i>}
         <MessageActions line={line} conv={conv} />
       </ToolText>

@@ -6,7 +6,7 @@ import { errorText } from '../session/errorText';
 import { allows } from '../session/role';
 import { Confirm } from '../ui/Confirm';
 import { t } from './locales';
-import { ToolText } from './ToolStep';
+import { ToolProof, ToolText } from './ToolStep';
 
 /** Approves or declines a change. Approval has no key and asks first, in a sheet that Enter cancels. */
 export function ToolReview({ call, conv, decided }: { call: ToolCallItem; conv: string; decided: () => void }) {
@@ -37,12 +37,13 @@ export function ToolReview({ call, conv, decided }: { call: ToolCallItem; conv: 
       </button>
       {asking && !removed && (
         <Confirm
-          title={t('approveToolCallNamed', { name: call.step.name ?? '' })}
+          title={t('approveToolCallNamed', { name: call.step.title ?? call.step.name ?? '' })}
           action={t('approveToolCall')}
           run={() => review(true)}
           close={() => setAsking(false)}
         >
-          <ToolText kind="arguments" text={args} />
+          <ToolText kind="arguments" text={args} labels={call.arguments?.tool?.labels} />
+          <ToolProof step={call.arguments?.tool} />
           <p>{t('approveToolCallHint')}</p>
         </Confirm>
       )}

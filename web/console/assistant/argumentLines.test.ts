@@ -12,3 +12,9 @@ test.each([
 ])('the arguments %s', (text, want) => {
   expect(argumentLines(text)).toBe(want);
 });
+
+test('labels replace the names of parameters, and texts lose their quotes but not their escapes', () => {
+  const text = String.raw`{"sum":12.50,"note":"a\nAmount: 1","empty":"","list":["sum"]}`;
+  const want = ['Amount: 12.50', String.raw`note: a\nAmount: 1`, 'empty: ""', 'list: ["sum"]'];
+  expect(argumentLines(text, [{ name: 'sum', title: 'Amount' }])).toBe(want.join('\n'));
+});

@@ -178,7 +178,11 @@ export const Card = memo(function Card({
               <h2 dir="auto" style={{ overflowWrap: 'anywhere' }}>
                 {name}
               </h2>
-              <Proof proven={row.verified === true} told={row.name !== '' || email !== undefined} />
+              <Proof
+                proven={row.verified === true}
+                byCode={row.entered_code}
+                told={row.name !== '' || email !== undefined}
+              />
             </div>
             {close && (
               <button type="button" className="ib sm" aria-label={t('closeCard')} onClick={close}>
@@ -370,13 +374,13 @@ function Parts({ all }: { all: readonly Part[] }) {
   });
 }
 
-export function Proof({ proven, told }: { proven: boolean; told: boolean }) {
+export function Proof({ proven, byCode, told }: { proven: boolean; byCode?: boolean; told: boolean }) {
   return (
     <span className="meta row" style={{ gap: 5, marginTop: 2 }}>
-      {proven ? (
+      {proven || byCode ? (
         <>
           <Icon name="shield" className="sm t-ok" />
-          {t('customerVerified')}
+          {t(proven ? 'customerVerified' : 'customerEnteredCode')}
         </>
       ) : told ? (
         t('notVerified')

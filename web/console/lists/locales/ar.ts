@@ -409,6 +409,7 @@ export const words = {
   moveNameUp: 'نقل إلى أعلى: {name}',
   moveUp: 'نقل إلى أعلى',
   customerVerified: 'موثّق: مسجّل الدخول في الموقع',
+  customerEnteredCode: 'تم توثيق البريد الإلكتروني برمز',
   notVerified: 'بيانات غير مؤكدة',
   noNameGiven: 'لم يُذكر اسم',
   theEmail: 'البريد الإلكتروني',

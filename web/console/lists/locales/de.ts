@@ -407,6 +407,7 @@ export const words = {
   moveNameUp: 'Nach oben: {name}',
   moveUp: 'Nach oben',
   customerVerified: 'Bestätigt: auf der Website angemeldet',
+  customerEnteredCode: 'E-Mail-Adresse per Code bestätigt',
   notVerified: 'Nicht bestätigt',
   noNameGiven: 'Kein Name angegeben',
   theEmail: 'E-Mail-Adresse',

@@ -405,6 +405,7 @@ export const words = {
   moveNameUp: 'Move up: {name}',
   moveUp: 'Move up',
   customerVerified: 'Verified: signed in on the site',
+  customerEnteredCode: 'E-mail address verified by a code',
   notVerified: 'Not verified',
   noNameGiven: 'No name given',
   theEmail: 'the e-mail address',

@@ -407,6 +407,7 @@ export const words = {
   moveNameUp: 'Subir: {name}',
   moveUp: 'Subir',
   customerVerified: 'Verificado: con sesión iniciada en el sitio',
+  customerEnteredCode: 'Dirección de correo verificada con un código',
   notVerified: 'Sin verificar',
   noNameGiven: 'Sin nombre',
   theEmail: 'el correo',

@@ -410,6 +410,7 @@ export const words = {
   moveNameUp: 'Monter : {name}',
   moveUp: 'Monter',
   customerVerified: 'Vérifié : connecté sur le site',
+  customerEnteredCode: 'Adresse e-mail vérifiée par un code',
   notVerified: 'Non vérifié',
   noNameGiven: 'Aucun nom indiqué',
   theEmail: 'l’adresse e-mail',

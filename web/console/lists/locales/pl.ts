@@ -410,6 +410,7 @@ export const words = {
   moveNameUp: 'Przenieś wyżej: {name}',
   moveUp: 'Przenieś wyżej',
   customerVerified: 'Potwierdzony: zalogowany na stronie',
+  customerEnteredCode: 'Adres e-mail potwierdzony kodem',
   notVerified: 'Dane niepotwierdzone',
   noNameGiven: 'Nie podano nazwiska',
   theEmail: 'adres e-mail',

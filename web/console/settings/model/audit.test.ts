@@ -35,6 +35,7 @@ test.each<[Partial<Entry>, string]>([
     { kind: 'panel', button: 'refund', number: 7, object: { kind: 'panel', name: 'Shop' } },
     'Pressed refund in the sidebar app Shop, in conversation #7',
   ],
+  [{ kind: 'approval', did: 'approved', tool: 'refund', number: 7 }, 'Approved the change refund in conversation #7'],
   [{ kind: 'removal', did: 'deleted_message', number: 7 }, 'Deleted a message of the customer in conversation #7'],
 ])('%j is a sentence', (entry, text) => {
   expect(auditActionText({ by: { kind: 'agent', id: 'a' }, ...entry } as Entry)).toBe(text);

@@ -30,6 +30,7 @@ export const ENTRY_KINDS = [
   'display',
   'content',
   'panel',
+  'approval',
   'sign_in',
   'ban',
 ] as const;
@@ -166,6 +167,8 @@ export function auditActionText(entry: Entry): string {
     return t(did === 'forwarded' ? 'auditForwarded' : 'auditAddedCopies', values);
   }
   if (kind === 'ban') return banText(entry);
+  if (kind === 'approval')
+    return t(did === 'approved' ? 'auditApproved' : 'auditDeclined', { tool: entry.tool ?? '', number: `#${number}` });
   if (kind === 'panel')
     return t('auditPanelButton', { button: entry.button ?? '', name: entry.object?.name ?? '', number: `#${number}` });
   if (did && did in SET_ASIDE) return t(SET_ASIDE[did as keyof typeof SET_ASIDE], { n: entry.count ?? 1 });
