@@ -25,6 +25,7 @@ var otherJSON = map[string]string{
 	`{"message":`:              "", // the answer of a panel
 	`{"reasoning_effort":`:     "", // options of a language model
 	`{"chat_template_kwargs":`: "",
+	`{"thinking":`:             "",
 	`{"arrived":`:              "", // the input of a simulation
 	`{"shop":`:                 "", // the questions of parley bench articles
 	`{"export":`:               "", // the file of an export

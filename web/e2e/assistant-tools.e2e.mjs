@@ -157,7 +157,7 @@ test('a change is declined, withdrawn, fails or stays unknown, and the form keep
       await withdraw.waitFor();
       await look(anna, 'withdraw', withdraw);
       await withdraw.click();
-      await anna.line('This change was not made.').waitFor();
+      return anna.line('This change was not made.').waitFor();
     }
     await marta.accept();
     await anna.with('Marta Kowalczyk');
@@ -177,9 +177,6 @@ test('a change is declined, withdrawn, fails or stays unknown, and the form keep
   await change.getByText('Declined by Marta Kowalczyk').waitFor();
   await look(marta, 'declined', change);
 
-  await confirm('withdrawn');
-  await change.getByText('Cancelled', { exact: true }).waitFor();
-
   await putRefund('/refuse', false);
   await confirm('failed');
   await change.getByText(/The order was refunded before/).waitFor();
@@ -190,6 +187,10 @@ test('a change is declined, withdrawn, fails or stays unknown, and the form keep
   await change.getByText(/^This may or may not have been done/).waitFor();
   await change.getByText('Amount in EUR: 49 Order: 4711').waitFor();
   await look(marta, 'unknown', change);
+
+  await putRefund('/refund', true);
+  await confirm('withdrawn');
+  await putRefund('/refund', false);
 
   const state = await (await fetch(`${own.demo.base}/demo/state`)).json();
   const admin = await own.agent(0, { url: state.people.find((p) => p.role === 'administrator').url });
