@@ -1,5 +1,5 @@
 # Each target is one script or one command; the scripts say what they need and install it where they may.
-.PHONY: build quick test proofs race lint gen ui translations pages shots pictures demo bench figures pgo sim faults mail repair privacy release ci
+.PHONY: build quick test proofs race lint gen ui translations pages shots pictures demo bench figures pgo fuzz sim faults mail repair privacy release ci
 
 # With -trimpath everywhere, tests, browser tests and builds share their compiled packages, also between clones.
 export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
@@ -52,6 +52,9 @@ figures: build ## measures for about 45 minutes on a quiet Linux machine, or mak
 
 pgo: build ## records the profile with which build and release optimise the program; four minutes
 	tools/pgo.sh
+
+fuzz: ## each fuzz target for five minutes, or make fuzz FUZZTIME=30s ONLY=RTF
+	tools/fuzz.sh '$(FUZZTIME)' '$(ONLY)'
 
 sim: ## 10,000 rounds of every simulation of the cluster, 100 of a contact centre in storm
 	go test ./cluster/... -run '^TestSim' -count=1 -timeout 6h -sim.rounds=10000
