@@ -177,7 +177,7 @@ func (s *scanner) value(t *shape, depth int) error {
 
 func (s *scanner) object(t *shape, depth int) error {
 	s.pos++
-	seen := make([][]byte, 0, 8)
+	var seen keySet
 	for first := true; ; first = false {
 		switch c := s.next(); {
 		case c == '}':
@@ -196,12 +196,9 @@ func (s *scanner) object(t *shape, depth int) error {
 		if err != nil {
 			return err
 		}
-		for _, other := range seen {
-			if bytes.Equal(other, key) {
-				return s.broken("repeated key")
-			}
+		if !seen.add(key) {
+			return s.broken("repeated key")
 		}
-		seen = append(seen, key)
 		inner, err := t.field(key)
 		if err != nil {
 			return err
@@ -219,6 +216,33 @@ func (s *scanner) object(t *shape, depth int) error {
 			s.assign(inner, s.data[start:s.pos])
 		}
 	}
+}
+
+// keySet has the keys of an object. Only a large object needs the map.
+type keySet struct {
+	first [16][]byte
+	n     int // of first
+	rest  map[string]bool
+}
+
+// add adds a key, and reports whether it is new.
+func (k *keySet) add(key []byte) bool {
+	for _, other := range k.first[:k.n] {
+		if bytes.Equal(other, key) {
+			return false
+		}
+	}
+	if k.n < len(k.first) {
+		k.first[k.n] = key
+		k.n++
+		return true
+	}
+	if k.rest == nil {
+		k.rest = map[string]bool{}
+	}
+	isNew := !k.rest[string(key)]
+	k.rest[string(key)] = true
+	return isNew
 }
 
 // field returns the member that a key names. Errors: ErrField.

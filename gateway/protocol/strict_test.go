@@ -3,6 +3,7 @@ package protocol_test
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"reflect"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"parley/gateway/protocol"
+	"parley/internal/fuzztest"
 )
 
 func TestDecodeRefuses(t *testing.T) {
@@ -129,14 +131,40 @@ func TestDecodeAgreesWithEncodingJSON(t *testing.T) {
 	}
 }
 
-func FuzzDecode(f *testing.F) {
-	f.Add([]byte(`{"id":1,"cmd":"send","key":"k","body":{"conv":"x","text":"\ud83d\ude00"}}`))
-	f.Fuzz(func(t *testing.T, b []byte) {
-		var got, want protocol.Request
-		if protocol.Decode(b, &got) == nil && (json.Unmarshal(b, &want) != nil || !reflect.DeepEqual(got, want)) {
-			t.Fatalf("%q: %+v, but encoding/json has %+v", b, got, want)
+func TestRepeatedKeysOfALargeObject(t *testing.T) {
+	var keys strings.Builder
+	for i := range 100 {
+		fmt.Fprintf(&keys, `"%d":0,`, i)
+	}
+	for last, want := range map[string]error{"0": protocol.ErrJSON, "99": protocol.ErrJSON, "100": nil} {
+		frame := `{"body":{` + keys.String() + `"` + last + `":0}}`
+		if err := protocol.Decode([]byte(frame), &protocol.Request{}); !errors.Is(err, want) {
+			t.Errorf("the last key is %s: %v", last, err)
 		}
+	}
+}
+
+func FuzzDecode(f *testing.F) {
+	seeds := []string{
+		`{"id":1,"cmd":"send","key":"k","body":{"conv":"x","text":"\ud83d\ude00"}}`,
+		`{"conv":"x","text":"a\nb","files":[{"hash":"h","name":"n"},{}]}`,
+	}
+	limit := fuzztest.Limit{Fixed: 1 << 20, PerByte: 1000}
+	fuzztest.Run(f, limit, seeds, func(t *testing.T, frame string) {
+		decodesAsJSON[protocol.Request](t, []byte(frame))
+		decodesAsJSON[protocol.Send](t, []byte(frame))
 	})
+}
+
+// decodesAsJSON fails if Decode accepts data, and encoding/json reads something else.
+func decodesAsJSON[T any](t *testing.T, data []byte) {
+	var got, want T
+	if protocol.Decode(data, &got) != nil {
+		return
+	}
+	if json.Unmarshal(data, &want) != nil || !reflect.DeepEqual(got, want) {
+		t.Fatalf("%q: %+v, but encoding/json has %+v", data, got, want)
+	}
 }
 
 func TestKeys(t *testing.T) {
