@@ -1,0 +1,78 @@
+package htmlguard
+
+import (
+	"cmp"
+	"slices"
+
+	"golang.org/x/net/html"
+	"golang.org/x/net/html/atom"
+)
+
+// Sizes in bytes of html.Node and html.Attribute.
+const (
+	nodeSize      = 112
+	attributeSize = 48
+)
+
+// Constants of the HTML standard.
+const (
+	maxIdentical = 3 // of equal active formatting elements (the "Noah's Ark clause")
+	maxAdoptions = 8 // blocks that the adoption agency crosses for one end tag
+)
+
+// activeList has at least the elements of the parser's "list of active formatting elements" for
+// one table cell, or for the page outside of all cells. The parser may copy them after each tag.
+type activeList struct {
+	size   int // bytes of one copy of all elements
+	blocks int // start tags so far that an end tag may have to cross
+
+	byName    map[atom.Atom][]activeElement // the oldest first
+	identical map[string]int                // by activeElement.key
+	crowded   map[atom.Atom]bool            // names of which the parser may have dropped an element
+}
+
+type activeElement struct {
+	key    string // the name and the sorted attributes
+	size   int
+	blocks int // activeList.blocks at the start tag
+}
+
+// open adds the element of a start tag.
+func (l *activeList) open(tag html.Token) {
+	if l.byName == nil {
+		l.byName = map[atom.Atom][]activeElement{}
+		l.identical = map[string]int{}
+		l.crowded = map[atom.Atom]bool{}
+	}
+	slices.SortFunc(tag.Attr, func(a, b html.Attribute) int { return cmp.Compare(a.Key, b.Key) })
+	tag.Type = html.StartTagToken // HTML ignores the slash of <b/>
+	e := activeElement{key: tag.String(), blocks: l.blocks}
+	// Copies share their strings, but whoever reads the tree reads them for each copy.
+	e.size = nodeSize + attributeSize*len(tag.Attr) + len(e.key)
+
+	l.byName[tag.DataAtom] = append(l.byName[tag.DataAtom], e)
+	l.identical[e.key]++
+	if l.identical[e.key] > maxIdentical {
+		l.crowded[tag.DataAtom] = true
+	} else {
+		l.size += e.size
+	}
+}
+
+// canClose reports whether an end tag is sure to remove the newest element of its name, whatever
+// lies between the two tags. A dropped element that is still open would take the end tag.
+func (l *activeList) canClose(name atom.Atom) bool {
+	all := l.byName[name]
+	return len(all) > 0 && !l.crowded[name] && l.blocks-all[len(all)-1].blocks < maxAdoptions
+}
+
+// close removes the newest element of a name. There must be one.
+func (l *activeList) close(name atom.Atom) {
+	all := l.byName[name]
+	e := all[len(all)-1]
+	l.byName[name] = all[:len(all)-1]
+	l.identical[e.key]--
+	if l.identical[e.key] < maxIdentical {
+		l.size -= e.size
+	}
+}
