@@ -7,10 +7,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"image"
-	_ "image/gif"  // sizes of images
-	_ "image/jpeg" // sizes of images
-	_ "image/png"  // sizes of images
 	"io"
 	"mime"
 	"path"
@@ -28,15 +24,15 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
+	"parley/internal/pixels"
 	"parley/service"
 	"parley/service/backend"
 )
 
 // Limits for a file in addition to its size, which is configurable.
 const (
-	maxName   = 255        // code points
-	maxPixels = 40_000_000 // of an image, from its header
-	headLen   = 3072       // bytes that are needed to detect a type
+	maxName = 255  // code points
+	headLen = 3072 // bytes that are needed to detect a type
 )
 
 // inline contains the types that a browser may display. Files of other types are always saved.
@@ -66,11 +62,7 @@ type Upload struct {
 	Content io.Reader
 }
 
-// Reasons why a file is refused.
-var (
-	errEmpty  = errors.New("files: empty")
-	errPixels = errors.New("files: image too large")
-)
+var errEmpty = errors.New("files: empty")
 
 // Put stores a file of a conversation and returns its properties.
 // Errors: too_large, file_refused, unsent_files, files_unavailable, and those of the backend.
@@ -133,7 +125,7 @@ func (c *counter) Read(p []byte) (int, error) {
 
 func fault(err error) *protocol.Error {
 	switch {
-	case errors.Is(err, errEmpty), errors.Is(err, errPixels):
+	case errors.Is(err, errEmpty), errors.Is(err, pixels.ErrTooLarge):
 		return protocol.NewError(protocol.FileRefused)
 	case errors.Is(err, actors.ErrStoreUnavailable):
 		return service.Fault(err)
@@ -153,6 +145,7 @@ type fileType struct {
 	kind          *mimetype.MIME
 	size          int64
 	width, height int32
+	damaged       bool // it begins like a picture, but its dimensions are unknown
 }
 
 // maxTypes is the number of files whose type is remembered.
@@ -184,28 +177,40 @@ func (s *Store) detectType(c id.ID, hash [32]byte) (fileType, error) {
 	return is, nil
 }
 
-// typeOf determines the type of a file from its first bytes, and the dimensions of an image from its header.
-func typeOf(f io.ReadSeeker, size int64) (fileType, error) {
+// kindOf determines the type of a file from its first bytes, and returns to its beginning.
+func kindOf(f io.ReadSeeker) (*mimetype.MIME, error) {
 	head := make([]byte, headLen)
 	n, err := io.ReadFull(f, head)
 	if err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
-		return fileType{}, fmt.Errorf("files: read: %w", err)
-	}
-	is := fileType{kind: mimetype.Detect(head[:n]), size: size}
-	if !strings.HasPrefix(is.kind.String(), "image/") {
-		return is, nil
+		return nil, fmt.Errorf("files: read: %w", err)
 	}
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
-		return fileType{}, fmt.Errorf("files: seek: %w", err)
+		return nil, fmt.Errorf("files: seek: %w", err)
 	}
-	if conf, _, err := image.DecodeConfig(f); err == nil { // an image in an unknown format has no dimensions, which is not an error
-		if int64(conf.Width)*int64(conf.Height) > maxPixels {
-			return fileType{}, errPixels
-		}
-		is.width, is.height = int32(conf.Width), int32(conf.Height)
-		if _, err := f.Seek(0, io.SeekStart); err == nil && onItsSide(f) {
-			is.width, is.height = is.height, is.width
-		}
+	return mimetype.Detect(head[:n]), nil
+}
+
+// typeOf determines the type of a new file, and the dimensions of an image from its header.
+func typeOf(f io.ReadSeeker, size int64) (fileType, error) {
+	kind, err := kindOf(f)
+	if err != nil {
+		return fileType{}, err
+	}
+	is := fileType{kind: kind, size: size}
+	shown := inline[kind.String()] || kind.Is("image/avif") // by the pages
+	if !shown && !kind.Is("image/vnd.mozilla.apng") {
+		return is, nil
+	}
+	width, height, err := pixels.Size(f)
+	if errors.Is(err, pixels.ErrHeader) { // a browser might still decode it, at any size
+		return fileType{kind: mimetype.Lookup("application/octet-stream"), size: size, damaged: true}, nil
+	}
+	if err != nil {
+		return fileType{}, err
+	}
+	is.width, is.height = int32(width), int32(height)
+	if _, err := f.Seek(0, io.SeekStart); err == nil && onItsSide(f) {
+		is.width, is.height = is.height, is.width
 	}
 	return is, nil
 }
@@ -341,14 +346,11 @@ func (s *Store) Open(ctx context.Context, who event.Author, v *conv.View, hash [
 }
 
 func (s *Store) open(c id.ID, hash [32]byte) (io.ReadSeekCloser, *mimetype.MIME, *protocol.Error) {
-	var is fileType
-	f, size, err := s.Backend.Files().Open(c, hash)
+	f, _, err := s.Backend.Files().Open(c, hash)
 	if err == nil {
-		if is, err = typeOf(f, size); err == nil {
-			_, err = f.Seek(0, io.SeekStart)
-		}
-		if err == nil {
-			return f, is.kind, nil
+		var kind *mimetype.MIME
+		if kind, err = kindOf(f); err == nil {
+			return f, kind, nil
 		}
 		_ = f.Close()
 	}

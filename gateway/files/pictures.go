@@ -7,6 +7,7 @@ import (
 
 	"parley/engine/articles"
 	"parley/gateway/protocol"
+	"parley/internal/pixels"
 )
 
 // PictureLimit implements conversations.Pictures.
@@ -36,16 +37,16 @@ func checkPicture(content []byte) *protocol.Error {
 	refused := protocol.NewError(protocol.FileRefused)
 	is, err := typeOf(bytes.NewReader(content), int64(len(content)))
 	switch {
-	case errors.Is(err, errPixels):
-		return refused.Say("A picture can have up to %d megapixels.", maxPixels/1_000_000)
+	case errors.Is(err, pixels.ErrTooLarge):
+		return refused.Say("A picture can have up to %d megapixels.", pixels.Max/1_000_000)
 	case err != nil:
 		return fault(err)
+	case is.damaged:
+		return refused.Say("This picture is damaged.")
 	case is.kind.Is("image/svg+xml"):
 		return refused.Say("SVG is not accepted, because it can contain scripts. Save it as PNG.")
 	case !inline[is.kind.String()]:
 		return refused.Say("A picture must be a PNG, JPEG, GIF or WebP file.")
-	case is.width == 0 && !is.kind.Is("image/webp"): // the header of WebP is not decoded
-		return refused.Say("This picture is damaged.")
 	}
 	return nil
 }
