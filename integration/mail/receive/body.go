@@ -34,10 +34,14 @@ const (
 type body struct {
 	forwards   int // messages around this one
 	signatures int // signed parts that were opened
+	room       *room
 	files      []File
 	messages   []*Mail // attached ones
 	cut        bool
 }
+
+// inner returns the empty body of an attached message.
+func (b *body) inner() body { return body{forwards: b.forwards + 1, room: b.room} }
 
 // part returns the text that the part shows, and collects its files.
 func (b *body) part(p *enmime.Part) []line {
@@ -142,7 +146,7 @@ func (l line) hasWords() bool {
 // message shows an attached message as a quotation, as mail programs do.
 func (b *body) message(p *enmime.Part) []line {
 	if b.forwards < maxForwards {
-		if m, err := parse(p.Content, b.forwards+1); err == nil {
+		if m, err := parse(p.Content, b.inner()); err == nil {
 			return b.quote(m)
 		}
 	}
@@ -178,7 +182,7 @@ func (b *body) quote(m *Mail) []line {
 func (b *body) signed(p *enmime.Part) []line {
 	if content := signedContent(p.Content); content != nil && b.signatures < maxForwards {
 		b.signatures++
-		content, cut := bound(content)
+		content, cut := b.room.bound(content)
 		if root, err := read(content); err == nil {
 			b.cut = b.cut || cut
 			return b.part(root)
@@ -196,13 +200,15 @@ func (b *body) text(p *enmime.Part) []line {
 	} else {
 		data = b.withoutUUFiles(data)
 	}
-	if len(data) > maxBody {
-		end := maxBody
-		for end > maxBody-utf8.UTFMax && !utf8.RuneStart(data[end]) {
+	limit := min(maxBody, b.room.text)
+	if len(data) > limit {
+		end := limit
+		for end > max(0, limit-utf8.UTFMax) && !utf8.RuneStart(data[end]) {
 			end--
 		}
 		data, b.cut = data[:end], true
 	}
+	b.room.text -= len(data)
 	content := clean(decode(data, charsetOf(p)))
 	if p.ContentType == "text/html" {
 		return htmlLines(content)

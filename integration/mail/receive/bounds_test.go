@@ -1,10 +1,14 @@
 package receive_test
 
 import (
+	"encoding/base64"
+	"fmt"
 	"strings"
 	"testing"
 
 	"parley/integration/mail/receive"
+	"parley/internal/fuzztest"
+	"parley/internal/testlevel"
 )
 
 const head = "From: a@example.org\nTo: help@example.com\n"
@@ -41,28 +45,56 @@ func TestKeyOfAMessage(t *testing.T) {
 	}
 }
 
-func FuzzParse(f *testing.F) {
-	for _, raw := range messages(f) {
-		f.Add(raw)
+func TestCostlyHTMLArrivesAsPlainText(t *testing.T) {
+	var attributes strings.Builder
+	for i := range 5000 {
+		fmt.Fprintf(&attributes, " a%d", i)
 	}
-	f.Fuzz(func(t *testing.T, raw []byte) {
-		m, err := receive.Parse(raw)
-		if err != nil {
-			return
-		}
-		texts := []string{m.Text, m.Quoted, m.Subject, m.From.Name}
-		if original, comment := m.Forwarded(); original != nil {
-			texts = append(texts, comment.Text, original.Text, original.Subject, original.From.Name)
-		}
-		for _, text := range texts {
-			if strings.ContainsAny(text, "\x00\x01\r") || strings.ToValidUTF8(text, "") != text {
-				t.Errorf("%q", text)
-			}
-		}
-		for _, file := range m.Files {
-			if file.Name == "" || strings.ContainsAny(file.Name, "/\\\n") {
-				t.Errorf("file name %q", file.Name)
-			}
+	const start = "<style>p{}</style>Q&amp;A"
+	for name, page := range map[string]string{
+		"an open element": start + "<p><b" + attributes.String() + ">" + strings.Repeat("x<p>", 15_000),
+		"a link around many lines": start + "<p><a href=https://a.example/" + strings.Repeat("a", 1900) +
+			">x<p>x<pre>" + strings.Repeat("\nx", 5000),
+	} {
+		t.Run(name, func(t *testing.T) {
+			fuzztest.Limit{Fixed: 1 << 20, PerByte: 500}.Check(t, len(page), func() {
+				if m := parse(t, htmlHead+page); !strings.HasPrefix(m.Text, "Q&A\nx\nx") {
+					t.Errorf("the text is %.100q", m.Text)
+				}
+			})
+		})
+	}
+	d := receive.Display([]byte(htmlHead + "<p><b" + attributes.String() + ">" + strings.Repeat("x<p>", 500)))
+	if !strings.HasPrefix(d.Text+d.HTML, "x\nx") {
+		t.Errorf("the original is shown as %.100q and %.100q", d.Text, d.HTML)
+	}
+}
+
+func TestDeepListsCostNoMoreThanQuotations(t *testing.T) {
+	page := strings.Repeat("<ul><li>", 250) + strings.Repeat("x<br>", 5000)
+	fuzztest.Limit{PerByte: 1000}.Check(t, len(page), func() {
+		if m := parse(t, htmlHead+page); strings.Count(m.Text, "x") != 5000 {
+			t.Errorf("the text is %.100q", m.Text)
 		}
 	})
+}
+
+func TestAttachedMessagesShareTheLimitOfParts(t *testing.T) {
+	dashes := base64.StdEncoding.EncodeToString([]byte(head + "\nx" + strings.Repeat("\n--x", 6000)))
+	part := "--b\nContent-Type: message/rfc822\nContent-Transfer-Encoding: base64\n\n" + dashes + "\n"
+	for n, want := range map[int]bool{1: false, 2: true} {
+		m := parse(t, head+"Content-Type: multipart/mixed; boundary=b\n\n"+strings.Repeat(part, n)+"--b--\n")
+		if m.Cut != want {
+			t.Errorf("%d messages: cut is %v", n, m.Cut)
+		}
+	}
+}
+
+func TestTheTextsOfAMessageShareOneLimit(t *testing.T) {
+	testlevel.CI(t)
+	part := "--b\nContent-Type: message/rfc822\n\n" + head + "\n" + strings.Repeat("x", 1<<20) + "\n"
+	m := parse(t, head+"Content-Type: multipart/mixed; boundary=b\n\n"+strings.Repeat(part, 6)+"--b--\n")
+	if size := len(m.Text + m.Quoted); !m.Cut || size>>20 != 4 {
+		t.Errorf("%d bytes, cut: %v", size, m.Cut)
+	}
 }

@@ -11,6 +11,9 @@ import (
 
 	"github.com/jhillyerd/enmime/v2"
 	"github.com/microcosm-cc/bluemonday"
+
+	"parley/internal/htmlguard"
+	"parley/internal/pixels"
 )
 
 // Displayed is a message as a mail program would show it. All texts are valid UTF-8.
@@ -33,7 +36,7 @@ const (
 // Display prepares any bytes for display.
 func Display(raw []byte) Displayed {
 	var d Displayed
-	raw, d.Cut = bound(raw)
+	raw, d.Cut = newRoom().bound(raw)
 	message := withoutPreface(raw)
 	d.readHeaders(message)
 	root, err := read(message)
@@ -55,13 +58,28 @@ func Display(raw []byte) Displayed {
 		}
 		return false
 	})
-	d.HTML, d.Text = d.embed(strings.TrimSpace(policy().Sanitize(strings.Join(html, "\n"))), pictures), strings.Join(plain, "\n\n")
+	d.HTML = d.embed(sanitise(strings.Join(html, "\n")), pictures)
+	d.Text = strings.Join(plain, "\n\n")
 	if d.HTML == "" && strings.TrimSpace(d.Text) == "" { // the text may be inside a signature or a winmail.dat
 		if m, err := Parse(raw); err == nil {
 			d.Text = strings.TrimSpace(m.Text + "\n\n" + m.Quoted)
 		}
 	}
 	return d
+}
+
+// sanitise returns the safe part of a page, or "" if it is too costly for the sanitiser or for the
+// agent's browser.
+func sanitise(page string) string {
+	page, err := htmlguard.Check(page)
+	if err != nil {
+		return ""
+	}
+	page, err = htmlguard.Check(policy().Sanitize(page)) // it may have lost tags that closed others
+	if err != nil {
+		return ""
+	}
+	return strings.TrimSpace(page)
 }
 
 // text decodes up to room bytes.
@@ -99,23 +117,31 @@ func (d *Displayed) readHeaders(message []byte) {
 	}
 }
 
-// attachedPicture is the address of an attached picture in sanitised HTML, where no text or value contains a quotation mark.
-var attachedPicture = regexp.MustCompile(` src="cid:([^"]*)"`)
+// pictureAddress is the address of a picture in sanitised HTML, where no text or value contains a quotation mark.
+var pictureAddress = regexp.MustCompile(` src="(cid:|data:[^",]*,)([^"]*)"`)
 
 var pictureType = regexp.MustCompile(`^image/(png|jpeg|gif|webp)$`)
 
-// embed replaces the addresses of attached pictures by their content.
+// embed replaces the addresses of attached pictures by their content. It leaves out the pictures
+// that have too many pixels, or may have.
 func (d *Displayed) embed(html string, pictures map[string][]byte) string {
 	room := maxEmbedded
-	return attachedPicture.ReplaceAllStringFunc(html, func(attribute string) string {
-		name, _ := url.PathUnescape(attachedPicture.FindStringSubmatch(attribute)[1])
+	return pictureAddress.ReplaceAllStringFunc(html, func(attribute string) string {
+		address := pictureAddress.FindStringSubmatch(attribute)
+		name, _ := url.PathUnescape(address[2])
 		data := pictures[name]
+		if address[1] != "cid:" {
+			data, _ = base64.RawStdEncoding.DecodeString(strings.TrimRight(name, "="))
+		}
 		kind := http.DetectContentType(data)
 		if !pictureType.MatchString(kind) {
 			return ""
 		}
 		if room -= base64.StdEncoding.EncodedLen(len(data)); room < 0 {
 			d.Cut = true
+			return ""
+		}
+		if _, _, err := pixels.Size(bytes.NewReader(data)); err != nil {
 			return ""
 		}
 		return ` src="data:` + kind + ";base64," + base64.StdEncoding.EncodeToString(data) + `"`

@@ -3,13 +3,14 @@ package receive
 import (
 	"cmp"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
+
+	"parley/internal/htmlguard"
 )
 
 // TextOfHTML converts a page to the text of a message.
@@ -17,9 +18,10 @@ func TextOfHTML(page string) string { return tidy(flat(htmlLines(page))) }
 
 // htmlLines converts HTML to the Markdown subset of messages (docs/internals/rules.md 1.1).
 func htmlLines(text string) []line {
-	doc := parseHTML(emptyElement.ReplaceAllString(text, ""))
-	if doc == nil {
-		return plainLines(strings.Join(strings.Fields(tag.ReplaceAllString(text, " ")), " "))
+	text = emptyElement.ReplaceAllString(text, "")
+	doc, err := htmlguard.Parse(text)
+	if err != nil || repeatedLinks(doc, 0) > minLinkBytes+linkBytesPerByte*len(text) {
+		return strippedLines(text)
 	}
 	w := &writer{}
 	w.node(doc, format{})
@@ -28,63 +30,41 @@ func htmlLines(text string) []line {
 }
 
 var (
-	tag = regexp.MustCompile(`<[^>]*>`)
+	tag       = regexp.MustCompile(`<[^>]*>`)
+	lineBreak = regexp.MustCompile(`(?i)<(br|div|h[1-6]|li|p|tr)\b`)
+	invisible = regexp.MustCompile(`(?is)<!--.*?-->|<(style|script|title)\b.*?</(style|script|title)>`)
 	// emptyElement is closed in XHTML. A parser of HTML takes the rest of the page for its content.
 	emptyElement = regexp.MustCompile(`(?i)<(title|style|script|textarea|iframe)(\s[^<>]*)?/>`)
 )
 
+// strippedLines returns the plain text of a page that is too costly to convert.
+func strippedLines(page string) []line {
+	page = spaces.ReplaceAllString(invisible.ReplaceAllString(page, ""), " ")
+	page = tag.ReplaceAllString(lineBreak.ReplaceAllString(page, "\n$0"), " ")
+	var lines []line
+	for l := range strings.SplitSeq(clean(html.UnescapeString(page)), "\n") {
+		lines = append(lines, line{text: strings.Join(strings.Fields(l), " ")})
+	}
+	return lines
+}
+
 const (
-	maxWeight = 16 * maxBody
-	maxLink   = 2000    // bytes of a link's target
-	maxCopies = 1 << 20 // of elements that are not closed
+	maxLink = 2000 // bytes of a link's target
+
+	// The limit of repeatedLinks for a page, and what each of its bytes adds to it.
+	minLinkBytes     = 256 << 10
+	linkBytesPerByte = 32
 )
 
-// parseHTML returns nil for a page that is nested too deeply, or whose tree or conversion would be far larger than the page.
-func parseHTML(text string) *html.Node {
-	// The parser has no limit for its tree. After each tag it may copy all formatting elements that were not closed.
-	open, unclosed, copies := map[atom.Atom]int{}, 0, 0
-	for z := html.NewTokenizer(strings.NewReader(text)); ; {
-		kind := z.Next()
-		if kind == html.ErrorToken {
-			break
-		}
-		name, _ := z.TagName()
-		switch a := atom.Lookup(name); {
-		case !slices.Contains(formatting, a):
-		case kind != html.EndTagToken:
-			open[a], unclosed = open[a]+1, unclosed+1
-		case open[a] > 0:
-			open[a], unclosed = open[a]-1, unclosed-1
-		}
-		if copies += unclosed; copies > maxCopies {
-			return nil
-		}
-	}
-	doc, err := html.Parse(strings.NewReader(text))
-	if err != nil || weight(doc, 0) > maxWeight {
-		return nil
-	}
-	return doc
-}
-
-// formatting are the formatting elements of the HTML standard.
-var formatting = []atom.Atom{
-	atom.A, atom.B, atom.Big, atom.Code, atom.Em, atom.Font, atom.I, atom.Nobr, atom.S, atom.Small, atom.Strike, atom.Strong, atom.Tt, atom.U,
-}
-
-// weight returns about how many bytes of attributes the conversion of a node reads and writes. They can be far more than the page has: each
-// line of a link repeats its target, and the parser repeats an element that is not closed in each later paragraph. link is the length of the
-// target around the node.
-func weight(n *html.Node, link int) int {
+// repeatedLinks returns at most how many bytes of targets the conversion of a node writes. Each
+// line of a link repeats its target. link is the length of the target around the node.
+func repeatedLinks(n *html.Node, link int) int {
 	sum := link * (1 + strings.Count(n.Data, "\n"))
-	for _, a := range n.Attr {
-		sum += len(a.Key) + len(a.Val)
-	}
 	if n.DataAtom == atom.A {
 		link = min(len(attribute(n, "href")), maxLink)
 	}
-	for c := n.FirstChild; c != nil && sum <= maxWeight; c = c.NextSibling {
-		sum += weight(c, link)
+	for c := range n.ChildNodes() {
+		sum += repeatedLinks(c, link)
 	}
 	return sum
 }
@@ -99,11 +79,11 @@ type format struct {
 	pre    bool
 	kind   lineKind
 
-	quotes int // around the text
+	levels int // of quotations and lists around the text
 }
 
-// maxQuotes limits quotations within each other: every level makes each line longer. Deeper ones are shown as the last.
-const maxQuotes = 20
+// maxLevels limits quotations and lists within each other: every level copies each line. Deeper ones are shown as the last.
+const maxLevels = 20
 
 // writer collects lines.
 type writer struct {
@@ -253,7 +233,7 @@ var spaces = regexp.MustCompile(`[ \t\r\n\f]+`)
 
 func (w *writer) quote(n *html.Node, f format) {
 	w.end()
-	if f.quotes == maxQuotes {
+	if f.levels == maxLevels {
 		w.children(n, f)
 		w.end()
 		return
@@ -263,7 +243,7 @@ func (w *writer) quote(n *html.Node, f format) {
 		kind = cited
 	}
 	inner := &writer{}
-	inner.children(n, format{href: f.href, pre: f.pre, quotes: f.quotes + 1})
+	inner.children(n, format{href: f.href, pre: f.pre, levels: f.levels + 1})
 	inner.end()
 	for _, l := range trimmed(inner.lines) {
 		w.lines = append(w.lines, line{strings.TrimRight("> "+l.text, " "), max(f.kind, kind)})
@@ -272,6 +252,13 @@ func (w *writer) quote(n *html.Node, f format) {
 
 func (w *writer) list(n *html.Node, f format) {
 	w.end()
+	if f.levels == maxLevels {
+		w.children(n, f)
+		w.end()
+		return
+	}
+	f.levels++
+	numbering := cmp.Or(attribute(n, "type"), numberings[property(n, "list-style-type")])
 	number, step := 1, 1
 	if has(n, "reversed") {
 		number, step = 0, -1
@@ -303,7 +290,7 @@ func (w *writer) list(n *html.Node, f format) {
 				l.text = indent + l.text
 			case i > 0: // lists without numbers within each other are shown as one
 			case n.DataAtom == atom.Ol:
-				l.text = numeral(number, cmp.Or(attribute(n, "type"), numberings[property(n, "list-style-type")])) + ". " + l.text
+				l.text = numeral(number, numbering) + ". " + l.text
 			default:
 				l.text = "- " + l.text
 			}

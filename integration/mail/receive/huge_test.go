@@ -37,9 +37,9 @@ func TestHugeMessagesAreReadInPart(t *testing.T) {
 		{"signatures below each other", "Content-Type: text/html\n\nHello" + strings.Repeat("<br>--", 300_000), "Hello"},
 		{"a text in 500,000 pieces", "Content-Type: text/html\n\nHello" + strings.Repeat("<!>a", 500_000), "Helloa"},
 		{"quotations within each other", "Content-Type: text/html\n\n" + strings.Repeat("<blockquote>", 400) + strings.Repeat("Hello<br>", 200_000), "Hello"},
-		{"a long link around many lines", "Content-Type: text/html\n\n<a href=https://a.example/" + strings.Repeat("x", 1900) + ">" + strings.Repeat("Hello<br>", 50_000), "Hello Hello"},
-		{"a long style that is never closed", "Content-Type: text/html\n\n<p><b style=" + strings.Repeat(";", 1<<19) + ">" + strings.Repeat("Hello<p>", 50_000), "Hello Hello"},
-		{"many elements that are never closed", "Content-Type: text/html\n\n<p>" + unclosed.String() + strings.Repeat("Hello<p>", 200_000), "Hello Hello"},
+		{"a long link around many lines", "Content-Type: text/html\n\n<a href=https://a.example/" + strings.Repeat("x", 1900) + ">" + strings.Repeat("Hello<br>", 50_000), "Hello\nHello"},
+		{"a long style that is never closed", "Content-Type: text/html\n\n<p><b style=" + strings.Repeat(";", 1<<19) + ">" + strings.Repeat("Hello<p>", 50_000), "Hello\nHello"},
+		{"many elements that are never closed", "Content-Type: text/html\n\n<p>" + unclosed.String() + strings.Repeat("Hello<p>", 200_000), "Hello\nHello"},
 		{"a long line of quotation marks", "\nHello\n" + strings.Repeat(">", 1<<20) + "\n", "Hello"},
 	} {
 		if testlevel.Race && len(c.body) > 300_000 {

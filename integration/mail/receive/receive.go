@@ -85,10 +85,11 @@ type File struct {
 }
 
 // Parse reads a message. Damaged and unusual messages are read as far as possible.
-func Parse(raw []byte) (*Mail, error) { return parse(raw, 0) }
+func Parse(raw []byte) (*Mail, error) { return parse(raw, body{room: newRoom()}) }
 
-func parse(raw []byte, forwards int) (*Mail, error) {
-	raw, cut := bound(raw)
+// parse reads a message into an empty body.
+func parse(raw []byte, b body) (*Mail, error) {
+	raw, cut := b.room.bound(raw)
 	root, err := read(withoutPreface(raw))
 	if err != nil {
 		return nil, ErrUnreadable
@@ -96,7 +97,6 @@ func parse(raw []byte, forwards int) (*Mail, error) {
 	m := &Mail{Cut: cut, Trace: traceHeaders(raw)}
 	decodeHeaders(root)
 	m.readHeaders(root)
-	b := body{forwards: forwards}
 	lines := b.part(root)
 	m.Cut = m.Cut || b.cut
 	m.classify(root)
@@ -123,21 +123,30 @@ func withoutPreface(raw []byte) []byte {
 
 var mailboxLine = regexp.MustCompile(`^>?From +[^\s:]`)
 
+// room is what may still be read of a message. The messages that are attached to it share it.
+type room struct {
+	text  int // bytes of text and HTML
+	parts int // lines that may begin a part
+}
+
+func newRoom() *room { return &room{text: 2 * maxBody, parts: maxParts} }
+
 // bound limits the size and the number of parts.
-func bound(raw []byte) ([]byte, bool) {
+func (r *room) bound(raw []byte) ([]byte, bool) {
 	cut := len(raw) > MaxSize
 	if cut {
 		raw = raw[:MaxSize]
 	}
-	at := 0
-	for range maxParts {
+	for at := 0; ; r.parts-- {
 		next := bytes.Index(raw[at:], []byte("\n--"))
 		if next < 0 {
 			return raw, cut
 		}
+		if r.parts == 0 {
+			return raw[:at+next], true
+		}
 		at += next + 3
 	}
-	return raw[:at-3], true
 }
 
 // read parses the parts. Their content has the bytes that were sent.

@@ -90,6 +90,7 @@ func rowsOf(table *html.Node, f format) ([]row, bool) {
 		}
 		var r row
 		filled := 0
+		inRow := f.within(tr)
 		cells := slices.Collect(tr.ChildNodes())
 		if tr.DataAtom == atom.Caption {
 			cells = []*html.Node{tr}
@@ -102,7 +103,7 @@ func rowsOf(table *html.Node, f format) ([]row, bool) {
 				r.cells = append(r.cells, "")
 			}
 			cell := &writer{}
-			cell.node(td, f.within(tr))
+			cell.node(td, inRow)
 			cell.end()
 			var texts []string
 			for _, l := range cell.lines {

@@ -125,6 +125,9 @@ func (p mapiValue) text(codepage string) string {
 	return ""
 }
 
+// fixedSizes are the bytes of a value by its type. Values of other types begin with their length.
+var fixedSizes = map[uint16]int{2: 4, 3: 4, 4: 4, 5: 8, 6: 8, 7: 8, 0xa: 4, 0xb: 4, 0x14: 8, 0x40: 8, 0x48: 16}
+
 // readProperties reads a list of properties. A damaged list ends where the damage begins.
 func readProperties(data []byte) properties {
 	found := properties{}
@@ -140,9 +143,12 @@ func readProperties(data []byte) properties {
 			}
 		}
 		count := 1
-		size := map[uint16]int{2: 4, 3: 4, 4: 4, 5: 8, 6: 8, 7: 8, 0xa: 4, 0xb: 4, 0x14: 8, 0x40: 8, 0x48: 16}[kind&^0x1000]
+		size := fixedSizes[kind&^0x1000]
 		if kind&0x1000 != 0 || size == 0 {
 			count = int(r.uint32())
+		}
+		if r.failed() {
+			return found
 		}
 		for range count {
 			n := size

@@ -103,7 +103,7 @@ func (b *body) winmailObject(f File, title string) []line {
 	m := &Mail{Subject: Limit(oneLine(cmp.Or(text(propSubject), embedded.subject, title)), maxSubject)}
 	m.From.Address = plainAddress(bareAddress.FindString(cmp.Or(text(propSenderSMTP), text(propSenderAddress))))
 	m.From.Name = displayName(text(propSenderName), m.From.Address)
-	inner := body{forwards: b.forwards + 1}
+	inner := b.inner()
 	lines := join(inner.winmailText(embedded), inner.winmailAttachments(embedded))
 	m.Cut = inner.cut
 	m.compose(lines, inner.files)
