@@ -12,6 +12,8 @@ import (
 
 	"github.com/JohannesKaufmann/dom"
 	"golang.org/x/net/html"
+
+	"parley/internal/htmlguard"
 )
 
 // MaxBytes is the size of the largest HTML, with the pictures that it contains.
@@ -24,7 +26,8 @@ const (
 	maxIndent     = 20      // levels of lists and quotes
 )
 
-// ErrTooLarge is returned for HTML with too many bytes, elements or levels.
+// ErrTooLarge is returned for HTML with too many bytes, elements or levels, or whose tree would be
+// far larger than its source.
 var ErrTooLarge = errors.New("the HTML is too large or too deeply nested")
 
 // Options are those of a conversion.
@@ -56,7 +59,7 @@ func Convert(source string, o Options) (Result, error) {
 	if len(source) > MaxBytes || strings.Count(source, "<") > maxTags {
 		return Result{}, ErrTooLarge
 	}
-	root, err := html.Parse(strings.NewReader(source))
+	root, err := htmlguard.Parse(source)
 	if err != nil {
 		return Result{}, fmt.Errorf("%w: %w", ErrTooLarge, err)
 	}
@@ -95,6 +98,7 @@ func Convert(source string, o Options) (Result, error) {
 	rewriteAddresses(root, o, result.Anchors)
 	simplifyTables(root)
 	rebuildEmphasis(root)
+	joinTexts(root)
 	result.Text, err = markdown(root)
 	return result, err
 }

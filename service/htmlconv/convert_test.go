@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"parley/internal/fuzztest"
 	"parley/service/document"
 	"parley/service/htmlconv"
 )
@@ -101,10 +102,21 @@ func TestTextStaysTextInTheArticle(t *testing.T) {
 }
 
 func TestSizeIsBounded(t *testing.T) {
-	for _, html := range []string{strings.Repeat("<div>", 5000), strings.Repeat("<p>a", 50_000)} {
+	openLink := "<p><a href=https://a.example/" + strings.Repeat("a", 20_000) + ">" + strings.Repeat("a<p>", 5000)
+	for _, html := range []string{strings.Repeat("<div>", 5000), strings.Repeat("<p>a", 50_000), openLink} {
 		if _, err := htmlconv.Convert(html, htmlconv.Options{}); !errors.Is(err, htmlconv.ErrTooLarge) {
 			t.Errorf("%.10s: %v", html, err)
 		}
+	}
+	pieces := strings.Repeat("abcd<!>", 20_000)
+	fuzztest.Limit{PerByte: 500}.Check(t, len(pieces), func() {
+		if got, err := htmlconv.Convert(pieces, htmlconv.Options{}); len(got.Text) != 80_000 {
+			t.Errorf("a text in pieces: %d bytes, %v", len(got.Text), err)
+		}
+	})
+	wide := "<table>" + strings.Repeat("<td colspan=50>a", 1000)
+	if got, err := htmlconv.Convert(wide, htmlconv.Options{}); err != nil || strings.Contains(got.Text, "|") {
+		t.Errorf("a wide table: %.20q, %v", got.Text, err)
 	}
 	spans := "<table>" + strings.Repeat("<tr><td colspan=99999 rowspan=99999>a", 500)
 	if got, err := htmlconv.Convert(spans, htmlconv.Options{}); err != nil || len(got.Text) > len(spans) {

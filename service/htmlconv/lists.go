@@ -101,9 +101,10 @@ func flatItems(n *html.Node) []flatItem {
 		return wordItem(n)
 	}
 	var items []flatItem
+	match := docsLevel.FindStringSubmatch(attribute(n, "class"))
 	for _, child := range dom.AllChildElements(n) {
 		level, _ := strconv.Atoi(attribute(child, "data-aria-level"))
-		if match := docsLevel.FindStringSubmatch(attribute(n, "class")); match != nil {
+		if match != nil {
 			level = int(match[1][0]-'0') + 1
 		}
 		if level < 1 || !is(child, "li") {
@@ -134,11 +135,14 @@ func wordItem(p *html.Node) []flatItem {
 func takeMarker(p *html.Node) string {
 	var marker strings.Builder
 	conditional := false
+	ignored := map[*html.Node]bool{} // elements whose text is the marker
 	for n := range p.Descendants() {
 		switch {
+		case n.Type == html.ElementNode:
+			ignored[n] = style(n, "mso-list") == "ignore"
 		case n.Type == html.CommentNode:
 			conditional = strings.Contains(n.Data, "!supportLists")
-		case n.Type == html.TextNode && (conditional || style(n.Parent, "mso-list") == "ignore"):
+		case n.Type == html.TextNode && (conditional || ignored[n.Parent]):
 			marker.WriteString(n.Data)
 			n.Data = ""
 		}

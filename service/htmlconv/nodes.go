@@ -55,6 +55,30 @@ func joinLines(parent *html.Node) {
 	}
 }
 
+// joinTexts joins adjacent text nodes, also across what the converter leaves out. The converter
+// would copy the whole text for each piece.
+func joinTexts(parent *html.Node) {
+	var text strings.Builder
+	var first *html.Node // of the adjacent text nodes
+	for _, n := range dom.AllChildNodes(parent) {
+		switch {
+		case n.Type == html.CommentNode, is(n, "input", "link", "meta", "textarea"):
+			parent.RemoveChild(n)
+		case !isText(n):
+			first = nil
+			joinTexts(n)
+		case first == nil:
+			first = n
+			text.Reset()
+			text.WriteString(n.Data)
+		default:
+			text.WriteString(n.Data)
+			first.Data = text.String()
+			parent.RemoveChild(n)
+		}
+	}
+}
+
 func attribute(n *html.Node, key string) string {
 	return strings.TrimSpace(dom.GetAttributeOr(n, key, ""))
 }

@@ -13,6 +13,9 @@ import (
 // Further tables become paragraphs.
 const maxCells = 100_000
 
+// maxColumns bounds the width of a table. The converter's time grows with its square.
+const maxColumns = 200
+
 // simplifyTables turns tables for layout into paragraphs, and puts each cell of the others on one
 // line, as Markdown requires.
 func simplifyTables(root *html.Node) {
@@ -23,7 +26,9 @@ func simplifyTables(root *html.Node) {
 			attribute(table, "role") == "presentation" && !isGrid(table) ||
 			plainText(table) == "" && len(elements(table, "img")) == 0
 		if !layout {
-			room -= limitSpans(table)
+			rows, columns := limitSpans(table)
+			room -= rows * columns
+			layout = columns > maxColumns
 		}
 		if layout || room < 0 {
 			dissolve(table)
@@ -52,12 +57,12 @@ func isGrid(table *html.Node) bool {
 	return len(rows) > 1
 }
 
-// limitSpans keeps merged cells within their table, and returns how many cells it has at most.
-func limitSpans(table *html.Node) int {
+// limitSpans keeps merged cells within their table, and returns how large the table is at most.
+func limitSpans(table *html.Node) (height, widest int) {
 	const maxColumnSpan = 50
 	rows := elements(table, "tr")
 	ending := make([]int, len(rows)) // columns of the cells that end in each row
-	width, widest := 0, 0
+	width := 0
 	for i, row := range rows {
 		for _, cell := range elements(row, "td", "th") {
 			columns := limitSpan(cell, "colspan", maxColumnSpan)
@@ -67,7 +72,7 @@ func limitSpans(table *html.Node) int {
 		widest = max(widest, width)
 		width -= ending[i]
 	}
-	return widest * len(rows)
+	return len(rows), widest
 }
 
 func limitSpan(cell *html.Node, key string, limit int) int {
