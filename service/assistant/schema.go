@@ -32,19 +32,30 @@ func CheckSchema(parameters json.RawMessage) (string, error) {
 	if err := json.Compact(&compact, parameters); err != nil {
 		return "", err
 	}
-	_, err := compile(compact.String())
+	if compact.Len() > maxSchemaBytes {
+		return "", errors.New("it is too long")
+	}
+	_, err := compile(compact.String(), nil)
 	return compact.String(), err
 }
 
-func compile(parameters string) (*jsonschema.Schema, error) {
+// compile compiles a schema, with a vocabulary that applies to all of it unless that is nil.
+func compile(parameters string, vocabulary *jsonschema.Vocabulary) (*jsonschema.Schema, error) {
 	const name = "tool:parameters"
 	document, err := jsonschema.UnmarshalJSON(strings.NewReader(parameters))
 	if err != nil {
 		return nil, err
 	}
+	if err := checkValue(document, 0); err != nil {
+		return nil, err
+	}
 	c := jsonschema.NewCompiler()
 	c.UseLoader(jsonschema.SchemeURLLoader{}) // the default one reads the node's files
 	c.AssertFormat()
+	if vocabulary != nil {
+		c.RegisterVocabulary(vocabulary)
+		c.AssertVocabs() // with this, the compiler does not check annotations such as title
+	}
 	if err := c.AddResource(name, document); err != nil {
 		return nil, err
 	}
@@ -81,7 +92,7 @@ func checkArguments(parameters, arguments string) (string, error) {
 	if err != nil || !isObject {
 		return "", errors.New("they are not a JSON object")
 	}
-	schema, err := compile(parameters)
+	schema, err := compileBounded(parameters)
 	if err != nil {
 		return "", err
 	}
@@ -90,8 +101,8 @@ func checkArguments(parameters, arguments string) (string, error) {
 			return "", fmt.Errorf("there is no parameter %q", name)
 		}
 	}
-	if err := schema.Validate(value); err != nil {
-		return "", firstCause(err)
+	if err := schema.validate(value); err != nil {
+		return "", err
 	}
 	var normal strings.Builder
 	encoder := json.NewEncoder(&normal)
