@@ -242,6 +242,11 @@ func recordCallsOfVersion3(t *testing.T, base, admin string) {
 	call(admin, "unban", map[string]any{"ban": ban})
 	call(admin, "export_contact", map[string]any{"contact": contact})
 	call(admin, "delete", conv)
+	eventually(t, "the conversation is hidden", func() bool { // so that a replay gets the same frames
+		marta.mu.Lock()
+		defer marta.mu.Unlock()
+		return slices.ContainsFunc(marta.mu.frames, func(f client.Frame) bool { return f.Ev == "hidden" })
+	})
 	call(admin, "restore", conv)
 	call(admin, "erase", conv)
 	call(admin, "mailboxes", nil)

@@ -75,10 +75,11 @@ func (c *releasedCentre) populateVersion4(t *testing.T, base string) {
 	c.readHistory(t, base, admin, conv)
 }
 
-// readHistory adds a conversation's events before its present last one to the reads. Timers may add more.
+// readHistory adds a conversation's present events to the reads. Timers may add more.
 func (c *releasedCentre) readHistory(t *testing.T, base, admin, conv string) {
 	events := history(t, base, admin, conv)
-	c.Reads = append(c.Reads, &releasedRead{Cmd: "history", Body: map[string]any{"conv": conv, "before": at(events[len(events)-1], "seq"), "limit": 200}})
+	next := at(events[len(events)-1], "seq").(float64) + 1
+	c.Reads = append(c.Reads, &releasedRead{Cmd: "history", Body: map[string]any{"conv": conv, "before": next, "limit": 200}})
 }
 
 // signedRequest is a request that an integration has received.

@@ -84,6 +84,11 @@ func recordCentre(t *testing.T, r releasedProgram) {
 	} else {
 		populate()
 	}
+	if r.clusterVersion >= 6 {
+		tables := t.TempDir()
+		c.writeTables(t, *recordWith, n.at.URL, tables)
+		packFolder(t, tables, r.file(releasedTables))
+	}
 	backups := t.TempDir()
 	runProgram(t, *recordWith, "backup", "create", "--ops", n.ops(), "--data", dir, "--to", backups)
 	packFolder(t, onlyEntry(t, backups), r.file(releasedBackup))
@@ -102,6 +107,9 @@ func recordCentre(t *testing.T, r releasedProgram) {
 		c.Keys.Cluster = clusterKeys(t, *recordWith, n)
 	}
 	c.cutPower(t, n, dir)
+	if r.clusterVersion >= 6 {
+		c.RecordedAt = time.Now().UTC()
+	}
 	packFolder(t, dir, r.file(releasedFolder))
 	if r.clusterVersion >= 5 {
 		packFolder(t, destination, r.file(releasedContinuous))
@@ -180,6 +188,9 @@ func (c *releasedCentre) populate(t *testing.T, n *program, r releasedProgram) {
 	if r.clusterVersion >= 5 {
 		c.populateVersion5(t, base)
 	}
+	if r.clusterVersion >= 6 {
+		c.populateVersion6(t, base)
+	}
 	if r.clusterVersion >= 3 {
 		c.populateVersion3(t, base, marta)
 	}
@@ -194,12 +205,15 @@ func (c *releasedCentre) populate(t *testing.T, n *program, r releasedProgram) {
 func (c *releasedCentre) cutPower(t *testing.T, n *program, dir string) {
 	for range 20 {
 		c.Customers = slices.DeleteFunc(c.Customers, func(v *releasedCustomer) bool { return v.Late })
-		c.begin(t, n.at.URL, demo.ShopInbox, "eva", "Do you ship to Norway?").Late = true
+		eva := c.begin(t, n.at.URL, demo.ShopInbox, "eva", "Do you ship to Norway?")
+		eva.Late = true
 		n.kill(t)
 		if undone(t, dir) > 0 {
 			return
 		}
 		n = startProgram(t, *recordWith, dir)
+		// Otherwise she would be offered before the eva of the next attempt.
+		restCaller(t, n.at.URL)(eva.auth(), "end", map[string]any{"conv": eva.Conv})
 	}
 	t.Fatal("all effects were done, each time")
 }

@@ -54,6 +54,9 @@ func recordRuns(t *testing.T, of releasedProgram) {
 		if of.clusterVersion >= 5 {
 			recordCallsOfVersion5(t, r.URL, admin)
 		}
+		if of.clusterVersion >= 6 {
+			recordCallsOfVersion6(t, r.URL, admin)
+		}
 		r.write(of.file("calls.ndjson.gz"))
 	})
 }

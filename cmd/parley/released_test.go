@@ -33,11 +33,18 @@ type releasedProgram struct {
 }
 
 // releases are all releases, the oldest first.
-var releases = []releasedProgram{{"0.1.0", 2}, {"0.2.0", 3}, {"0.3.0", 4}, {"0.4.0", 5}}
+var releases = []releasedProgram{{"0.1.0", 2}, {"0.2.0", 3}, {"0.3.0", 4}, {"0.4.0", 5}, {"0.5.0", 6}}
 
 // file returns the path of one of the release's fixtures.
 func (r releasedProgram) file(name string) string {
 	return filepath.Join("testdata", "released", r.name, name)
+}
+
+// raiseVersion completes the upgrade of a node from the release to this build.
+func (r releasedProgram) raiseVersion(t *testing.T, n *program) {
+	if r.clusterVersion < entity.Version {
+		runProgram(t, "parley", "cluster", "raise-version", "--ops", n.ops())
+	}
 }
 
 // eachRelease runs a parallel subtest for each release, or for the newest under the race detector.
@@ -80,6 +87,9 @@ const (
 
 	// Since cluster version 5:
 	releasedContinuous = "continuous.tar.gz" // a destination with an encrypted backup and its log
+
+	// Since cluster version 6:
+	releasedTables = "tables.tar.gz" // a destination of parley tables
 )
 
 // releasedCentre has the answers of the released program about the contact centre in the fixtures.
@@ -99,6 +109,11 @@ type releasedCentre struct {
 	Log     *releasedLog      `json:"log,omitempty"`
 	Keys    *releasedKeys     `json:"keys,omitempty"`
 	Tickets []*releasedTicket `json:"tickets,omitempty"`
+
+	// Since cluster version 6:
+	RecordedAt time.Time          `json:"recorded_at,omitzero"` // after the last write to the data folder
+	Merges     []*releasedMerge   `json:"merges,omitempty"`     // in the order in which they were made
+	ToolCalls  *releasedToolCalls `json:"tool_calls,omitempty"`
 }
 
 // releasedCustomer is a customer with one conversation.
@@ -286,6 +301,9 @@ func (c *releasedCentre) compare(t *testing.T, base string) {
 		read.await(t, base, admin)
 	}
 	c.compareTickets(t, base, admin)
+	for _, m := range c.Merges {
+		m.awaitRows(t, base, admin)
+	}
 	if c.Keys != nil {
 		c.compareSecretKey(t, base)
 	}

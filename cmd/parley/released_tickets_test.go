@@ -10,7 +10,6 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 
 	"parley/client"
-	"parley/engine/entity"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
 )
@@ -60,13 +59,31 @@ func (c *releasedCentre) enterTickets(t *testing.T, base, admin string) {
 				"name": "As entered", "email": customer.user + "@nordlicht.example", "subject": "Your order",
 				"text": v.Text, "queue": releasedQueue,
 			})["conv"].(string)
-			v.Contact = at(call(admin, "view", map[string]any{"conv": v.Conv}), "row", "contact").(string)
-			card := call(admin, "card", map[string]any{"contact": v.Contact})
-			holds(t, "the record that has the ticket", customer.name, at(card, "contact", "name"))
+			v.Contact = customerOf(t, base, admin, v.Conv, customer.name)
 			c.Tickets = append(c.Tickets, v)
 			c.readHistory(t, base, admin, v.Conv)
 		}
 	}
+}
+
+// customerOf returns the customer with a name for whom a ticket was entered. Since cluster version 6,
+// the ticket itself is on a record of its own.
+func customerOf(t *testing.T, base, admin, ticket, name string) string {
+	call, row := restCaller(t, base), rowOf(t, base, admin, ticket)
+	if at(call(admin, "card", map[string]any{"contact": row["contact"]}), "contact", "name") == name {
+		return row["contact"].(string)
+	}
+	var contact string
+	eventually(t, name+" is found", func() bool {
+		found, _ := call(admin, "contacts", map[string]any{"query": row["email"]})["contacts"].([]any)
+		for _, one := range found {
+			if at(one, "name") == name {
+				contact = at(one, "contact").(string)
+			}
+		}
+		return contact != ""
+	})
+	return contact
 }
 
 // importCustomer imports a customer without conversations.
@@ -148,9 +165,7 @@ func TestReleasedEnteredTicketsGoOn(t *testing.T) {
 		n := startProgram(t, "parley", dir)
 		base := n.at.URL
 		call, admin := restCaller(t, base), c.token(t, base, "lindiwe")
-		if r.clusterVersion < entity.Version {
-			runProgram(t, "parley", "cluster", "raise-version", "--ops", n.ops())
-		}
+		r.raiseVersion(t, n)
 		c.compareTickets(t, base, admin)
 		for _, v := range c.Tickets {
 			call(c.creatorToken(t, base, v.By), "note", map[string]any{"conv": v.Conv, "text": "Called back"})

@@ -34,6 +34,16 @@ func TestMain(m *testing.M) {
 			clock.last.Store(&clockReading{at: time.Now().UTC().Add(time.Hour), ahead: time.Hour})
 			parley()
 		},
+		"parley-at": func() { // its clock begins at the time in the last argument
+			last := len(os.Args) - 1
+			begin, err := time.Parse(time.RFC3339Nano, os.Args[last])
+			if err != nil {
+				panic(err)
+			}
+			os.Args = os.Args[:last]
+			clock.machine = func() time.Time { return begin.Add(clock.running()) }
+			parley()
+		},
 	})
 }
 
