@@ -51,9 +51,9 @@ func ValidPattern(pattern string) bool {
 }
 
 // hideMatches matches the text as it was written, and also with folded digits, so that \d finds those of every script.
-func (t *text) hideMatches(p *regexp.Regexp, written, folded string) {
+func (t *text) hideMatches(p *pattern, written, folded string) {
 	for _, s := range slices.Compact([]string{written, folded}) {
-		for start, end := range matches(p, s) {
+		for start, end := range positions(s, p.find(s)) {
 			for i := start; i < end; i++ {
 				t.hide(i)
 			}
@@ -61,15 +61,17 @@ func (t *text) hideMatches(p *regexp.Regexp, written, folded string) {
 	}
 }
 
-// matches yields the start and end of each match in code points. Of a pattern with a group named mask, it yields only that group.
+// matches yields the start and end of each match of a built-in pattern in code points.
 func matches(p *regexp.Regexp, s string) iter.Seq2[int, int] {
+	return positions(s, p.FindAllStringIndex(s, -1))
+}
+
+// positions yields ascending pairs of byte offsets as positions in code points.
+func positions(s string, pairs [][]int) iter.Seq2[int, int] {
 	return func(yield func(start, end int) bool) {
-		group, offset, end := max(0, p.SubexpIndex("mask")), 0, 0
-		for _, match := range p.FindAllStringSubmatchIndex(s, -1) {
-			from, to := match[2*group], match[2*group+1]
-			if from < 0 { // the group is in another alternative
-				from, to = match[0], match[1]
-			}
+		offset, end := 0, 0
+		for _, pair := range pairs {
+			from, to := pair[0], pair[1]
 			start := end + utf8.RuneCountInString(s[offset:from])
 			offset, end = to, start+utf8.RuneCountInString(s[from:to])
 			if !yield(start, end) {

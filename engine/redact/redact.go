@@ -24,7 +24,7 @@ const visible = 4
 // Masker masks texts. It may be used by many goroutines. A nil Masker changes nothing.
 type Masker struct {
 	card, iban bool
-	patterns   []*regexp.Regexp
+	patterns   []*pattern
 }
 
 // ValidKind reports whether New knows a kind.
@@ -37,7 +37,7 @@ func New(kinds, patterns []string) *Masker {
 	}
 	m := &Masker{card: slices.Contains(kinds, Card), iban: slices.Contains(kinds, IBAN)}
 	for _, p := range patterns {
-		if compiled, err := regexp.Compile(p); err == nil {
+		if compiled, err := compile(p); err == nil {
 			m.patterns = append(m.patterns, compiled)
 		}
 	}
