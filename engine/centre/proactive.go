@@ -61,8 +61,9 @@ func (c *Config) HasProactiveRules(inbox id.ID) bool {
 // ProactiveMessages returns the first messages whose conditions hold for a visit, in the order of their rules.
 func (c *Config) ProactiveMessages(v Visit) (all []ProactiveMessage) {
 	facts := v.facts()
+	var budget rules.Budget
 	for _, r := range c.ProactiveRules().On(rules.Trigger_VISIT) {
-		if len(all) < maxPerVisit && r.Matches(facts) {
+		if len(all) < maxPerVisit && r.Matches(facts, &budget) {
 			all = append(all, c.proactiveMessage(r, v.Inbox, v.Language))
 		}
 	}
@@ -72,6 +73,7 @@ func (c *Config) ProactiveMessages(v Visit) (all []ProactiveMessage) {
 // AnsweredMessage returns the message of the inbox that has a text in one of its languages. Page, language and hours may have changed since the
 // message was shown, so they only decide between rules with the same text.
 func (c *Config) AnsweredMessage(v Visit, text string) (found ProactiveMessage, ok bool) {
+	var budget rules.Budget
 	for _, r := range c.ProactiveRules().On(rules.Trigger_VISIT) {
 		if !r.MayMatchIn(id.FromBytes(v.Inbox.Id)) {
 			continue
@@ -79,7 +81,7 @@ func (c *Config) AnsweredMessage(v Visit, text string) (found ProactiveMessage, 
 		for _, language := range template.Languages(r.Actions[0].Text) {
 			switch m := c.proactiveMessage(r, v.Inbox, language); {
 			case m.Text != text:
-			case r.Matches(v.facts()):
+			case r.Matches(v.facts(), &budget):
 				return m, true
 			case !ok:
 				found, ok = m, true

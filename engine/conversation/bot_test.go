@@ -209,7 +209,7 @@ func TestTheFirstChangeOfTheStatusIsTheHandover(t *testing.T) {
 	for _, e := range k.log {
 		log = append(log, *e)
 	}
-	if got := conversation.Try(name("1"), log, nil, *k.env()); !slices.Contains(k.wrote(), "RuleActed") || !got.Equal(k.now) {
+	if got := conversation.Try(name("1"), log, nil, *k.env(), new(rules.Budget)); !slices.Contains(k.wrote(), "RuleActed") || !got.Equal(k.now) {
 		t.Errorf("%v; the trial says %v", k.wrote(), got)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/que"
+	"parley/engine/rules"
 )
 
 // draft is a decision in progress: a copy of the state to which its own events are applied as they are emitted. A rule is a
@@ -38,6 +39,8 @@ type draft struct {
 
 	examinedAttributes []*centre.Value // the customer's attributes that they saw last
 	examinedLabels     [][]byte        // and the customer's labels
+
+	budget rules.Budget // for the patterns of rules
 }
 
 func (s *State) draft(in entity.Input, env *entity.Env) draft {

@@ -64,8 +64,11 @@ func (d *draft) react(set *rules.Set, why cause) {
 	}
 	for from := 0; ; {
 		facts := d.facts(why, set)
+		known := len(d.budget.Skipped())
 		var r *rules.Compiled
-		switch r, from = set.Next(why.on, &facts, from); {
+		r, from = set.Next(why.on, &facts, &d.budget, from)
+		d.recordSkipped(known)
+		switch {
 		case r == nil:
 			return
 		case d.hasActed(r.ID), !r.Concerns(why.of, why.changed):
@@ -74,6 +77,20 @@ func (d *draft) react(set *rules.Set, why cause) {
 		case d.status != conv.Status_CLOSED:
 			d.schedule(&conv.RuleTimer{Rule: r.Id, At: d.now() + r.AfterMs, AnyByCause: r.AnyByCause(&facts)})
 		}
+	}
+}
+
+// RuleSkipsSince is the cluster version from which skipped rules are recorded.
+const RuleSkipsSince = 7
+
+// recordSkipped refuses the first action of each rule that the budget has skipped, after the known ones.
+func (d *draft) recordSkipped(known int) {
+	if d.env.ClusterVersion < RuleSkipsSince {
+		return
+	}
+	for _, r := range d.budget.Skipped()[known:] {
+		refused := &conv.ActionRefused{Action: r.Actions[0], Code: rules.SkippedCode}
+		d.emitAs(&conv.Event{Body: &conv.Event_ActionRefused{ActionRefused: refused}}, event.Rule(r.ID), id.ID{})
 	}
 }
 
@@ -112,10 +129,12 @@ func (d *draft) runDelayedRules() {
 	for due := d.ruleDeadline(); due != 0 && due <= d.now(); due = d.ruleDeadline() {
 		t := d.ruleState.Timers[0]
 		r, facts := set.Rule(idOf(t.Rule)), d.facts(cause{}, set)
-		if r != nil && r.AfterMs > 0 && !d.muted && r.StillMatches(&facts, t.AnyByCause) {
+		known := len(d.budget.Skipped())
+		if r != nil && r.AfterMs > 0 && !d.muted && r.StillMatches(&facts, &d.budget, t.AnyByCause) {
 			d.act(r)
 			d.runRules()
 		} else {
+			d.recordSkipped(known)
 			d.schedule(&conv.RuleTimer{Rule: t.Rule})
 		}
 	}

@@ -2,6 +2,7 @@ package conversation_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -329,7 +330,7 @@ func TestATrialAgreesWithTheRule(t *testing.T) {
 				want = e.At
 			}
 		}
-		if got := conversation.Try(name("1"), without, nil, *k.env()); !got.Equal(want) {
+		if got := conversation.Try(name("1"), without, nil, *k.env(), new(rules.Budget)); !got.Equal(want) {
 			t.Fatalf("at %v, want %v", got, want)
 		}
 	})
@@ -388,5 +389,73 @@ func TestACustomersNameMentionsNobody(t *testing.T) {
 	k.do(fromContact, begin)
 	if k.acted("1"); k.s.View().Mentioned != nil {
 		t.Errorf("%v", k.s.View())
+	}
+}
+
+// skipped returns the rules that were skipped in the last step.
+func (k *talk) skipped() (all []id.ID) {
+	for _, e := range k.shown {
+		if e.Body.(*conv.Event).GetActionRefused().GetCode() == rules.SkippedCode {
+			all = append(all, e.By.ID)
+		}
+	}
+	return all
+}
+
+// costly returns a rule that no budget pays for in a text of 1,000 characters or more.
+func costly(trigger rules.Trigger, field string) *rules.Rule {
+	r := on(trigger, nil, addLabel(vip))
+	r.Any = when(slices.Repeat([]string{field + ` matches .{0,400}\d{6}`}, 50)...)
+	return r
+}
+
+func TestACostlyRuleIsSkippedAndTheOthersAct(t *testing.T) {
+	for version, want := range map[uint32][]id.ID{6: nil, 7: {name("1")}} {
+		k := opened(t, centre.Style_LIVE).rules(
+			costly(rules.Trigger_CUSTOMER_MESSAGE, "text"),
+			on(rules.Trigger_CUSTOMER_MESSAGE, when(`text matches \d{6}`), addLabel(refund)),
+		)
+		k.version = version
+		k.do(customer, say("123456 "+strings.Repeat("a", 9_000)))
+		k.acted("2")
+		if got := k.skipped(); !slices.Equal(got, want) {
+			t.Errorf("version %d records %v, want %v", version, got, want)
+		}
+		k.do(customer, say("123456"))
+		k.acted("1 2")
+	}
+}
+
+func TestTheTriggersOfADecisionShareABudget(t *testing.T) {
+	half := func(trigger rules.Trigger) *rules.Rule {
+		r := costly(trigger, "text")
+		r.Any = r.Any[:3]
+		return r
+	}
+	k := newTalk(t).rules(half(rules.Trigger_STARTED), half(rules.Trigger_CUSTOMER_MESSAGE))
+	begin := start(centre.Style_LIVE)
+	begin.GetStart().Message.Text = "123456 " + strings.Repeat("a", 9_000)
+	k.do(fromContact, begin)
+	k.acted("1")
+	if got := k.skipped(); !slices.Equal(got, []id.ID{name("2")}) {
+		t.Errorf("skipped %v", got)
+	}
+}
+
+func TestADelayedRuleIsSkippedToo(t *testing.T) {
+	r := later(time.Minute, costly(rules.Trigger_CUSTOMER_MESSAGE, "attribute.serial"))
+	k := opened(t, centre.Style_MESSAGING)
+	k.cfg.Attributes = maps.Clone(k.cfg.Attributes)
+	k.cfg.Attributes[name("serial")] = &centre.Attribute{
+		Key: "serial", Type: centre.AttributeType_TEXT, Subject: centre.Subject_CONVERSATION,
+	}
+	k.rules(r)
+	k.do(event.Agent(ana), describe(textOf("serial", "123456")))
+	k.do(customer, say("Hello"))
+	k.do(event.Agent(ana), describe(textOf("serial", strings.Repeat("1", 1_000))))
+	k.advance(time.Minute)
+	k.acted("")
+	if got := k.skipped(); !slices.Equal(got, []id.ID{name("1")}) {
+		t.Errorf("skipped %v", got)
 	}
 }

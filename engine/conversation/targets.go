@@ -142,7 +142,8 @@ func (d *draft) policy(set *rules.Set) []byte {
 		return d.targets.GetPolicy()
 	}
 	facts := d.facts(cause{}, set)
-	p, _ := set.Next(rules.Trigger_POLICY, &facts, 0)
+	var budget rules.Budget // not that of the rules, or the policy would depend on the length of a message
+	p, _ := set.Next(rules.Trigger_POLICY, &facts, &budget, 0)
 	return p.Stored().GetId()
 }
 

@@ -12,7 +12,8 @@ import (
 
 // Try returns when a rule would first have acted on a conversation with these events, or the zero time. customer has the present attributes and
 // labels of the customer. env has a configuration in which the rule is on, and the present time. Other rules are not run again.
-func Try(rule id.ID, events []event.Event, customer *conv.CustomerAttributes, env entity.Env) time.Time {
+// The patterns have one budget for all events, so the result is unknown if that has skipped the rule.
+func Try(rule id.ID, events []event.Event, customer *conv.CustomerAttributes, env entity.Env, budget *rules.Budget) time.Time {
 	end, set := env.Now, env.Config.ActiveRules()
 	r := set.Rule(rule)
 	d := New().draft(entity.Input{}, &env)
@@ -24,7 +25,7 @@ func Try(rule id.ID, events []event.Event, customer *conv.CustomerAttributes, en
 	}
 	expire := func(until time.Time) {
 		if at := time.UnixMilli(timer.GetAt()); timer != nil && !at.After(until) && acted.IsZero() {
-			if f := facts(cause{}, at); d.status != conv.Status_CLOSED && r.StillMatches(&f, timer.AnyByCause) {
+			if f := facts(cause{}, at); d.status != conv.Status_CLOSED && r.StillMatches(&f, budget, timer.AnyByCause) {
 				acted = at
 			}
 			timer = nil
@@ -54,7 +55,7 @@ func Try(rule id.ID, events []event.Event, customer *conv.CustomerAttributes, en
 		}
 		for _, why := range causes {
 			switch f := facts(why, e.At); {
-			case why.on != r.On || !r.Concerns(why.of, why.changed) || !r.Matches(&f):
+			case why.on != r.On || !r.Concerns(why.of, why.changed) || !r.Matches(&f, budget):
 			case r.AfterMs == 0:
 				return e.At
 			default:

@@ -10,6 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/art"
 	"parley/engine/msg/conv"
+	"parley/engine/rules"
 )
 
 // Apply measures the next event of a conversation. changed is false if the event matters to no figure. A measurement replaces an
@@ -165,6 +166,11 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		m.Bot, m.Began, m.Uncounted, m.Responded, m.Asked = nil, m.at, m.pub, false, 0
 	case *conv.Event_RuleActed:
 		m.add(Kind_RULE_ACTED, 0).Agent = b.RuleActed.Rule
+	case *conv.Event_ActionRefused:
+		if b.ActionRefused.Code != rules.SkippedCode {
+			return false
+		}
+		m.add(Kind_RULE_SKIPPED, 0).Agent = by.ID.Bytes()
 	case *conv.Event_TargetsSet:
 		if !m.IsMerged() {
 			measureTargets(b.TargetsSet, m.add)

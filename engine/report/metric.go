@@ -91,12 +91,15 @@ var Metrics = []*Metric{
 // ProactiveShown is how often proactive messages were shown; by agent: the rule. It is in the list of rules, and is no report of its own.
 var ProactiveShown = &Metric{Name: "proactive_shown", Unit: Count, counts: Kind_PROACTIVE_SHOWN}
 
+// RuleSkips is how often rules were skipped; by agent: the rule. It too is only in the list of rules.
+var RuleSkips = &Metric{Name: "rule_skips", Unit: Count, counts: Kind_RULE_SKIPPED}
+
 // Find returns a figure by its name, or nil if there is none.
 func Find(name string) *Metric {
 	if i := slices.IndexFunc(Metrics, func(m *Metric) bool { return m.Name == name }); i >= 0 {
 		return Metrics[i]
 	}
-	for _, m := range []*Metric{Occupancy, ProactiveShown, Demand, Served} {
+	for _, m := range []*Metric{Occupancy, ProactiveShown, RuleSkips, Demand, Served} {
 		if m.Name == name {
 			return m
 		}

@@ -10,6 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
+	"parley/engine/rules"
 )
 
 // Recount measures a conversation from all of its events, slowly and without a state: for each event it looks back at the events before
@@ -62,6 +63,8 @@ func (r *recount) measure(i int) {
 		r.add(i, Kind_BOT_HANDED_OVER, int64(b.GetHandedOver().Why)).Agent = b.GetHandedOver().Bot
 	case b.GetRuleActed() != nil:
 		r.add(i, Kind_RULE_ACTED, 0).Agent = b.GetRuleActed().Rule
+	case b.GetActionRefused().GetCode() == rules.SkippedCode:
+		r.add(i, Kind_RULE_SKIPPED, 0).Agent = r.history[i].By.ID.Bytes()
 	case b.GetTargetsSet() != nil && r.mergedSince(i) < 0:
 		measureTargets(b.GetTargetsSet(), func(k Kind, value int64) *Measurement { return r.add(i, k, value) })
 	case b.GetPosted().GetTool() != nil:

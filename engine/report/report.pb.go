@@ -58,6 +58,7 @@ const (
 	Kind_FIRST_REPLY_TARGET Kind = 21 // value: 1 if it was met, otherwise 0
 	Kind_NEXT_REPLY_TARGET  Kind = 22
 	Kind_RESOLUTION_TARGET  Kind = 23
+	Kind_RULE_SKIPPED       Kind = 24 // its patterns have exceeded their budget; agent: the rule
 	Kind_PROACTIVE_SHOWN    Kind = 90 // there is no conversation; agent: the rule; value: how often
 )
 
@@ -93,6 +94,7 @@ var (
 		21:  "FIRST_REPLY_TARGET",
 		22:  "NEXT_REPLY_TARGET",
 		23:  "RESOLUTION_TARGET",
+		24:  "RULE_SKIPPED",
 		90:  "PROACTIVE_SHOWN",
 	}
 	Kind_value = map[string]int32{
@@ -125,6 +127,7 @@ var (
 		"FIRST_REPLY_TARGET": 21,
 		"NEXT_REPLY_TARGET":  22,
 		"RESOLUTION_TARGET":  23,
+		"RULE_SKIPPED":       24,
 		"PROACTIVE_SHOWN":    90,
 	}
 )
@@ -1924,7 +1927,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05value\x18\x03 \x01(\x03R\x05value\x12\x1c\n" +
-	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xf7\x03\n" +
+	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\x89\x04\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -1959,7 +1962,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"RULE_ACTED\x10\x14\x12\x16\n" +
 	"\x12FIRST_REPLY_TARGET\x10\x15\x12\x15\n" +
 	"\x11NEXT_REPLY_TARGET\x10\x16\x12\x15\n" +
-	"\x11RESOLUTION_TARGET\x10\x17\x12\x13\n" +
+	"\x11RESOLUTION_TARGET\x10\x17\x12\x10\n" +
+	"\fRULE_SKIPPED\x10\x18\x12\x13\n" +
 	"\x0fPROACTIVE_SHOWN\x10Z*(\n" +
 	"\bActivity\x12\b\n" +
 	"\x04AWAY\x10\x00\x12\b\n" +

@@ -214,7 +214,7 @@ func agentKey(k Kind, agent id.ID) string {
 	case Kind_BOT_RESOLVED, Kind_BOT_HANDED_OVER, Kind_BOT_RATED,
 		Kind_TOOL_CALLED, Kind_TOOL_REJECTED, Kind_TOOL_CANCELLED:
 		return id.Format(id.Bot, agent)
-	case Kind_RULE_ACTED, Kind_PROACTIVE_SHOWN:
+	case Kind_RULE_ACTED, Kind_RULE_SKIPPED, Kind_PROACTIVE_SHOWN:
 		return id.Format(id.Rule, agent)
 	}
 	return id.Format(id.Agent, agent)

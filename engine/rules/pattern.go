@@ -16,6 +16,7 @@ import (
 type pattern struct {
 	*regexp.Regexp
 	program *syntax.Prog // is set only if \b and \B have to know other letters than those of ASCII
+	width   int          // the most steps for one character
 }
 
 // The notation of JavaScript and Perl, such as /late parcel/i. It needs a flag, because /tents/ is also a path. In an address that flag
@@ -51,7 +52,7 @@ func compilePattern(source string) (pattern, error) {
 	if err != nil {
 		return pattern{}, err
 	}
-	var p pattern
+	p := pattern{width: widthOf(program)}
 	hasBoundary := strings.Contains(source, `\b`) || strings.Contains(source, `\B`)
 	if hasBoundary && strings.ContainsFunc(source, func(r rune) bool { return r > unicode.MaxASCII && unicode.IsLetter(r) }) {
 		p.program = program

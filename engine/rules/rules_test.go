@@ -36,7 +36,7 @@ func TestConditions(t *testing.T) {
 		facts.Numbers = []string{"total"}
 		facts.Values[rules.Text], facts.Values[rules.Language] = "Meine Rückerstattung #4711", "de-AT"
 		facts.Values[rules.Priority], facts.Values[rules.Queue] = "high", string(sales[:])
-		if got := rules.Compile(&rules.Rule{All: []*rules.Condition{condition(text)}}).Matches(&facts); got != want {
+		if got := rules.Compile(&rules.Rule{All: []*rules.Condition{condition(text)}}).Matches(&facts, new(rules.Budget)); got != want {
 			t.Errorf("%s: %v", text, got)
 		}
 	}
@@ -103,7 +103,7 @@ func TestTextsAsPeopleReadThem(t *testing.T) {
 		var facts rules.Facts
 		facts.Values[field] = tt.text
 		set := rules.NewSet(map[id.ID]*rules.Rule{vip: {On: rules.Trigger_STARTED, All: []*rules.Condition{c}}}, nil)
-		if r, _ := set.Next(rules.Trigger_STARTED, &facts, 0); (r != nil) != tt.want || set == nil {
+		if r, _ := set.Next(rules.Trigger_STARTED, &facts, new(rules.Budget), 0); (r != nil) != tt.want || set == nil {
 			t.Errorf("%s in %q: %v, %v", tt.condition, tt.text, r != nil, c.Check())
 		}
 	}
@@ -116,7 +116,7 @@ func TestWordBoundariesAgreeWithRegexp(t *testing.T) {
 		pattern := strings.Join(rapid.SliceOfN(part, 1, 6).Draw(t, "pattern"), "") + `|\bü`
 		var facts rules.Facts
 		facts.Values[rules.Text] = rapid.StringOfN(rapid.RuneFrom([]rune("ab \n")), 0, 6, -1).Draw(t, "text")
-		got := rules.Compile(&rules.Rule{All: []*rules.Condition{{Field: "text", Op: "matches", Value: pattern}}}).Matches(&facts)
+		got := rules.Compile(&rules.Rule{All: []*rules.Condition{{Field: "text", Op: "matches", Value: pattern}}}).Matches(&facts, new(rules.Budget))
 		if got != regexp.MustCompile(pattern).MatchString(facts.Values[rules.Text]) {
 			t.Fatal(got)
 		}
@@ -206,12 +206,12 @@ func TestNextAgreesWithTestingEachRule(t *testing.T) {
 		for n := range byte(30) {
 			i := id.ID{1: n + 1}
 			all[i] = &rules.Rule{Id: i.Bytes(), On: rules.Trigger_STARTED, All: rapid.SliceOfN(one, 0, 2).Draw(t, "all"), Any: rapid.SliceOfN(one, 0, 2).Draw(t, "any")}
-			if rules.Compile(all[i]).Matches(&facts) {
+			if rules.Compile(all[i]).Matches(&facts, new(rules.Budget)) {
 				want = append(want, i)
 			}
 		}
 		set := rules.NewSet(all, nil)
-		for r, from := set.Next(rules.Trigger_STARTED, &facts, 0); r != nil; r, from = set.Next(rules.Trigger_STARTED, &facts, from) {
+		for r, from := set.Next(rules.Trigger_STARTED, &facts, new(rules.Budget), 0); r != nil; r, from = set.Next(rules.Trigger_STARTED, &facts, new(rules.Budget), from) {
 			got = append(got, r.ID)
 		}
 		if !slices.Equal(got, want) || rules.NewSet(all, set) != set {

@@ -13,6 +13,7 @@ type Compiled struct {
 	*Rule
 	ID       id.ID
 	all, any []condition
+	patterns []condition // those of both lists with the operator matches
 }
 
 // Compile prepares a rule. It returns nil if a condition cannot be tested, which may be so for one that a later release has written.
@@ -28,6 +29,9 @@ func Compile(r *Rule) *Compiled {
 		default:
 			c.any = append(c.any, one)
 		}
+		if one.op == "matches" {
+			c.patterns = append(c.patterns, one)
+		}
 	}
 	return c
 }
@@ -40,12 +44,10 @@ func (r *Compiled) Stored() *Rule {
 	return r.Rule
 }
 
-// Matches reports whether the conditions hold.
-func (r *Compiled) Matches(f *Facts) bool {
-	for i := range r.all {
-		if !r.all[i].holds(f) {
-			return false
-		}
+// Matches reports whether the conditions hold, and the budget has paid for their patterns.
+func (r *Compiled) Matches(f *Facts, b *Budget) bool {
+	if !r.requiredHold(f, b, false) {
+		return false
 	}
 	for i := range r.any {
 		if r.any[i].holds(f) {
@@ -53,6 +55,22 @@ func (r *Compiled) Matches(f *Facts) bool {
 		}
 	}
 	return len(r.any) == 0
+}
+
+// requiredHold tests the conditions in All, and pays for all patterns of the rule unless another
+// condition fails. After a delay it leaves out those about the triggering event.
+func (r *Compiled) requiredHold(f *Facts, b *Budget, afterDelay bool) bool {
+	hold := func(patterns bool) bool {
+		for i := range r.all {
+			c := &r.all[i]
+			tested := (c.op == "matches") == patterns && !(afterDelay && c.field.ofCause())
+			if tested && !c.holds(f) {
+				return false
+			}
+		}
+		return true
+	}
+	return hold(false) && (r.patterns == nil || b.pay(r, f) && hold(true))
 }
 
 // Concerns reports whether a change of these labels or attributes triggers the rule. of is Label, CustomerLabel or Attribute. A rule that
@@ -85,13 +103,14 @@ func (r *Compiled) MayMatchIn(inbox id.ID) bool {
 }
 
 // AnyByCause reports whether one of the conditions in Any holds because of the triggering event. A rule with a delay has to remember this.
+// Call it only after Matches, because it runs patterns without a budget.
 func (r *Compiled) AnyByCause(f *Facts) bool {
 	return slices.ContainsFunc(r.any, func(c condition) bool { return c.field.ofCause() && c.holds(f) })
 }
 
 // StillMatches reports whether the conditions hold after the delay. Those about the triggering event are not tested again.
-func (r *Compiled) StillMatches(f *Facts, anyByCause bool) bool {
-	return !slices.ContainsFunc(r.all, func(c condition) bool { return !c.field.ofCause() && !c.holds(f) }) &&
+func (r *Compiled) StillMatches(f *Facts, b *Budget, anyByCause bool) bool {
+	return r.requiredHold(f, b, true) &&
 		(len(r.any) == 0 || anyByCause || slices.ContainsFunc(r.any, func(c condition) bool { return !c.field.ofCause() && c.holds(f) }))
 }
 
@@ -210,7 +229,7 @@ func (s *Set) Keys() []string {
 
 // Next returns the first rule of a trigger that matches, from a position on, and the position behind it. It returns nil if there is none.
 // The first position is 0. The caller passes new facts after a rule has acted.
-func (s *Set) Next(on Trigger, facts *Facts, from int) (*Compiled, int) {
+func (s *Set) Next(on Trigger, facts *Facts, b *Budget, from int) (*Compiled, int) {
 	if !s.Has(on) {
 		return nil, 0
 	}
@@ -221,7 +240,7 @@ func (s *Set) Next(on Trigger, facts *Facts, from int) (*Compiled, int) {
 		if !f.passes(g.guard) || int(g.rule) < from {
 			continue
 		}
-		if from = int(g.rule) + 1; t.rules[g.rule].Matches(facts) {
+		if from = int(g.rule) + 1; t.rules[g.rule].Matches(facts, b) {
 			return t.rules[g.rule], from
 		}
 	}

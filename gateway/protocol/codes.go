@@ -194,6 +194,9 @@ var Codes = []Code{
 	{"on_call", http.StatusConflict, Stop, "The agent is on a call."},
 	{"unknown_reason", http.StatusUnprocessableEntity, Fix, "This reason for a break does not exist."},
 
+	// Rules.
+	{"rule_skipped", http.StatusConflict, Stop, "The rule was skipped, because its patterns need too much time for this text."},
+
 	// Customers.
 	{"same_contact", http.StatusUnprocessableEntity, Fix, "This is the same customer. Choose another one."},
 	{"contact_merged", http.StatusConflict, Fix, "One of the records has been merged already. Merge the other one into it, or undo that merge first."},

@@ -36,13 +36,16 @@ type PutRuleOK struct {
 
 // RuleProblem is why a rule or a policy may not work as intended.
 type RuleProblem struct {
-	Code    string `json:"code" class:"plain" enum:"archived,deactivated,no_members,unknown_skill,skill_not_in_queue,undoes,costly,never_matches,contradiction,slashes"`
-	Name    string `json:"name" class:"mixed" doc:"of the label, attribute, agent, queue, skill or other rule; for costly the estimated CPU time; for never_matches, contradiction and slashes the field of the condition"`
+	Code    string `json:"code" class:"plain" enum:"archived,deactivated,no_members,unknown_skill,skill_not_in_queue,undoes,costly,skipped,never_matches,contradiction,slashes"`
+	Name    string `json:"name" class:"mixed" doc:"of the label, attribute, agent, queue, skill or other rule; for costly the estimated CPU time; for skipped how often in the last 30 days; for never_matches, contradiction and slashes the field of the condition"`
 	Message string `json:"message" class:"plain" doc:"in English"`
 }
 
-// CostlyRule is the code of the RuleProblem of patterns that take too much CPU time.
-const CostlyRule = "costly"
+// The codes of the problems of patterns.
+const (
+	CostlyRule  = "costly"  // they can take too much CPU time
+	SkippedRule = "skipped" // they have exceeded their budget
+)
 
 // OfRule names a rule or a policy.
 type OfRule struct {
@@ -79,7 +82,7 @@ type TryRuleOK struct {
 	Matched  int           `json:"matched"`
 	Examples []RuleExample `json:"examples" doc:"the newest 20 of those; empty without the permission conversation.read"`
 	Warnings []RuleProblem `json:"warnings,omitempty"`
-	Partial  bool          `json:"partial,omitempty" doc:"some conversations could not be read in time"`
+	Partial  bool          `json:"partial,omitempty" doc:"some conversations could not be read or tested in time"`
 }
 
 // RuleExample is a conversation in which a rule would have acted.

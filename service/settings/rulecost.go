@@ -2,48 +2,78 @@ package settings
 
 import (
 	"fmt"
-	"regexp/syntax"
-	"slices"
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/rules"
 	"parley/gateway/protocol"
 )
 
+// stepTime is about the CPU time of one step of a pattern.
+const stepTime = 11 * time.Nanosecond
+
+// Steps of a rule for the longest texts. One with more than costlySteps gets a warning. One with more
+// than cheapSteps gets it if the rules of its trigger do not fit into one budget.
 const (
-	// stepTime is about the CPU time of one instruction of a pattern for one character.
-	stepTime = 11 * time.Nanosecond
-	// stepBudget is the number of steps that the patterns of a rule should not exceed together. It is what a single pattern may have.
-	stepBudget = 1000
+	costlySteps = rules.MaxSteps / 5
+	cheapSteps  = rules.MaxSteps / 100
 )
 
-// costWarnings returns a warning if the patterns of a rule exceed the budget. Only those on a message count, because other fields are short.
-func costWarnings(r *rules.Rule) []protocol.RuleProblem {
-	steps := 0
-	for _, c := range slices.Concat(r.All, r.Any) {
-		if c.Op == "matches" && (c.Field == "text" || c.Field == "addition_text") {
-			steps += patternSteps(c.Pattern())
-		}
+// longestText returns about the most characters that a field can have.
+func longestText(f rules.Field) int {
+	switch f {
+	case rules.Text, rules.AdditionText:
+		return conversation.MaxText
+	case rules.Page:
+		return 2_000
+	case rules.Attribute:
+		return 1_000
 	}
-	if steps <= stepBudget {
-		return nil
-	}
-	cost := fmt.Sprintf("%d ms", (time.Duration(steps) * stepTime * conversation.MaxText).Round(10*time.Millisecond).Milliseconds())
-	return []protocol.RuleProblem{{Code: protocol.CostlyRule, Name: cost,
-		Message: "The patterns can take about " + cost + " of CPU time for one long message. Use fewer patterns, or shorter repetitions."}}
+	return 250
 }
 
-// patternSteps returns how many instructions of a pattern can be busy with each character. Literal characters are left out, because few of
-// them match at a time: a list of words is cheap.
-func patternSteps(pattern string) int {
-	tree, err := syntax.Parse(pattern, syntax.Perl)
-	if err != nil {
-		return 0 // the rule is refused for that
+// costWarnings returns a warning if the patterns of a rule are slow, or if it can be skipped.
+func costWarnings(r *rules.Rule, c *centre.Config) []protocol.RuleProblem {
+	compiled := rules.Compile(r)
+	if compiled == nil {
+		return nil // the rule is refused for that
 	}
-	program, err := syntax.Compile(tree.Simplify())
-	if err != nil {
-		return 0
+	steps := compiled.Steps(longestText)
+	if steps > costlySteps {
+		return costWarning(steps)
 	}
-	return len(slices.DeleteFunc(program.Inst, func(i syntax.Inst) bool { return len(i.Rune) == 1 }))
+	if steps <= cheapSteps || r.Off {
+		return nil
+	}
+	set, others := c.ActiveRules(), 0
+	if r.IsProactive() {
+		set = c.ProactiveRules()
+	}
+	for _, other := range set.On(r.On) {
+		needs := other.Steps(longestText)
+		if other.ID != compiled.ID && rules.Affords(needs, others) {
+			others += needs
+		}
+	}
+	if rules.Affords(steps, others) {
+		return nil
+	}
+	return costWarning(steps + others)
+}
+
+func costWarning(steps int) []protocol.RuleProblem {
+	cost := fmt.Sprintf("%d ms", (time.Duration(steps) * stepTime).Round(10*time.Millisecond).Milliseconds())
+	message := "Alone or with those of other rules, the patterns need up to " + cost + " of CPU time " +
+		"for one long text, so the rule can be skipped. Use fewer patterns, or shorter repetitions."
+	return []protocol.RuleProblem{{Code: protocol.CostlyRule, Name: cost, Message: message}}
+}
+
+// skipWarnings returns a warning if a rule was skipped within actedWithin.
+func skipWarnings(times uint64) []protocol.RuleProblem {
+	if times == 0 {
+		return nil
+	}
+	message := fmt.Sprintf("Times skipped in the last 30 days, because patterns needed too much time: %d.", times)
+	return []protocol.RuleProblem{{Code: protocol.SkippedRule, Name: fmt.Sprint(times), Message: message}}
 }

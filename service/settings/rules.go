@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/act"
@@ -111,7 +112,7 @@ func checkRule(r *rules.Rule, c *centre.Config) ([]protocol.RuleProblem, *protoc
 
 // problems returns the warnings that lists show with a rule or a policy.
 func problems(r *rules.Rule, c *centre.Config) []protocol.RuleProblem {
-	return slices.Concat(wire.RuleProblems(c.RuleProblems(r)), wire.RuleMistakes(c.RuleMistakes(r)), costWarnings(r))
+	return slices.Concat(wire.RuleProblems(c.RuleProblems(r)), wire.RuleMistakes(c.RuleMistakes(r)), costWarnings(r, c))
 }
 
 func deleteRule(kind id.Kind) func(context.Context, *service.Exec, *protocol.OfRule) (service.Plan, *protocol.Error) {
@@ -150,9 +151,16 @@ func (svc *Service) listRules(ctx context.Context, x *service.Exec, _ *protocol.
 		svc.FlushImpressions(ctx) // so that somebody who has just tried a message sees it counted
 		shown = byRule(report.ProactiveShown.Name)
 	}
+	var skipped map[string]uint64
+	if x.Backend.ClusterVersion() >= conversation.RuleSkipsSince {
+		skipped = byRule(report.RuleSkips.Name)
+	}
 	for _, r := range all {
 		rule := wire.Rule(r)
-		ok.Rules = append(ok.Rules, protocol.ListedRule{Rule: rule, Acted: acted[rule.ID], Shown: shown[rule.ID], Problems: problems(r, c)})
+		ok.Rules = append(ok.Rules, protocol.ListedRule{
+			Rule: rule, Acted: acted[rule.ID], Shown: shown[rule.ID],
+			Problems: append(problems(r, c), skipWarnings(skipped[rule.ID])...),
+		})
 	}
 	return ok, nil
 }

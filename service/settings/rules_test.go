@@ -172,3 +172,59 @@ func TestCostlyPatterns(t *testing.T) {
 		}
 	})
 }
+
+func matchingRule(name, pattern string) protocol.Rule {
+	return protocol.Rule{
+		Name: name, On: "customer_message", Actions: actions{{Do: "note", Value: name + " has matched"}},
+		All: conditions{{Field: "text", Op: "matches", Value: pattern}},
+	}
+}
+
+func TestRulesAreCostlyAloneOrTogether(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		accepted := func(pattern string) (n int) {
+			for i := range 20 {
+				rule := matchingRule(fmt.Sprint(pattern, i), pattern)
+				if admin.Call("put_rule", protocol.PutRule{Rule: rule, RefuseCostly: true}).Code() != protocol.Invalid {
+					n++
+				}
+				h.Pass(time.Second)
+			}
+			return n
+		}
+		got := []int{accepted(`(?i)a{990}b`), accepted(`.{0,400}\d{6}`), accepted(`(?i)\b(refund|money back)\b`)}
+		if want := []int{0, 5, 20}; !slices.Equal(got, want) {
+			t.Errorf("of 20 rules each, %v are accepted, want %v", got, want)
+		}
+	})
+}
+
+func TestASkippedRuleIsShownInTheList(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		costly := matchingRule("Costly", `(?i)a{990}b`)
+		costly.All = slices.Repeat(costly.All, 20)
+		Do[protocol.PutRuleOK](admin, "put_rule", costly)
+		Do[protocol.PutRuleOK](admin, "put_rule", matchingRule("Cheap", `a+$`))
+		h.Pass(time.Second)
+		customer, conv := h.Talk()
+		Do[json.RawMessage](customer, "send", protocol.Send{Conv: conv, Text: strings.Repeat("a", 10_000)})
+		h.Pass(20 * time.Second)
+
+		listed := Do[protocol.RulesOK](admin, "rules", protocol.Empty{}).Rules
+		var problems []string
+		for _, p := range listed[0].Problems {
+			problems = append(problems, p.Code+" "+p.Name)
+		}
+		if want := []string{"costly 4360 ms", "skipped 1"}; !slices.Equal(problems, want) {
+			t.Errorf("the costly rule has %q, want %q", problems, want)
+		}
+		if listed[0].Acted != 0 || listed[1].Acted != 1 || listed[1].Problems != nil {
+			t.Errorf("the list has %+v", listed)
+		}
+		if got := Do[protocol.TryRuleOK](admin, "try_rule", costly); got.Tried != 0 || !got.Partial {
+			t.Errorf("the trial: %+v", got)
+		}
+	})
+}

@@ -3,6 +3,7 @@ package settings
 import (
 	"cmp"
 	"context"
+	"errors"
 	"sync/atomic"
 	"time"
 
@@ -30,6 +31,9 @@ const (
 	triedExamples      = 20
 	triedWithin        = 20 * time.Second
 )
+
+// errTrialTooCostly is returned for a conversation whose texts exceed the budget of patterns.
+var errTrialTooCostly = errors.New("the patterns need too much time")
 
 // tryRule replays the newest conversations that the caller sees, and tests the rule's conditions at each of its triggers.
 func tryRule(ctx context.Context, x *service.Exec, b *protocol.Rule) (*protocol.TryRuleOK, *protocol.Error) {
@@ -108,5 +112,10 @@ func tryOn(ctx context.Context, x *service.Exec, v *conv.View, rule id.ID, confi
 	if len(events) == triedEvents { // what followed is unknown
 		env.Now = events[len(events)-1].At
 	}
-	return conversation.Try(rule, events, &customer, env), nil
+	var budget rules.Budget
+	acted := conversation.Try(rule, events, &customer, env, &budget)
+	if acted.IsZero() && len(budget.Skipped()) > 0 {
+		return acted, errTrialTooCostly
+	}
+	return acted, nil
 }

@@ -159,7 +159,7 @@ test('a rule whose patterns cost too much is not saved', async () => {
     await choose(any, 'Field', 'the message');
   }
   await page.getByRole('button', { name: /^Save/ }).click();
-  await page.getByRole('alert').getByText('about 180 ms of CPU time').waitFor();
+  await page.getByRole('alert').getByText('up to 180 ms of CPU time').waitFor();
   await control(any, 'Value').fill('\\d{6}');
   await save(page);
   await one.context.close();

@@ -14331,10 +14331,10 @@ export interface components {
         };
         RuleProblem: {
             /** @enum {string} */
-            code: "archived" | "deactivated" | "no_members" | "unknown_skill" | "skill_not_in_queue" | "undoes" | "costly" | "never_matches" | "contradiction" | "slashes";
+            code: "archived" | "deactivated" | "no_members" | "unknown_skill" | "skill_not_in_queue" | "undoes" | "costly" | "skipped" | "never_matches" | "contradiction" | "slashes";
             /** @description in English */
             message: string;
-            /** @description of the label, attribute, agent, queue, skill or other rule; for costly the estimated CPU time; for never_matches, contradiction and slashes the field of the condition */
+            /** @description of the label, attribute, agent, queue, skill or other rule; for costly the estimated CPU time; for skipped how often in the last 30 days; for never_matches, contradiction and slashes the field of the condition */
             name: string;
         };
         RuleRun: {
@@ -15602,7 +15602,7 @@ export interface components {
             examples: components["schemas"]["RuleExample"][];
             /** Format: int64 */
             matched: number;
-            /** @description some conversations could not be read in time */
+            /** @description some conversations could not be read or tested in time */
             partial?: boolean;
             /**
              * Format: int64

@@ -80,6 +80,7 @@ export const words = {
   valueChecked: 'نعم',
   valueUnchecked: 'لا',
   valueUnusable: 'السمة مؤرشفة أو لا يمكن أن تحمل هذه القيمة.',
+  ruleSkipped: 'تم تخطي القاعدة «{name}» لأن أنماطها تحتاج إلى وقت طويل جدًا لهذا النص.',
   doReply: 'الرد تلقائيًا',
   doNote: 'إضافة ملاحظة',
   doNotify: 'إرسال إشعار',

@@ -66,6 +66,7 @@ export const words = {
   valueChecked: 'ja',
   valueUnchecked: 'nein',
   valueUnusable: 'Das Attribut ist archiviert oder kann diesen Wert nicht haben.',
+  ruleSkipped: 'Die Regel „{name}“ wurde übersprungen, weil ihre Muster für diesen Text zu viel Zeit brauchen.',
   doReply: 'Automatisch antworten',
   doNote: 'Notiz hinzufügen',
   doNotify: 'Benachrichtigung senden',

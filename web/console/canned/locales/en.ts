@@ -67,6 +67,7 @@ export const words = {
   valueChecked: 'yes',
   valueUnchecked: 'no',
   valueUnusable: 'The attribute is archived or cannot have this value.',
+  ruleSkipped: 'The rule “{name}” was skipped, because its patterns need too much time for this text.',
   doReply: 'Reply automatically',
   doNote: 'Add a note',
   doNotify: 'Send a notification',

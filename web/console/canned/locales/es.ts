@@ -66,6 +66,7 @@ export const words = {
   valueChecked: 'sí',
   valueUnchecked: 'no',
   valueUnusable: 'El atributo está archivado o no puede tener este valor.',
+  ruleSkipped: 'Se ha omitido la regla «{name}» porque sus patrones necesitan demasiado tiempo para este texto.',
   doReply: 'Responder automáticamente',
   doNote: 'Añadir una nota',
   doNotify: 'Enviar un aviso',

@@ -66,6 +66,7 @@ export const words = {
   valueChecked: 'oui',
   valueUnchecked: 'non',
   valueUnusable: 'L’attribut est archivé ou ne peut pas avoir cette valeur.',
+  ruleSkipped: 'La règle « {name} » a été ignorée, car ses motifs demandent trop de temps pour ce texte.',
   doReply: 'Répondre automatiquement',
   doNote: 'Ajouter une note',
   doNotify: 'Envoyer une notification',

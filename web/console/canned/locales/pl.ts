@@ -71,6 +71,7 @@ export const words = {
   valueChecked: 'tak',
   valueUnchecked: 'nie',
   valueUnusable: 'Atrybut jest zarchiwizowany lub nie może mieć tej wartości.',
+  ruleSkipped: 'Reguła „{name}” została pominięta, ponieważ jej wzorce potrzebują zbyt dużo czasu dla tego tekstu.',
   doReply: 'Odpowiedz automatycznie',
   doNote: 'Dodaj notatkę',
   doNotify: 'Wyślij powiadomienie',

@@ -60,7 +60,7 @@ export const words = {
   tryRule: 'An den letzten 1.000 Gesprächen testen',
   trialRuns: 'Die Gespräche werden gelesen …',
   trialResult: 'Gespräche, in denen sie ausgeführt worden wäre: {matched} von {tried}',
-  trialPartial: 'Einige Gespräche konnten nicht rechtzeitig gelesen werden.',
+  trialPartial: 'Einige Gespräche konnten nicht rechtzeitig geprüft werden.',
   trialExamples: 'Die neuesten dieser Gespräche',
   ruleAtOnce: 'Wenn {event}: {actions}.',
   ruleAtOnceIf: 'Wenn {event} und es gilt: {conditions}, dann {actions}.',
@@ -226,7 +226,8 @@ export const words = {
     unknown_skill: 'Kein Agent hat die Fähigkeit {name}.',
     skill_not_in_queue: 'Kein Mitglied der Warteschlange hat die Fähigkeit {name}.',
     costly:
-      'Die Muster können für eine lange Nachricht etwa {name} Rechenzeit brauchen. Verwenden Sie weniger Muster oder kürzere Wiederholungen.',
+      'Allein oder mit denen anderer Regeln brauchen die Muster für einen langen Text bis zu {name} Rechenzeit. Die Regel kann daher übersprungen werden. Verwenden Sie weniger Muster oder kürzere Wiederholungen.',
+    skipped: 'In den letzten 30 Tagen {name}-mal übersprungen, weil Muster zu viel Zeit brauchten.',
     undoes: 'Diese Regel und „{name}“ können sich gegenseitig aufheben.',
     never_matches: 'Eine Bedingung prüft etwas, das nicht vorkommen kann: {field}.',
     contradiction: 'Zwei verlangte Bedingungen schließen sich aus: {field}.',

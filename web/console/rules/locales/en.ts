@@ -58,7 +58,7 @@ export const words = {
   tryRule: 'Test on the last 1,000 conversations',
   trialRuns: 'Testing…',
   trialResult: 'Matching conversations: {matched} of {tried}',
-  trialPartial: 'Some conversations could not be read in time.',
+  trialPartial: 'Some conversations could not be tested in time.',
   trialExamples: 'Latest matches',
   ruleAtOnce: 'When {event}, {actions}.',
   ruleAtOnceIf: 'When {event} and {conditions}, {actions}.',
@@ -219,7 +219,8 @@ export const words = {
     unknown_skill: 'No agent has the skill {name}.',
     skill_not_in_queue: 'No member of the queue has the skill {name}.',
     costly:
-      'The patterns can take about {name} of CPU time for one long message. Use fewer patterns, or shorter repetitions.',
+      'Alone or with those of other rules, the patterns need up to {name} of CPU time for one long text, so the rule can be skipped. Use fewer patterns, or shorter repetitions.',
+    skipped: 'Times skipped in the last 30 days, because patterns needed too much time: {name}.',
     undoes: 'This rule and “{name}” can undo each other.',
     never_matches: 'A condition tests for something that cannot occur: {field}.',
     contradiction: 'Two required conditions exclude each other: {field}.',

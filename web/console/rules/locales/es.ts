@@ -60,7 +60,7 @@ export const words = {
   tryRule: 'Probar con las últimas 1000 conversaciones',
   trialRuns: 'Leyendo las conversaciones…',
   trialResult: 'Conversaciones en las que habría actuado: {matched} de {tried}',
-  trialPartial: 'Algunas conversaciones no se pudieron leer a tiempo.',
+  trialPartial: 'Algunas conversaciones no se pudieron probar a tiempo.',
   trialExamples: 'Las más recientes de estas conversaciones',
   ruleAtOnce: 'Cuando {event}, {actions}.',
   ruleAtOnceIf: 'Cuando {event}, si {conditions}, {actions}.',
@@ -224,7 +224,8 @@ export const words = {
     unknown_skill: 'Ningún agente tiene la habilidad {name}.',
     skill_not_in_queue: 'Ningún miembro de la cola tiene la habilidad {name}.',
     costly:
-      'Los patrones pueden necesitar unos {name} de CPU para un mensaje largo. Use menos patrones o repeticiones más cortas.',
+      'Solos o junto con los de otras reglas, los patrones necesitan hasta {name} de CPU para un texto largo, por lo que la regla puede omitirse. Use menos patrones o repeticiones más cortas.',
+    skipped: 'Veces que se omitió en los últimos 30 días porque los patrones necesitaban demasiado tiempo: {name}.',
     undoes: 'Esta regla y «{name}» pueden anularse entre sí.',
     never_matches: 'Una condición comprueba algo que no puede ocurrir: {field}.',
     contradiction: 'Dos condiciones requeridas se excluyen entre sí: {field}.',

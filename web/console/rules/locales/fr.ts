@@ -60,7 +60,7 @@ export const words = {
   tryRule: 'Essayer sur les 1 000 dernières conversations',
   trialRuns: 'Lecture des conversations…',
   trialResult: 'Conversations dans lesquelles elle aurait agi : {matched} sur {tried}',
-  trialPartial: 'Certaines conversations n’ont pas pu être lues à temps.',
+  trialPartial: 'Certaines conversations n’ont pas pu être testées à temps.',
   trialExamples: 'Les plus récentes de ces conversations',
   ruleAtOnce: 'Quand {event}, {actions}.',
   ruleAtOnceIf: 'Quand {event}, si {conditions}, {actions}.',
@@ -224,7 +224,8 @@ export const words = {
     unknown_skill: 'Aucun conseiller n’a la compétence {name}.',
     skill_not_in_queue: 'Aucun membre de la file d’attente n’a la compétence {name}.',
     costly:
-      'Les motifs peuvent prendre environ {name} de temps de calcul pour un long message. Utilisez moins de motifs ou des répétitions plus courtes.',
+      'Seuls ou avec ceux d’autres règles, les motifs demandent jusqu’à {name} de temps de calcul pour un long texte. La règle peut donc être ignorée. Utilisez moins de motifs ou des répétitions plus courtes.',
+    skipped: 'Ignorée {name} fois ces 30 derniers jours, car des motifs demandaient trop de temps.',
     undoes: 'Cette règle et « {name} » peuvent s’annuler l’une l’autre.',
     never_matches: 'Une condition teste ce qui ne peut pas se produire : {field}.',
     contradiction: 'Deux conditions requises s’excluent : {field}.',

@@ -59,7 +59,7 @@ export const words = {
   tryRule: 'Wypróbuj na ostatnich 1000 rozmowach',
   trialRuns: 'Trwa odczyt rozmów…',
   trialResult: 'Rozmowy, w których by zadziałała: {matched} z {tried}',
-  trialPartial: 'Niektórych rozmów nie udało się odczytać na czas.',
+  trialPartial: 'Niektórych rozmów nie udało się sprawdzić na czas.',
   trialExamples: 'Najnowsze z tych rozmów',
   ruleAtOnce: 'Gdy {event}, {actions}.',
   ruleAtOnceIf: 'Gdy {event} i {conditions}, {actions}.',
@@ -221,7 +221,8 @@ export const words = {
     unknown_skill: 'Żaden konsultant nie ma umiejętności {name}.',
     skill_not_in_queue: 'Żaden członek kolejki nie ma umiejętności {name}.',
     costly:
-      'Wzorce mogą zająć około {name} czasu procesora przy jednej długiej wiadomości. Użyj mniej wzorców lub krótszych powtórzeń.',
+      'Same lub razem z wzorcami innych reguł wzorce potrzebują do {name} czasu procesora przy jednym długim tekście, więc reguła może zostać pominięta. Użyj mniej wzorców lub krótszych powtórzeń.',
+    skipped: 'Liczba pominięć w ostatnich 30 dniach z powodu zbyt czasochłonnych wzorców: {name}.',
     undoes: 'Ta reguła i „{name}” mogą się wzajemnie znosić.',
     never_matches: 'Warunek sprawdza coś, co nie może wystąpić: {field}.',
     contradiction: 'Dwa wymagane warunki wzajemnie się wykluczają: {field}.',
