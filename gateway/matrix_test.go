@@ -41,7 +41,7 @@ var allowed = map[string]string{
 	"put_rule": "d", "delete_rule": "d", "try_rule": "d", "rules": "sd", "put_policy": "d", "delete_policy": "d", "policies": "sd",
 	"put_panel": "d", "panels": "d", "test_panel": "d", "panel": "asd", "press_panel_button": "asd", "events": "sd", "resend_webhook": "d", "cancel_webhook_resend": "d",
 	"create_api_key": "d", "api_keys": "d", "revoke_api_key": "d",
-	"put_webhook": "d", "webhooks": "d", "test_webhook": "d", "attempts": "d", "outgoing_delays": "sd",
+	"put_webhook": "d", "webhooks": "d", "test_webhook": "d", "attempts": "d", "outgoing_delays": "sd", "unseen_queues": "d",
 	"rotate_secret": "d", "rotate_token": "d", "delete_integration": "d",
 	"put_channel": "d", "channels": "d", "receive": "d", "report_delivery": "d", "resend": "asd",
 	"export_conversations": "d", "import_conversations": "d", "import_file": "d", "export_customers": "d", "import_customers": "d", "lock_import": "d",
@@ -335,7 +335,7 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.OfArticle{Article: id.Format(id.Articles, id.ID{1: 1})}
 	case "audit", "deleted_articles":
 		return protocol.Audit{}
-	case "api_keys", "config", "short_config", "agents", "mailboxes", "outgoing_delays", "views", "ping", "push_key", "unsubscribe_push":
+	case "api_keys", "config", "short_config", "agents", "mailboxes", "outgoing_delays", "unseen_queues", "views", "ping", "push_key", "unsubscribe_push":
 		return protocol.Empty{}
 	case "accounts":
 		return protocol.Accounts{Agents: []string{ana}}

@@ -49,6 +49,16 @@ func foreignObjects(p *reader, admin string) map[string][]string {
 	}
 }
 
+func (p *reader) removeAllMembers(admin, queue string) {
+	key, err := id.Parse(id.Queue, queue)
+	p.ok(err)
+	for _, member := range p.node.Config().Members(key) {
+		p.pass(time.Second)
+		body := protocol.PutMember{Queue: queue, Agent: id.Format(id.Agent, member), Gone: true}
+		must[protocol.VersionOK](p.t, p.rest("put_member", body, "", admin))
+	}
+}
+
 // bodiesNaming returns valid bodies of a command: one that names nothing foreign where that is possible, and one for each field and foreign id.
 func bodiesNaming(t *testing.T, c *service.Command, foreign map[string][]string) []map[string]any {
 	var base map[string]any
@@ -81,9 +91,17 @@ func bodiesNaming(t *testing.T, c *service.Command, foreign map[string][]string)
 // Every command of the table is sent by a supervisor with access to own queues, with the id of an object of another queue in each of its fields.
 // No answer reveals such an object, and none of them changes.
 func TestASupervisorStaysInOwnQueues(t *testing.T) {
+	t.Run("the other queue has members", func(t *testing.T) { staysInOwnQueues(t, true) })
+	t.Run("its last member has left", func(t *testing.T) { staysInOwnQueues(t, false) })
+}
+
+func staysInOwnQueues(t *testing.T, served bool) {
 	inCentreWith(t, true, func(h *testCentre) {
 		p, admin := newReader(h, 2), "Bearer "+h.token(3)
 		foreign := foreignObjects(p, admin)
+		if !served {
+			p.removeAllMembers(admin, foreign["queue"][0])
+		}
 		anyForeign := regexp.MustCompile(strings.Join(slices.Concat(slices.Collect(maps.Values(foreign))...), "|"))
 		// state returns what an administrator reads of the foreign objects.
 		state := func() (objects []string) {

@@ -15,8 +15,7 @@ const (
 
 // Sees reports whether a person may read the conversations of a queue without taking part in them (docs/internals/rules.md 2.5). This is
 // the case for members, for supervisors with access to all queues, and for everybody if the centre opens its conversations to all
-// agents. Supervisors can also see a queue without members, because otherwise nobody would see its conversations. A program sees
-// the queues of its key. For a person with a custom role only its scope counts.
+// agents. A program sees the queues of its key. For a person with a custom role only its scope counts.
 func (c *Config) Sees(agent, queue id.ID) bool {
 	a := c.Agents[agent]
 	if a == nil {
@@ -35,7 +34,27 @@ func (c *Config) Sees(agent, queue id.ID) bool {
 	if _, member := c.Serves(agent, queue); member {
 		return true
 	}
-	return a.Leads() && (a.Access != ownQueues || !c.Served(queue))
+	return c.SeesAll(a)
+}
+
+// UnseenQueues returns the queues that nobody serves and no person sees, in no order.
+func (c *Config) UnseenQueues() (unseen []id.ID) {
+	seesAll := func(agent id.ID) bool { return c.Sees(agent, id.ID{}) } // nobody serves the zero id
+	if slices.ContainsFunc(c.Supervisors(), seesAll) {
+		return nil // the usual case, in which the other agents need not be read
+	}
+	for agent := range c.Agents {
+		if seesAll(agent) {
+			return nil
+		}
+	}
+	for queue := range c.Queues {
+		sees := func(agent id.ID) bool { return c.Sees(agent, queue) }
+		if !c.Served(queue) && !slices.ContainsFunc(c.Members(queue), sees) {
+			unseen = append(unseen, queue)
+		}
+	}
+	return unseen
 }
 
 // Manages reports whether a person or a program may change what the agents of a queue share. Supervisors of the queue and administrators may
@@ -62,12 +81,12 @@ func (c *Config) Supervises(by, agent id.ID) bool {
 		slices.ContainsFunc(c.Agent(agent).GetQueues(), func(m *Member) bool { return c.Manages(by, id.FromBytes(m.Queue)) })
 }
 
-// Takes reports whether a person who sees a queue may take its conversations. Members may do so, and supervisors while the queue
-// has no members.
+// Takes reports whether a person who sees a queue may take its conversations. Members may do so, and supervisors with access
+// to all queues while the queue has no members.
 func (c *Config) Takes(agent, queue id.ID) bool {
 	_, member := c.Serves(agent, queue)
 	a := c.Agent(agent)
-	return (member || a.Leads() && !c.Served(queue)) && c.CustomRoleOf(a).Replies()
+	return (member || a.Leads() && c.SeesAll(a) && !c.Served(queue)) && c.CustomRoleOf(a).Replies()
 }
 
 // SeesAll reports whether a principal has access to all queues: as a supervisor or administrator, or by a custom role.

@@ -11,7 +11,7 @@ import (
 // assign assigns the conversation to an agent by hand: to the sender (T10) or to another agent (T29). The answer waits for
 // the agent's verdict. A resolved or parked conversation only gets the agent to whom it will return, and takes none of their
 // capacity.
-// When no queue that could serve the conversation has members, a supervisor may assign it to any agent.
+// When no queue that could serve the conversation has members, a supervisor of its queue may assign it to any agent.
 //
 // Errors: ErrEnded, ErrUnknownAgent, ErrNotMember, ErrCannotReply, ErrNotOwner, ErrAssigning, and the agent's refusal.
 func (d *draft) assign(who *centre.Agent, c *conv.Assign) error {
@@ -22,7 +22,7 @@ func (d *draft) assign(who *centre.Agent, c *conv.Assign) error {
 		return ErrEnded
 	case a == nil || a.Deactivated:
 		return ErrUnknownAgent
-	case !d.serves(target) && !(d.leads(who) && d.unserved()):
+	case !d.serves(target) && !d.assignsToAnybody(who):
 		return ErrNotMember
 	case !d.env.Config.MayReply(target):
 		return ErrCannotReply
@@ -124,7 +124,7 @@ func (d *draft) reopen(who *centre.Agent) error {
 			d.comeBack(&conv.Reopened{})
 		}
 		return nil
-	case !d.serves(me) && !(d.leads(who) && d.unserved()):
+	case !d.serves(me) && !d.assignsToAnybody(who):
 		return ErrNotMember
 	case !d.env.Config.MayReply(me):
 		return ErrCannotReply

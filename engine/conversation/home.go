@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"parley/engine/centre"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 )
@@ -128,6 +129,15 @@ func SameReaders(a, b *conv.View) bool {
 
 // unserved reports whether no queue that could serve the conversation has members.
 func (d *draft) unserved() bool { return !d.env.Config.Served(d.home()) }
+
+// assignsToAnybody reports whether the sender may give the conversation to an agent of other queues,
+// because nobody serves it. It is not enough to see it through a team or by open_conversations.
+func (d *draft) assignsToAnybody(who *centre.Agent) bool {
+	if !d.unserved() || !d.leads(who) {
+		return false
+	}
+	return d.in.By.Kind != event.Actor_AGENT || d.env.Config.SeesAll(who) || d.serves(d.in.By.ID)
+}
 
 // reroute moves a waiting conversation out of a queue that has no members, or lets it check its overflow. An open offer ends first, by itself.
 func (d *draft) reroute() {

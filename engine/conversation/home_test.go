@@ -112,7 +112,7 @@ func TestMergedQueueLongestWait(t *testing.T) {
 	}
 }
 
-// A supervisor can assign conversations of a queue without members. Other agents cannot.
+// A supervisor with access to all queues can assign conversations of a queue without members. Others cannot.
 func TestQueueNobodyServes(t *testing.T) {
 	k := begun(t, centre.Style_LIVE_RETURN)
 	for _, a := range k.cfg.Agents {
@@ -123,6 +123,16 @@ func TestQueueNobodyServes(t *testing.T) {
 	if _, err := k.try(event.Agent(bo), assign(bo)); !errors.Is(err, conversation.ErrNotMember) {
 		t.Fatal(err)
 	}
+	k.cfg.Agents[sue].Access = "own_queues"
+	for _, open := range []bool{true, false} {
+		k.cfg.Settings = &centre.Settings{OpenConversations: open}
+		for _, to := range []id.ID{bo, sue} {
+			if _, err := k.try(event.Agent(sue), assign(to)); !errors.Is(err, conversation.ErrNotMember) {
+				t.Fatalf("a supervisor of other queues, with open conversations %v: %v", open, err)
+			}
+		}
+	}
+	k.cfg.Agents[sue].Access = ""
 	k.do(event.Agent(sue), assign(bo))
 	r, reserve := k.reserve()
 	if !reserve.Body.(*agt.Command).GetReserve().Forced {

@@ -170,7 +170,7 @@ const (
 func accessOf(c *centre.Config, who id.ID, queues []id.ID) string {
 	var access []byte
 	a := c.Agent(who)
-	onlyOwn := a != nil && !a.Leads() && !c.SeesAll(a) && !c.Settings.GetOpenConversations() // saves most lookups
+	onlyOwn := a != nil && !c.SeesAll(a) && !c.Settings.GetOpenConversations() // saves most lookups
 	for _, q := range queues {
 		if onlyOwn && !slices.ContainsFunc(a.GetQueues(), func(m *centre.Member) bool { return id.FromBytes(m.Queue) == q }) || !c.Sees(who, q) {
 			continue

@@ -46,7 +46,7 @@ var policies = map[string]policy{
 	"why":      {pause: 2 * time.Second, maxAge: 10 * time.Second},
 	"attempts": {pause: time.Second, maxAge: 5 * time.Second},
 	"webhooks": ofStatus, "bots": ofStatus, "channels": ofStatus, "erasures": ofStatus, "bans": ofStatus,
-	"accepted_senders": ofStatus, "assistant_usage": ofStatus,
+	"accepted_senders": ofStatus, "assistant_usage": ofStatus, "unseen_queues": ofStatus,
 
 	// Every wall has these.
 	"mailboxes":       {pause: 2 * time.Second, byMention: true, maxAge: 15 * time.Second},

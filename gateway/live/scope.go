@@ -40,7 +40,7 @@ func queueTopics(viewer id.ID, c *centre.Config) (topics []topic) {
 			topics = append(topics, topic{kind: ofQueue, id: queue})
 		}
 	}
-	if a.Leads() || c.SeesAll(a) || c.Settings.GetOpenConversations() {
+	if c.SeesAll(a) || c.Settings.GetOpenConversations() {
 		for queue := range c.Queues {
 			add(queue)
 		}

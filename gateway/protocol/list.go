@@ -68,6 +68,12 @@ type Backlog struct {
 	Overdue     int    `json:"overdue" doc:"of any kind and status, as the filter sla selects them"`
 }
 
+// UnseenQueuesOK is the answer to unseen_queues.
+type UnseenQueuesOK struct {
+	Queues  []Named `json:"queues" doc:"sorted by name"`
+	Partial bool    `json:"partial,omitempty" doc:"part of the cluster did not answer, so queues may be missing"`
+}
+
 // Counts are the totals of the same list with mine, with unassigned, and with neither.
 type Counts struct {
 	Mine       int `json:"mine"`

@@ -10,6 +10,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/cfg"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
@@ -65,15 +66,22 @@ func TestPermissionsChangeWhileAConversationIsOpened(t *testing.T) {
 	})
 }
 
-// A supervisor sees a queue without members. That ends with a change of somebody else's account.
+// The members of a fallback see a queue without members. That ends with a change of somebody else's account.
 func TestPermissionsEndWithTheChangeOfAnotherAgent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
 		defer r.close()
 		anna, _ := r.customer(1)
 		ok, _ := anna.start("Hello")
+		must[protocol.Empty](anna, "end", protocol.OfConv{Conv: ok.Conv}) // so that it stays in its queue
+		fallback := &centre.Queue{Id: id.ID{1: 2, 15: 2}.Bytes(), Name: "Fallback", Pool: gatewaytest.Pool.Bytes()}
+		support := &centre.Queue{Id: gatewaytest.Queue.Bytes(), Name: "Support", Pool: fallback.Pool, Fallback: fallback.Id}
+		for _, q := range []*centre.Queue{fallback, support} {
+			put := &cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: q}}
+			r.backend.Do(event.System, id.Ref{Kind: id.Org}, put)
+		}
 		for _, a := range gatewaytest.People() {
-			a.Queues, a.Access = nil, "own_queues"
+			a.Queues, a.Access = []*centre.Member{{Queue: fallback.Id}}, "own_queues"
 			r.backend.Put(a)
 		}
 		sofia, _ := r.agent(gatewaytest.Sofia)

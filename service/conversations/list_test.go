@@ -85,7 +85,7 @@ func TestListsShowLabelsAndPriority(t *testing.T) {
 }
 
 // Agents see the conversations of their queues, and supervisors those of all queues or of their own, depending on their
-// access. Every supervisor sees those of a queue without members.
+// access. That holds for a queue without members too.
 func TestListsByMembership(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello"})
@@ -110,7 +110,7 @@ func TestListsByMembership(t *testing.T) {
 		}{
 			{"members all", nil, 1, 1, 1},
 			{"only an agent is a member", []id.ID{gatewaytest.Bo, gatewaytest.Sofia, gatewaytest.Adam}, 1, 1, 0},
-			{"nobody is", []id.ID{gatewaytest.Ana, gatewaytest.Bo, gatewaytest.Sofia, gatewaytest.Adam}, 0, 1, 1},
+			{"nobody is", []id.ID{gatewaytest.Ana, gatewaytest.Bo, gatewaytest.Sofia, gatewaytest.Adam}, 0, 1, 0},
 		} {
 			dismiss(c.no...)
 			if a, s, d := listed(service.Agent), listed(service.Supervisor), listed(service.Administrator); a != c.agent || s != c.supervisor || d != c.administrator {

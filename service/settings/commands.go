@@ -37,6 +37,8 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewRead(service.Command{Name: "mailboxes", Needs: service.QueueManage, Scope: service.ByResult,
 			Privileges: service.Privileges{service.ReadMailAccounts: service.Administrator},
 			Summary:    "Return which e-mail accounts cannot send or be read, and their messages that are held or were left out."}, mailboxes),
+		service.NewRead(service.Command{Name: "unseen_queues", Needs: service.ConfigEdit, Scope: service.ByResult,
+			Summary: "List the queues that have open conversations although nobody has access to them."}, unseenQueues),
 		service.NewWrite[protocol.PutSettings, protocol.VersionOK](service.Command{Name: "put_settings", Needs: service.ConfigEdit,
 			Summary: "Change the settings of the centre."}, putSettings),
 		service.NewWrite[protocol.PutPool, protocol.VersionOK](service.Command{Name: "put_pool", Needs: service.ConfigEdit, Summary: "Create or change a pool."}, putPool),

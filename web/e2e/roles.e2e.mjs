@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { desk, talk } from './lib/consoleFixture.mjs';
 import { indexed } from './lib/indexed.mjs';
 import { until } from './lib/listen.mjs';
+import { look } from './lib/look.mjs';
 
 let place;
 before(async () => {
@@ -51,5 +52,24 @@ test('somebody sees their own conversations, then those of their queue, then all
   await sees({ access: 'own_queues', queues: [] }, ['jurgen'], ['jurgen'], 'anna');
   await sees({ queues: [{ queue: ids.support, rank: 1 }] }, support, ['anna', 'jurgen', 'olu'], 'tomasz');
   await sees({ access: 'all_queues' }, [...support, 'tomasz', 'hotel', 'priya'], ['anna', 'jurgen', 'olu', 'tomasz']);
+  await one.leave();
+});
+
+test('an administrator learns that nobody has access to a queue with open conversations', async () => {
+  const one = await place.open('/wall', {
+    self: 'Lindiwe',
+    async before({ centre }) {
+      for (const { name } of (await centre.config).agents)
+        await centre.put('agent', name, { access: 'own_queues', queues: [] });
+    },
+  });
+  const { page, centre, ids } = one;
+  const entries = page.getByRole('region', { name: /^Needs attention/ }).getByRole('listitem');
+  const entry = entries.filter({ hasText: 'Support has open conversations, but nobody has access' });
+  const settings = await entry.getByRole('link', { name: /^Add members/ }).getAttribute('href');
+  assert.equal(settings, `/settings/queues/${ids.support}`);
+  await look(one, 'wall-unseen');
+  await centre.agents.Lindiwe.call('put_member', { queue: ids.support, agent: centre.agents.Marta.id });
+  await entry.waitFor({ state: 'detached' });
   await one.leave();
 });

@@ -26,6 +26,7 @@ import { t } from './locales';
 import { mailAlerts } from './mailAlerts';
 import { outgoingAlerts } from './outgoingAlerts';
 import type { WallState } from './tiles';
+import { unseenAlerts } from './unseenAlerts';
 import { useRows } from './useRows';
 import { presenceLink, showsConversation } from './useScope';
 import { statesOf, useAlsoWatched } from './useWallAgents';
@@ -41,9 +42,9 @@ const TICKETS_MOST = 5;
 const PAGE = 30;
 
 /**
- * Breached conversations, metrics beyond their thresholds, problems with sending and with e-mail, which no tile shows,
- * then other conversations that need action, then queues and agents. `due` has the conversations with the least time
- * left.
+ * Breached conversations, metrics beyond their thresholds, problems with access, sending and e-mail, which no tile
+ * shows, then other conversations that need action, then queues and agents. `due` has the conversations with the least
+ * time left.
  */
 export function AlertList({ state, due }: { state: WallState; due: readonly ListRow[] }) {
   const { queues, summary, scope, inbox, exceeded, access, backlog, now } = state;
@@ -63,6 +64,9 @@ export function AlertList({ state, due }: { state: WallState; due: readonly List
   const delays = useSubscription('outgoing_delays', allows('queue.manage') ? {} : null).value?.delays;
   const delaysShown = useRef(delays);
   if (!held) delaysShown.current = delays;
+  const unseen = useSubscription('unseen_queues', administrator ? {} : null).value?.queues;
+  const unseenShown = useRef(unseen);
+  if (!held) unseenShown.current = unseen;
   const agents = useLiveState((s) => s.agents);
   const [search] = useSearchParams();
   if (!held) hinted.current = hints(queues, statesOf(summary.alerts, agents), (p) => presenceLink(search, p));
@@ -76,16 +80,17 @@ export function AlertList({ state, due }: { state: WallState; due: readonly List
   const late = shown.current.filter((of) => !rest.has(of));
   const others = hinted.current;
   const figures = figuresShown.current;
-  const mail = [
+  const problems = [
+    ...unseenAlerts(unseenShown.current ?? []),
     ...outgoingAlerts(delaysShown.current ?? [], { inbox, queues: scope?.queues }),
     ...mailAlerts(mailShown.current, scope, administrator),
   ];
-  const hands = useStableRows(hold, [...figures, ...mail, ...late, ...others].map((of) => of.key).join());
+  const hands = useStableRows(hold, [...figures, ...problems, ...late, ...others].map((of) => of.key).join());
   const unnamed = summary.more_alerts ?? 0;
   // The lists have only their first pages, and the wall of a team leaves out what other agents have.
   const unlisted = held || !backlog ? 0 : Math.max(0, sumOf(backlog).overdue - late.filter((of) => of.breached).length);
   const urgent =
-    unnamed + unlisted + figures.length + late.length + mail.length + others.filter((of) => of.tone !== '').length;
+    unnamed + unlisted + figures.length + late.length + problems.length + others.filter((of) => of.tone !== '').length;
   const hint = (of: Hint) => (
     <Line key={of.key} need={of} now={now}>
       <Link className="btn sm" to={of.to}>
@@ -119,7 +124,7 @@ export function AlertList({ state, due }: { state: WallState; due: readonly List
         ]
       : []),
     ...figures.map(hint),
-    ...mail.map((of) => (
+    ...problems.map((of) => (
       <Line key={of.key} need={of} now={now} to={of.to}>
         {of.act}
       </Line>

@@ -54,7 +54,7 @@ teams:
 			{"open_conversations: false", "open_conversations: true", `agents "ida", "sue" gain access to all conversations`},
 			{"queues: [Sales]", "queues: [Sales, Billing], email: ida@shop.example",
 				`agent "ida" gains sign-in links at ida@shop.example; access to the queue "Billing"`},
-			{", queues: [Sales]", "", `agent "sue" gains access to the queue "Sales"`}, // it has no members then
+			{", queues: [Sales]", "", ""}, // a queue without members is open to nobody else
 			{"login: ida, role: agent", "login: eva, role: supervisor",
 				`agent "eva" gains all permissions of the role supervisor; access to all conversations`},
 			{"login: ida", "login: eva", ""},

@@ -169,6 +169,8 @@ export const words = {
   needWebhookWaits: 'الأحداث التي تنتظر خطاف الويب {name}: {n}',
   needWebhooksLate: 'أحد خطافات الويب متأخر، لذا قد تكون بيانات نظام آخر قديمة. أبلغ أحد المسؤولين.',
   channelSettings: 'إعدادات القناة',
+  needUnseenQueue: 'في {name} محادثات مفتوحة، لكن لا أحد لديه وصول إلى هذه القائمة.',
+  addMembers: 'إضافة أعضاء',
   webhookSettings: 'إعدادات خطاف الويب',
   needClosed: '{name}: مغلقة، وينتظر {n} حتى {time}.',
   needShut: '{name}: مغلقة، وينتظر {n}.',

@@ -174,6 +174,8 @@ export const words = {
   needWebhooksLate:
     'Ein Webhook ist im Rückstand, daher kann ein anderes System veraltet sein. Bitte die Administration informieren.',
   channelSettings: 'Kanal-Einstellungen',
+  needUnseenQueue: 'In {name} gibt es offene Gespräche, aber niemand hat Zugriff auf diese Warteschlange.',
+  addMembers: 'Mitglieder hinzufügen',
   webhookSettings: 'Webhook-Einstellungen',
   needClosed: '{name} ist geschlossen: {n} warten bis {time}.',
   needShut: '{name} ist geschlossen: {n} warten.',

@@ -170,6 +170,8 @@ export const words = {
   needWebhookWaits: 'Events that wait for the webhook {name}: {n}',
   needWebhooksLate: 'A webhook is behind, so another system may be out of date. Tell an administrator.',
   channelSettings: 'Channel settings',
+  needUnseenQueue: '{name} has open conversations, but nobody has access to this queue.',
+  addMembers: 'Add members',
   webhookSettings: 'Webhook settings',
   needClosed: '{name} is closed: {n} waiting until {time}.',
   needShut: '{name} is closed: {n} waiting.',

@@ -173,6 +173,8 @@ export const words = {
   needWebhooksLate:
     'Un webhook lleva retraso, así que otro sistema puede estar desactualizado. Hay que avisar a un administrador.',
   channelSettings: 'Ajustes del canal',
+  needUnseenQueue: '{name} tiene conversaciones abiertas, pero nadie tiene acceso a esta cola.',
+  addMembers: 'Añadir miembros',
   webhookSettings: 'Ajustes del webhook',
   needClosed: '{name} está cerrada: {n} en espera hasta {time}.',
   needShut: '{name} está cerrada: {n} en espera.',

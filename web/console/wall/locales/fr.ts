@@ -174,6 +174,8 @@ export const words = {
   needWebhooksLate:
     'Un webhook est en retard, un autre système peut donc ne pas être à jour. Prévenez un administrateur.',
   channelSettings: 'Réglages du canal',
+  needUnseenQueue: '{name} a des conversations ouvertes, mais personne n’a accès à cette file.',
+  addMembers: 'Ajouter des membres',
   webhookSettings: 'Réglages du webhook',
   needClosed: '{name} : file fermée, {n} en attente jusqu’au {time}.',
   needShut: '{name} : file fermée, {n} en attente.',

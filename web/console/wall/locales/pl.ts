@@ -186,6 +186,8 @@ export const words = {
   needWebhookWaits: 'Zdarzenia czekające na webhook {name}: {n}',
   needWebhooksLate: 'Webhook ma opóźnienie, więc dane w innym systemie mogą być nieaktualne. Powiadom administratora.',
   channelSettings: 'Ustawienia kanału',
+  needUnseenQueue: 'W kolejce {name} są otwarte rozmowy, ale nikt nie ma do niej dostępu.',
+  addMembers: 'Dodaj członków',
   webhookSettings: 'Ustawienia webhooka',
   needClosed: '{name}: zamknięte, oczekujących: {n}, do {time}.',
   needShut: '{name}: zamknięte, oczekujących: {n}.',
