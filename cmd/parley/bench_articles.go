@@ -105,7 +105,7 @@ func (c *benchArticlesCmd) embeddings(ctx context.Context) (*articlebench.Embedd
 	}
 	key := strings.TrimSpace(os.Getenv("PARLEY_EMBEDDINGS_KEY"))
 	server := openai.Model{URL: c.Embeddings, Name: c.Model, Key: key}
-	if failure := meaning.Try(ctx, client, server, time.Now).Failure; failure != "" {
+	if failure := meaning.Try(ctx, client, server, meaning.TryTimeout, time.Now).Failure; failure != "" {
 		return nil, fmt.Errorf("embeddings: %s", failure)
 	}
 	return &articlebench.Embeddings{Server: server, Client: client}, nil

@@ -592,6 +592,7 @@ type Embeddings struct {
 	Url           string                 `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"` // empty = there is none
 	Model         string                 `protobuf:"bytes,2,opt,name=model,proto3" json:"model,omitempty"`
 	Key           string                 `protobuf:"bytes,3,opt,name=key,proto3" json:"key,omitempty"`
+	WaitMs        int64                  `protobuf:"varint,4,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"` // how long the searches of people wait; 0 = the default. Since cluster version 7
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -645,6 +646,13 @@ func (x *Embeddings) GetKey() string {
 		return x.Key
 	}
 	return ""
+}
+
+func (x *Embeddings) GetWaitMs() int64 {
+	if x != nil {
+		return x.WaitMs
+	}
+	return 0
 }
 
 // Connector links an inbox to a messaging channel.
@@ -957,12 +965,13 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"parameters\x12\x16\n" +
 	"\x06public\x18\x05 \x01(\bR\x06public\x12\x18\n" +
 	"\achanges\x18\x06 \x01(\bR\achanges\x12\x1a\n" +
-	"\bapproval\x18\a \x01(\bR\bapproval\"X\n" +
+	"\bapproval\x18\a \x01(\bR\bapproval\"q\n" +
 	"\n" +
 	"Embeddings\x12\x16\n" +
 	"\x03url\x18\x01 \x01(\tB\x04\x80\xb5\x18\x05R\x03url\x12\x1a\n" +
 	"\x05model\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x05model\x12\x16\n" +
-	"\x03key\x18\x03 \x01(\tB\x04\x80\xb5\x18\x05R\x03key\"\xb2\x01\n" +
+	"\x03key\x18\x03 \x01(\tB\x04\x80\xb5\x18\x05R\x03key\x12\x17\n" +
+	"\await_ms\x18\x04 \x01(\x03R\x06waitMs\"\xb2\x01\n" +
 	"\tConnector\x12\x14\n" +
 	"\x05inbox\x18\x01 \x01(\fR\x05inbox\x12\x18\n" +
 	"\x04kind\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04kind\x12?\n" +

@@ -224,6 +224,10 @@ func (c *change) writable(version uint32) error {
 	if i, _ := c.object.(*centre.Integration); i.GetBot().GetAssistant().Since() > version {
 		return entity.ErrClusterVersion
 	}
+	embeddings, _ := c.object.(*centre.Embeddings)
+	if version < 7 && embeddings.GetWaitMs() != 0 {
+		return entity.ErrClusterVersion
+	}
 	inbox, _ := c.object.(*centre.Inbox)
 	if version < 4 && slices.ContainsFunc(inbox.GetTopics(), func(t *centre.Topic) bool { return len(t.Skills) > 0 }) {
 		return entity.ErrClusterVersion

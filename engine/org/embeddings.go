@@ -9,7 +9,10 @@ import (
 //
 // Errors: entity.ErrInvalid with the field.
 func ValidEmbeddings(e *centre.Embeddings) error {
+	least, most := centre.MinEmbeddingsWait.Milliseconds(), centre.MaxEmbeddingsWait.Milliseconds()
 	switch {
+	case e.WaitMs != 0 && (e.WaitMs < least || e.WaitMs > most):
+		return entity.Invalid("wait_ms")
 	case e.Url == "" && e.Model == "" && e.Key == "":
 		return nil
 	case !text(e.Url, 1, maxIntegrationURL):

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"slices"
 	"time"
 
@@ -35,6 +36,16 @@ func Embed(
 		return nil, context.Canceled
 	}
 	return nil, explain(err, m.Key)
+}
+
+// RateLimited reports whether an error is a rate limit that ends by itself, and how long the server
+// has asked to wait; 0 if it has not said so.
+func RateLimited(err error) (wait time.Duration, limited bool) {
+	e, is := errors.AsType[*Error](err)
+	if !is || e.Status != http.StatusTooManyRequests {
+		return 0, false
+	}
+	return e.retryAfter, e.temporary
 }
 
 func readVectors(r io.Reader, count int) ([][]float32, error) {

@@ -29,7 +29,7 @@ type Query struct {
 // wait for the embeddings server.
 func (q Query) Command(ctx context.Context, inbox id.ID, byMeaning *meaning.Search) *art.Command {
 	s := &art.Suggest{Text: q.Text, Inbox: inbox.Bytes(), Language: q.Language, Broad: q.Broad}
-	s.Similar = byMeaning.Similar(ctx, q.Text, inbox, s.UpTo)
+	s.Similar = byMeaning.SimilarForAssistant(ctx, q.Text, inbox, s.UpTo)
 	return &art.Command{Body: &art.Command_Suggest{Suggest: s}}
 }
 

@@ -115,7 +115,7 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewRead(service.Command{
 			Name: "test_embeddings", Needs: service.IntegrationManage,
 			Within: meaning.TryTimeout + 5*time.Second, Waits: true,
-			Summary: "Send a sample question to an embeddings server, without saving the settings.",
+			Summary: "Send sample texts to an embeddings server, without saving the settings.",
 		}, svc.testEmbeddings),
 		service.NewWrite[protocol.RotateSecret, protocol.RotateSecretOK](service.Command{Name: "rotate_secret", Needs: service.IntegrationManage,
 			Summary: "Replace the secret with which the requests to a webhook, a bot, a channel or a panel are signed."}, rotateSecret),

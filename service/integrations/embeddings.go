@@ -21,7 +21,7 @@ func (svc *Service) readEmbeddings(
 	ctx context.Context, x *service.Exec, b *protocol.Embeddings,
 ) (*centre.Embeddings, *protocol.Error) {
 	old := x.Backend.Config().Embeddings
-	e := &centre.Embeddings{Url: strings.TrimSpace(b.URL), Model: strings.TrimSpace(b.Model)}
+	e := &centre.Embeddings{Url: strings.TrimSpace(b.URL), Model: strings.TrimSpace(b.Model), WaitMs: b.WaitMS}
 	e.Key = modelKey(b.Key, e.Url, old.GetKey(), old.GetUrl())
 	if refusal, is := errors.AsType[*entity.Refusal](org.ValidEmbeddings(e)); is {
 		return nil, service.Invalid(refusal.Detail)
@@ -63,5 +63,5 @@ func (svc *Service) testEmbeddings(
 		return &protocol.TestEmbeddingsOK{Failure: paused}, nil
 	}
 	server := openai.Model{URL: e.Url, Name: e.Model, Key: e.Key}
-	return meaning.Try(ctx, svc.Outgoing, server, x.Now), nil
+	return meaning.Try(ctx, svc.Outgoing, server, e.Wait(), x.Now), nil
 }

@@ -22,8 +22,6 @@ import (
 
 const (
 	batchArticles = 8
-	batchTexts    = 16 // of one request; some servers take no more
-	batchTimeout  = time.Minute
 	minRetryDelay = time.Second
 	maxRetryDelay = 30 * time.Second
 	// checkEvery is how often a server that is in use must show that it still has the same model.
@@ -33,16 +31,13 @@ const (
 // errUnread is a failure of the cluster, and not of the server.
 var errUnread = errors.New("an article cannot be read")
 
-// runIndexer embeds the articles that have changed, and tries a server that is down.
+// runIndexer embeds the articles that have changed, and tries a server that is down or slow.
 func (m *model) runIndexer() {
 	for retries := 0; m.ctx.Err() == nil; {
 		err := m.catchUp()
 		if err == nil {
 			retries = 0
-			select {
-			case <-m.work:
-			case <-m.ctx.Done():
-			}
+			m.awaitWork()
 			continue
 		}
 		if !errors.Is(err, errUnread) {
@@ -58,7 +53,22 @@ func (m *model) runIndexer() {
 	}
 }
 
-// catchUp does all that is due. It returns nil if the server can take questions.
+// awaitWork returns when an article has changed, or the server is to be checked.
+func (m *model) awaitWork() {
+	var recheck <-chan time.Time
+	m.mu.Lock()
+	if m.degradedLocked() {
+		recheck = time.After(maxRetryDelay)
+	}
+	m.mu.Unlock()
+	select {
+	case <-m.work:
+	case <-recheck:
+	case <-m.ctx.Done():
+	}
+}
+
+// catchUp does all that is due. It returns nil if the server has answered, however late.
 func (m *model) catchUp() error {
 	in, err := m.checkServer()
 	if err != nil {
@@ -79,6 +89,9 @@ func (m *model) catchUp() error {
 		if err := m.index(in, updates); err != nil {
 			return err
 		}
+		if _, err := m.checkServer(); err != nil { // searches need not wait for the end of an import
+			return err
+		}
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -89,37 +102,37 @@ func (m *model) catchUp() error {
 // checkServer returns the space of the server's model. It asks the server only if that is due.
 func (m *model) checkServer() (*space, error) {
 	m.mu.Lock()
-	in, down := m.mu.space, m.mu.down
-	due := down || m.Now().Sub(m.mu.checked) >= checkEvery
+	in := m.mu.space
+	due := m.degradedLocked() || m.Now().Sub(m.mu.checked) >= checkEvery
 	m.mu.Unlock()
+	var took time.Duration
 	switch {
 	case in == nil:
-		vectors, err := m.embed(unrelated, batchTimeout)
+		vectors, err := m.batches.embed(unrelated)
 		if err != nil {
 			return nil, err
 		}
 		in = newSpace(vectors)
 	case due:
-		began := m.Now()
-		if err := m.sendSample(in); err != nil {
+		var err error
+		took, err = m.sendSample(in)
+		if err != nil {
 			return nil, err
-		}
-		if down && m.Now().Sub(began) > m.Wait {
-			return nil, errSlow
 		}
 	default:
 		return in, nil
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.mu.down {
-		m.Logger.Info("the embeddings server answers again")
-		m.mu.failures = 0
+	if took <= m.maxWait() {
+		m.recordLatencyLocked(took)
+		m.resumeLocked()
 	}
 	m.mu.space = in
-	m.mu.down = false
 	m.mu.checked = m.Now()
-	m.retryRefusedLocked()
+	if !m.degradedLocked() { // otherwise each retry would cause the next check at once
+		m.retryRefusedLocked()
+	}
 	return in, nil
 }
 
@@ -139,12 +152,20 @@ func (m *model) retryRefusedLocked() {
 	}
 }
 
-func (m *model) sendSample(in *space) error {
-	vectors, err := m.embed([]string{sample}, TryTimeout)
-	if err != nil {
+// sendSample checks the server's model, and returns how long the answer has taken. It waits out a
+// rate limit, which the indexer itself may have reached.
+func (m *model) sendSample(in *space) (took time.Duration, _ error) {
+	var vectors [][]float32
+	err := m.despiteRateLimit(func() (err error) {
+		began := m.Now()
+		vectors, err = m.embed([]string{sample}, TryTimeout)
+		took = m.Now().Sub(began)
 		return err
+	})
+	if err != nil {
+		return 0, err
 	}
-	return in.verify(vectors[0])
+	return took, in.verify(vectors[0])
 }
 
 // update is an article that the indexer has read.
@@ -198,7 +219,7 @@ func (m *model) index(in *space, updates []*update) error {
 	if failed == nil || failed.OfNetwork || failed.Status == http.StatusTooManyRequests {
 		return err
 	}
-	if err := m.sendSample(in); err != nil {
+	if _, err := m.sendSample(in); err != nil {
 		return err
 	}
 	if len(updates) == 1 {
@@ -219,18 +240,15 @@ func (m *model) addVectors(in *space, updates []*update) error {
 	for _, u := range updates {
 		texts = append(texts, u.texts...)
 	}
-	var vectors []vector
-	for batch := range slices.Chunk(texts, batchTexts) {
-		answer, err := m.embed(batch, batchTimeout)
+	answer, err := m.batches.embed(texts)
+	if err != nil {
+		return err
+	}
+	vectors := make([]vector, len(answer))
+	for i, raw := range answer {
+		vectors[i], err = in.project(raw)
 		if err != nil {
 			return err
-		}
-		for _, raw := range answer {
-			v, err := in.project(raw)
-			if err != nil {
-				return err
-			}
-			vectors = append(vectors, v)
 		}
 	}
 	for _, u := range updates {

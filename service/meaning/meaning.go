@@ -21,9 +21,6 @@ import (
 	"parley/service/backend"
 )
 
-// MaxWait is how long a search waits for the vector of its question.
-const MaxWait = 300 * time.Millisecond
-
 // The results of a search. Words alone decide with all but the first.
 const (
 	ResultOK      = "ok"
@@ -39,8 +36,14 @@ type Options struct {
 	Now      func() time.Time
 	Logger   *slog.Logger
 	Searched func(result string) // counts the searches of a centre that has a server
-	Wait     time.Duration       // 0 = MaxWait
+	Wait     time.Duration       // if set, every search waits this long, whatever the settings say
 }
+
+// wait returns how long the searches of people wait for the vector of their question.
+func (o *Options) wait() time.Duration { return cmp.Or(o.Wait, o.Backend.Config().Embeddings.Wait()) }
+
+// maxWait returns how long the assistant waits. A later answer counts as a failure.
+func (o *Options) maxWait() time.Duration { return cmp.Or(o.Wait, centre.MaxEmbeddingsWait) }
 
 // Search keeps the vectors of one node. It is safe for concurrent use. A nil Search finds nothing.
 type Search struct {
@@ -52,7 +55,6 @@ type Search struct {
 
 // Start begins to follow the centre's settings. Close ends that.
 func Start(o Options) *Search {
-	o.Wait = cmp.Or(o.Wait, MaxWait)
 	ctx, stop := context.WithCancel(context.Background())
 	s := &Search{options: o, stop: stop}
 	s.running.Go(func() { s.followSettings(ctx) })
@@ -121,12 +123,29 @@ func (s *Search) Similar(
 	if s == nil {
 		return nil
 	}
+	return s.similar(ctx, s.options.wait(), question, inbox, upTo)
+}
+
+// SimilarForAssistant is Similar with the longest wait. The assistant's model takes seconds anyway,
+// and without the right article the assistant hands the conversation over.
+func (s *Search) SimilarForAssistant(
+	ctx context.Context, question string, inbox id.ID, upTo art.Visibility,
+) []*art.Similar {
+	if s == nil {
+		return nil
+	}
+	return s.similar(ctx, s.options.maxWait(), question, inbox, upTo)
+}
+
+func (s *Search) similar(
+	ctx context.Context, wait time.Duration, question string, inbox id.ID, upTo art.Visibility,
+) []*art.Similar {
 	config := s.options.Backend.Config()
 	m := s.current(config)
 	if m == nil || spelling.Blank(question) {
 		return nil
 	}
-	similar, result := m.search(ctx, outgoingText(config, inbox, question), func(e *entry) bool {
+	similar, result := m.search(ctx, wait, outgoingText(config, inbox, question), func(e *entry) bool {
 		return e.visibility <= upTo && (inbox.IsZero() || e.inbox.IsZero() || e.inbox == inbox)
 	})
 	s.options.Searched(result)

@@ -10,6 +10,7 @@ import (
 
 	"parley/actors"
 	"parley/engine/articles"
+	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/msg/art"
 	"parley/engine/msg/cfg"
@@ -20,7 +21,6 @@ import (
 	"parley/service"
 	"parley/service/backend"
 	. "parley/service/internal/servicetest"
-	"parley/service/meaning"
 )
 
 // These questions share no word with an article.
@@ -198,14 +198,14 @@ func TestANodeEmbedsOnlyWhatItHasMissed(t *testing.T) {
 func TestWordsDecideWhileTheServerFails(t *testing.T) {
 	for name, f := range map[string]fault{
 		"down":   {status: 503},
-		"slow":   {delay: 400 * time.Millisecond},
+		"slow":   {delay: 3 * time.Second},
 		"silent": {delay: time.Hour},
 	} {
 		t.Run(name, func(t *testing.T) {
 			run(t, func(t *testing.T, r *rig) {
 				r.server.set(f)
 				for _, question := range []string{"refund", "a refund", "my refund"} {
-					if took := r.suggests(question, "Refunds"); took > meaning.MaxWait+10*time.Millisecond {
+					if took := r.suggests(question, "Refunds"); took > centre.DefaultEmbeddingsWait+10*time.Millisecond {
 						t.Errorf("the search took %v", took)
 					}
 				}
@@ -338,6 +338,8 @@ func TestInvalidSettings(t *testing.T) {
 			{protocol.Embeddings{URL: "model.test", Model: "m"}, "url"},
 			{protocol.Embeddings{URL: settings.URL, Model: " "}, "model"},
 			{protocol.Embeddings{URL: settings.URL, Model: "m", Key: new("a\nb")}, "key"},
+			{protocol.Embeddings{URL: settings.URL, Model: "m", WaitMS: 99}, "wait_ms"},
+			{protocol.Embeddings{URL: settings.URL, Model: "m", WaitMS: 2001}, "wait_ms"},
 		} {
 			if got := r.admin.Call("put_embeddings", c.settings); got.Detail("field") != c.field {
 				t.Errorf("%+v: %s", c.settings, got)
@@ -351,5 +353,16 @@ func TestTheServerNeedsClusterVersion6(t *testing.T) {
 		if got := c.As(service.Administrator).Call("put_embeddings", settings); got.Code() != "cluster_version" {
 			t.Error(got)
 		}
+	})
+}
+
+func TestTheWaitNeedsClusterVersion7(t *testing.T) {
+	RunWith(t, gatewaytest.Options{ClusterVersion: 6}, func(t *testing.T, c *Centre) {
+		admin, patient := c.As(service.Administrator), settings
+		patient.WaitMS = 500
+		if got := admin.Call("put_embeddings", patient); got.Code() != "cluster_version" {
+			t.Error(got)
+		}
+		Do[protocol.VersionOK](admin, "put_embeddings", settings)
 	})
 }

@@ -3,6 +3,7 @@ package meaning
 import (
 	"context"
 	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -18,7 +19,8 @@ type model struct {
 	ctx     context.Context // ends with close
 	stop    context.CancelFunc
 	running sync.WaitGroup
-	work    signal // wakes the indexer
+	work    signal  // wakes the indexer
+	batches batcher // only the indexer uses it
 
 	mu struct {
 		sync.Mutex
@@ -32,10 +34,11 @@ type model struct {
 		built         bool // each article has had its turn since the space was made
 
 		questions questionCache
-		asking    int       // the requests for questions that are under way
-		failures  int       // of questions in a row
-		down      bool      // no question is sent until the indexer has got an answer in time
-		checked   time.Time // when the indexer last sent the sample
+		asking    int              // the requests for questions that are under way
+		failures  int              // of questions in a row
+		down      bool             // no question is sent until the indexer has got an answer in time
+		checked   time.Time        // when the indexer last sent the sample
+		latencies [3]time.Duration // of the last answers to questions and samples
 		failure   string
 		failedAt  int64
 	}
@@ -46,6 +49,7 @@ type model struct {
 func startModel(ctx context.Context, o *Options, server openai.Model, old *model) *model {
 	m := &model{Options: o, server: server, work: make(signal, 1)}
 	m.ctx, m.stop = context.WithCancel(ctx)
+	m.batches = batcher{size: batchTexts, send: m.embedBatch}
 	m.mu.entries = map[id.ID]*entry{}
 	m.mu.stale = map[id.ID]uint64{}
 	m.mu.refused = map[id.ID]bool{}
@@ -88,6 +92,35 @@ func (m *model) suspendLocked(err error) {
 	m.mu.down = true
 }
 
+// resumeLocked lets questions go to the server again.
+func (m *model) resumeLocked() {
+	if m.mu.down {
+		m.Logger.Info("the embeddings server answers again")
+		m.mu.failures = 0
+	}
+	m.mu.down = false
+}
+
+// recordLatencyLocked notes how long the server has taken for one text.
+func (m *model) recordLatencyLocked(took time.Duration) {
+	wait := m.wait()
+	wasSlow := m.slowerThanLocked(wait)
+	copy(m.mu.latencies[1:], m.mu.latencies[:])
+	m.mu.latencies[0] = took
+	if !wasSlow && m.slowerThanLocked(wait) {
+		m.Logger.Warn("the embeddings server is slow, so only the assistant uses it", "took", took, "wait", wait)
+		m.work.send()
+	}
+}
+
+// slowerThanLocked reports whether each of the last answers has taken longer than wait.
+func (m *model) slowerThanLocked(wait time.Duration) bool {
+	return slices.Min(m.mu.latencies[:]) > wait
+}
+
+// degradedLocked reports whether the searches of people do without the server.
+func (m *model) degradedLocked() bool { return m.mu.down || m.slowerThanLocked(m.wait()) }
+
 // dropVectorsLocked forgets all that came from the server. Only the indexer calls it, so that it
 // stores no vector of the former space afterwards.
 func (m *model) dropVectorsLocked() {
@@ -115,6 +148,7 @@ func (m *model) status() protocol.EmbeddingsStatus {
 		s.State = protocol.EmbeddingsFailing
 	case m.mu.built:
 		s.State = protocol.EmbeddingsReady
+		s.Slow = m.slowerThanLocked(m.wait())
 	default:
 		s.State = protocol.EmbeddingsIndexing
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/msg/art"
 	"parley/internal/cpushare"
 )
@@ -21,7 +22,7 @@ const (
 	cachedFor       = time.Minute
 )
 
-var errSlow = fmt.Errorf("the server took more than %d ms", MaxWait.Milliseconds())
+var errSlow = fmt.Errorf("the server took more than %v", centre.MaxEmbeddingsWait)
 
 // question is a request for a vector. Searches for the same text share it, such as those of the
 // assistant and the pages of one result.
@@ -40,12 +41,14 @@ type questionCache struct {
 
 // search returns the nearest of the readable articles, and one of the results.
 func (m *model) search(
-	ctx context.Context, text string, readable func(*entry) bool,
+	ctx context.Context, wait time.Duration, text string, readable func(*entry) bool,
 ) ([]*art.Similar, string) {
-	q := m.ask(text)
+	q := m.ask(text, wait)
 	if q == nil {
 		return nil, ResultSkipped
 	}
+	ctx, cancel := context.WithTimeout(ctx, wait)
+	defer cancel()
 	result := ResultSlow
 	cpushare.Wait(ctx, func() {
 		select {
@@ -76,8 +79,9 @@ func (m *model) entriesIn(in *space, readable func(*entry) bool) []*entry {
 	return entries
 }
 
-// ask returns the request for a text, or nil if the server is not to be asked.
-func (m *model) ask(text string) *question {
+// ask returns the request for a text, or nil if the server is not to be asked by a search that
+// waits this long.
+func (m *model) ask(text string, wait time.Duration) *question {
 	hash, now := sha256.Sum256([]byte(text)), m.Now()
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -86,6 +90,9 @@ func (m *model) ask(text string) *question {
 	}
 	if now.Sub(m.mu.checked) >= checkEvery {
 		m.work.send()
+	}
+	if m.slowerThanLocked(wait) {
+		return nil
 	}
 	cache := &m.mu.questions
 	if len(cache.byHash) >= maxCached || now.Sub(cache.since) >= cachedFor {
@@ -114,18 +121,19 @@ func (m *model) ask(text string) *question {
 
 // request gives a question its result in time, and returns when the server has answered.
 func (m *model) request(q *question, text string) {
-	late := time.AfterFunc(m.Wait, func() { m.finish(q, nil, errSlow) })
+	began := m.Now()
+	late := time.AfterFunc(m.maxWait(), func() { m.finish(q, nil, m.maxWait(), errSlow) })
 	defer late.Stop()
 	var v vector
-	answer, err := m.embed([]string{text}, max(questionTimeout, m.Wait))
+	answer, err := m.embed([]string{text}, max(questionTimeout, m.maxWait()))
 	if err == nil {
 		v, err = q.space.project(answer[0])
 	}
-	m.finish(q, v, err)
+	m.finish(q, v, m.Now().Sub(began), err)
 }
 
 // finish sets the result of a question, unless it has one.
-func (m *model) finish(q *question, v vector, err error) {
+func (m *model) finish(q *question, v vector, took time.Duration, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if q.result != "" {
@@ -135,6 +143,7 @@ func (m *model) finish(q *question, v vector, err error) {
 	if err == nil {
 		q.result, q.vector = ResultOK, pack(v)
 		m.mu.failures = 0
+		m.recordLatencyLocked(took)
 		return
 	}
 	q.result = ResultFailed

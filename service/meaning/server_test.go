@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -65,6 +66,10 @@ type fault struct {
 	status  int
 	refuses string // a word
 	convert func([]float32) []float32
+
+	maxTexts   int  // of a request; 0 = any number
+	perMinute  int  // texts; 0 = any number
+	retryAfter bool // a refusal of the rate says when the minute ends
 }
 
 // server answers from the recording.
@@ -73,6 +78,38 @@ type server struct {
 	fault fault
 	texts []string
 	key   string
+
+	minute  time.Time // in which it has taken used texts
+	used    int
+	refused int // requests beyond the limits
+}
+
+// admitLocked answers a request that is beyond the limits, and reports whether it is within them.
+func (s *server) admitLocked(w http.ResponseWriter, texts int) bool {
+	minute := time.Now().Truncate(time.Minute)
+	if minute.After(s.minute) {
+		s.minute, s.used = minute, 0
+	}
+	switch f := s.fault; {
+	case f.maxTexts > 0 && texts > f.maxTexts:
+		http.Error(w, "batch size is invalid", http.StatusBadRequest)
+	case f.perMinute > 0 && s.used+texts > f.perMinute:
+		if f.retryAfter {
+			w.Header().Set("Retry-After", strconv.Itoa(60-time.Now().Second()))
+		}
+		http.Error(w, "quota exceeded", http.StatusTooManyRequests)
+	default:
+		s.used += texts
+		return true
+	}
+	s.refused++
+	return false
+}
+
+func (s *server) refusals() int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.refused
 }
 
 func (s *server) set(f fault) {
@@ -94,6 +131,10 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	var asked request
 	_ = json.NewDecoder(r.Body).Decode(&asked) // the answer is empty then
 	s.mu.Lock()
+	if !s.admitLocked(w, len(asked.Input)) {
+		s.mu.Unlock()
+		return
+	}
 	s.texts = append(s.texts, asked.Input...)
 	s.key = strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")
 	f := s.fault

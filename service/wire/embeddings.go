@@ -7,20 +7,31 @@ import (
 
 // Embeddings returns the settings of the embeddings server without the key. e may be nil.
 func Embeddings(e *centre.Embeddings) protocol.Embeddings {
-	return protocol.Embeddings{URL: e.GetUrl(), Model: e.GetModel(), HasKey: e.GetKey() != ""}
+	return protocol.Embeddings{
+		URL: e.GetUrl(), Model: e.GetModel(), WaitMS: e.GetWaitMs(), HasKey: e.GetKey() != "",
+	}
 }
 
-// changedEmbeddings returns the change of the model. The other fields are secrets.
+// changedEmbeddings returns the changes of the model and the wait. The other fields are secrets.
 func changedEmbeddings(before, after *centre.Embeddings) []protocol.AuditChange {
-	if before.GetModel() == after.Model {
-		return nil
+	changes := appendChange(nil, "model", before.GetModel(), after.Model)
+	return appendChange(changes, "wait_ms", before.GetWaitMs(), after.WaitMs)
+}
+
+// appendChange adds the change of a field, if there is one. The zero value stands for no value.
+func appendChange[T comparable](
+	changes []protocol.AuditChange, field string, from, to T,
+) []protocol.AuditChange {
+	if from == to {
+		return changes
 	}
-	change := protocol.AuditChange{Field: "model"}
-	if before.GetModel() != "" {
-		change.From = before.Model
+	var zero T
+	change := protocol.AuditChange{Field: field}
+	if from != zero {
+		change.From = from
 	}
-	if after.Model != "" {
-		change.To = after.Model
+	if to != zero {
+		change.To = to
 	}
-	return []protocol.AuditChange{change}
+	return append(changes, change)
 }

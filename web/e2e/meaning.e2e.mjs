@@ -1,4 +1,5 @@
 // An administrator tests an embeddings server, turns the search by meaning on, and turns it off again.
+import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
@@ -43,9 +44,11 @@ test('ci: an embeddings server is tested, saved and removed', async () => {
   await look(admin, 'meaning-failing');
 
   await page.getByLabel('API key of the server').fill('sk-secret');
+  await page.getByLabel('Maximum wait, ms').fill('2000');
   await press('Save');
   await page.getByText('On. Articles are found by words and meaning.').waitFor();
   await page.getByText(/Articles indexed: (\d+) of \1/).waitFor();
+  assert.equal((await boss.call('embeddings', {})).embeddings.wait_ms, 2000);
   await press('Test server');
   await page.getByText(/answered in/).waitFor();
   await look(admin, 'meaning-on');

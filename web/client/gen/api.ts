@@ -3941,7 +3941,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Send a sample question to an embeddings server, without saving the settings.
+         * Send sample texts to an embeddings server, without saving the settings.
          * @description Who: administrator (integration.manage).
          */
         post: operations["test_embeddings"];
@@ -4265,6 +4265,26 @@ export interface paths {
          * @description Who: agent (conversation.resolve).
          */
         post: operations["unmute"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/unseen_queues": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the queues that have open conversations although nobody has access to them.
+         * @description Who: administrator (config.edit).
+         */
+        post: operations["unseen_queues"];
         delete?: never;
         options?: never;
         head?: never;
@@ -7193,6 +7213,11 @@ export interface components {
             model?: string;
             /** @description such as https://api.openai.com/v1; without url and model, articles are found by their words alone */
             url?: string;
+            /**
+             * Format: int64
+             * @description how long searches and suggestions wait for the server, 100 to 2000; default 300. The assistant always waits 2000. Needs cluster version 7
+             */
+            wait_ms?: number;
         };
         EmbeddingsOK: {
             embeddings: components["schemas"]["Embeddings"];
@@ -7219,6 +7244,8 @@ export interface components {
              * @description how many of them have their vectors
              */
             indexed: number;
+            /** @description it is ready, but the last answers took longer than wait_ms, so only the assistant uses the server */
+            slow?: boolean;
             /**
              * @description words alone decide unless it is ready; paused: after a restore
              * @enum {string}
@@ -12484,6 +12511,11 @@ export interface components {
             model?: string;
             /** @description such as https://api.openai.com/v1; without url and model, articles are found by their words alone */
             url?: string;
+            /**
+             * Format: int64
+             * @description how long searches and suggestions wait for the server, 100 to 2000; default 300. The assistant always waits 2000. Needs cluster version 7
+             */
+            wait_ms?: number;
         };
         PutIdentityKey: {
             /**
@@ -15636,6 +15668,12 @@ export interface components {
         Unban: {
             ban?: string;
             contact?: string;
+        };
+        UnseenQueuesOK: {
+            /** @description part of the cluster did not answer, so queues may be missing */
+            partial?: boolean;
+            /** @description sorted by name */
+            queues: components["schemas"]["Named"][];
         };
         UntakenMail: {
             /**
@@ -22477,6 +22515,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    unseen_queues: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UnseenQueuesOK"];
                 };
             };
             default: components["responses"]["Failure"];

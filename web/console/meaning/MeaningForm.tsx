@@ -11,23 +11,28 @@ import { t } from './locales';
 type Embeddings = components['schemas']['Embeddings'];
 type TestResult = components['schemas']['TestEmbeddingsOK'];
 
+const DEFAULT_WAIT_MS = 300;
+
 const fieldsOf = (stored: Embeddings | undefined) => ({
   url: stored?.url ?? '',
   model: stored?.model ?? '',
   key: '',
+  wait_ms: String(stored?.wait_ms ?? ''),
   removeKey: false,
   removeServer: false,
 });
 
-function bodyOf({ url, model, key, removeKey, removeServer }: ReturnType<typeof fieldsOf>): Embeddings {
-  return removeServer ? {} : { url, model, key: key || (removeKey ? '' : undefined) };
+function bodyOf({ url, model, key, wait_ms, removeKey, removeServer }: ReturnType<typeof fieldsOf>): Embeddings {
+  return removeServer
+    ? {}
+    : { url, model, key: key || (removeKey ? '' : undefined), wait_ms: Number(wait_ms) || undefined };
 }
 
 export function MeaningForm({ stored, saved }: { stored: Embeddings; saved: () => void }) {
   const { connection } = useLive();
   const draft = useDraft(stored, fieldsOf, async () => (await connection.call('embeddings', {})).embeddings);
   const { fields, set } = draft;
-  const text = (name: 'url' | 'model' | 'key') => ({
+  const text = (name: 'url' | 'model' | 'key' | 'wait_ms') => ({
     name,
     value: fields[name],
     change: set(name),
@@ -60,6 +65,15 @@ export function MeaningForm({ stored, saved }: { stored: Embeddings; saved: () =
         label={assistantText('modelKey')}
         hint={assistantText(stored.has_key ? 'modelKeyStored' : 'modelKeyHint')}
         {...text('key')}
+      />
+      <TextField
+        type="number"
+        min={100}
+        max={2000}
+        placeholder={String(DEFAULT_WAIT_MS)}
+        label={t('meaningWait')}
+        hint={t('meaningWaitHint')}
+        {...text('wait_ms')}
       />
       {stored.url && (
         <div>
@@ -101,13 +115,13 @@ function ServerTest({ settings }: { settings: Embeddings }) {
         {t('meaningTest')}
       </button>
       <p role="status" className={bad ? 'integration-test t-bad' : 'integration-test'}>
-        {busy ? t('meaningTesting') : result && resultText(result)}
+        {busy ? t('meaningTesting') : result && resultText(result, settings.wait_ms)}
       </p>
     </div>
   );
 }
 
-function resultText({ failure, slow, took_ms }: TestResult): string {
+function resultText({ failure, slow, took_ms }: TestResult, waitMs = DEFAULT_WAIT_MS): string {
   if (failure) return t('meaningTestFailed', { reason: failure });
-  return t(slow ? 'meaningTestSlow' : 'meaningTestPassed', { ms: number(took_ms) });
+  return t(slow ? 'meaningTestSlow' : 'meaningTestPassed', { ms: number(took_ms), wait: number(waitMs) });
 }

@@ -28,7 +28,7 @@ export function MeaningPage() {
   const { connection } = useLive();
   const { config } = useEditorState();
   const { value: stored, error, reload } = useLoaded(() => connection.call('embeddings', {}), config?.version);
-  const unsettled = stored?.status.state === 'indexing' || stored?.status.state === 'failing';
+  const unsettled = stored?.status.state === 'indexing' || stored?.status.state === 'failing' || stored?.status.slow;
   useEffect(() => {
     if (!unsettled) return;
     const timer = setTimeout(reload, REFRESH_MS);
@@ -56,11 +56,11 @@ export function MeaningPage() {
   );
 }
 
-function IndexStatus({ status: { state, articles, indexed, failure, failed_at = 0 } }: { status: Status }) {
+function IndexStatus({ status: { state, slow, articles, indexed, failure, failed_at = 0 } }: { status: Status }) {
   return (
     <section className="integration-part">
-      <b role="status" className={state === 'failing' ? 't-bad' : undefined}>
-        {t(STATES[state])}
+      <b role="status" className={state === 'failing' || slow ? 't-bad' : undefined}>
+        {t(slow ? 'meaningSlow' : STATES[state])}
       </b>
       {articles > 0 && <span>{t('meaningProgress', { done: number(indexed), all: number(articles) })}</span>}
       {failure && (
