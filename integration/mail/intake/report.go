@@ -30,18 +30,25 @@ func (t *taken) report(ctx context.Context) (err error) {
 	}
 	failed := &conv.MailFailed{To: cmp.Or(m.Report.Recipient, t.mainRecipient()), Detail: detail}
 	failed.Rating = m.Kind == receive.Bounce && t.isAboutRating(&m)
-	return t.showFailure(ctx, failed, why)
+	all := []*conv.MailFailed{failed}
+	for _, other := range m.Report.Others {
+		all = append(all, &conv.MailFailed{To: other.Recipient, Detail: cmp.Or(other.Reason, other.Status, m.Subject)})
+	}
+	return t.showFailures(ctx, why, all...)
 }
 
-// showFailure shows a failure in the conversation t.about. It returns why, or an error of failure.
-func (t *taken) showFailure(ctx context.Context, failed *conv.MailFailed, why *aside) error {
-	if t.side != nil {
-		failed.Side, failed.Seq = t.side.Side, t.side.Seq
+// showFailures shows failures in the conversation t.about. It returns why, or an error of failure.
+func (t *taken) showFailures(ctx context.Context, why *aside, all ...*conv.MailFailed) error {
+	for n, failed := range all {
+		if t.side != nil {
+			failed.Side, failed.Seq = t.side.Side, t.side.Seq
+		}
+		key := hashed(t.mail.Key, byte(n))
+		err := failure(t.Service.MailFailed(ctx, key, id.FromBytes(t.about.Id), failed))
+		if err != nil && !errors.As(err, new(*aside)) {
+			return err
+		}
+		t.reported = t.reported || err == nil
 	}
-	err := failure(t.Service.MailFailed(ctx, hashed(t.mail.Key, 0), id.FromBytes(t.about.Id), failed))
-	if err != nil && !errors.As(err, new(*aside)) {
-		return err
-	}
-	t.reported = err == nil
 	return why
 }

@@ -27,7 +27,7 @@ func (t *taken) reportSideLoop(ctx context.Context) (err error) {
 	for _, to := range normal(slices.Concat(t.mail.Addressees, t.mail.Cc)) {
 		if t.about != nil && slices.Contains(t.mail.DeliveredTo, to) {
 			failed := &conv.MailFailed{To: to, Detail: "the address leads back to an inbox"}
-			return t.showFailure(ctx, failed, why)
+			return t.showFailures(ctx, why, failed)
 		}
 	}
 	return why

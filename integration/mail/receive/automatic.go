@@ -3,6 +3,7 @@ package receive
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"net/textproto"
 	"regexp"
 	"slices"
@@ -31,6 +32,18 @@ type Report struct {
 	Delayed   bool     // the server keeps trying
 	Reason    string   // in the words of the server that refused it
 	Original  []string // the ids of the message and of those it answered, the nearest first
+	Others    []Report // the further recipients that have failed, without Original
+}
+
+// maxReported limits the recipients of one report.
+const maxReported = 50
+
+// addFailure adds a further recipient, unless the report has it.
+func (r *Report) addFailure(other Report) {
+	same := func(known Report) bool { return known.Recipient == other.Recipient }
+	if other.Recipient != "" && !same(*r) && !slices.ContainsFunc(r.Others, same) {
+		r.Others = append(r.Others, other)
+	}
 }
 
 // classify finds out who has written the message. In doubt it is a person.
@@ -114,6 +127,10 @@ func (m *Mail) readPlainBounce(root *enmime.Part, server bool) bool {
 	if failed == "" && !server && (!strings.HasPrefix(m.From.Address, "postmaster@") || r.Status == "" && len(r.Original) == 0) {
 		return false
 	}
+	all := addresses(failed)
+	for _, a := range all[:min(len(all), maxReported)] {
+		r.addFailure(Report{Recipient: a.Address, Status: r.Status, Reason: r.Reason})
+	}
 	m.Kind, m.Reason, m.Report = Bounce, undeliveredReason, r
 	return true
 }
@@ -140,23 +157,30 @@ func reason(text string) string {
 
 var refusal = regexp.MustCompile(`\b[45]\d\d[ -]`)
 
+// bounce reads all recipients of a report (RFC 3464, 2.1). A delay counts only if none has failed.
 func bounce(root, part *enmime.Part) (Kind, Report) {
-	r := Report{Original: originals(root)}
+	var r *Report
 	for _, fields := range blocks(part.Content) {
 		action := strings.ToLower(strings.TrimSpace(fields.Get("Action")))
-		if action != "failed" && action != "delayed" {
-			continue
-		}
-		to := fields.Get("Original-Recipient")
-		if to == "" {
-			to = fields.Get("Final-Recipient")
-		}
-		r.Recipient, r.Status, r.Delayed = recipient(to), status.FindString(fields.Get("Status")), action == "delayed"
 		_, reason, _ := strings.Cut(fields.Get("Diagnostic-Code"), ";")
-		r.Reason = Limit(oneLine(reason), 500)
-		return Bounce, r
+		one := Report{
+			Recipient: recipient(cmp.Or(fields.Get("Original-Recipient"), fields.Get("Final-Recipient"))),
+			Status:    status.FindString(fields.Get("Status")),
+			Delayed:   action == "delayed",
+			Reason:    Limit(oneLine(reason), 500),
+		}
+		switch {
+		case action == "failed" && r != nil && !r.Delayed:
+			r.addFailure(one)
+		case action == "failed", one.Delayed && r == nil:
+			r = &one
+		}
 	}
-	return Bulk, Report{} // a receipt: the message was delivered
+	if r == nil {
+		return Bulk, Report{} // a receipt: the message was delivered
+	}
+	r.Original = originals(root)
+	return Bounce, *r
 }
 
 // recipient reads "rfc822; anna@example.com" and "anna@example.com".
@@ -186,7 +210,7 @@ var messageIDLine = regexp.MustCompile(`(?i)Message-ID:\s*<[^>\s]+>`)
 func blocks(content []byte) []textproto.MIMEHeader {
 	var all []textproto.MIMEHeader
 	r := textproto.NewReader(bufio.NewReader(bytes.NewReader(append(bytes.TrimLeft(content, "\r\n"), "\r\n\r\n"...))))
-	for len(all) < 50 {
+	for len(all) <= maxReported { // the first block is about the message
 		fields, err := r.ReadMIMEHeader()
 		if len(fields) > 0 {
 			all = append(all, fields)
