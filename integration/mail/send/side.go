@@ -229,12 +229,14 @@ func (x *sideMail) previous() string {
 // deliverToAny gives the e-mail to the server, and reports the recipients that it refuses. Unlike
 // the customer of a reply, the first recipient matters no more than the others.
 //
-// Errors: those of deliver; the refusal of the first recipient if all are refused.
+// Errors: those of deliver. If the server takes no recipient, the answer for one that it has only
+// deferred, so that the e-mail is tried again, or else the refusal of the first.
 func (x *sideMail) deliverToAny(ctx context.Context, mail *text.Mail) error {
 	all := carbonCopies(slices.Concat(mail.Side.To, mail.Cc, mail.Bcc), x.age())
 	if len(all) == 0 {
 		return entity.Refuse(conversation.MailRefused, "the address now belongs to the customer or an inbox")
 	}
+	var deferred error
 	for n, first := range all {
 		mail.To = first.address
 		err := x.deliver(ctx, x.inbox, x.account(), mail, all[n+1:]...)
@@ -243,10 +245,16 @@ func (x *sideMail) deliverToAny(ctx context.Context, mail *text.Mail) error {
 			return nil
 		}
 		f, failed := errors.AsType[*failure](err)
-		if !failed || f.step != stepRecipient || !f.final() {
+		if !failed || f.step != stepRecipient || f.unusable() || first.holdsUp(f) {
 			return err
 		}
 		first.refused = f.err
+		if !f.final() {
+			deferred = err
+		}
+	}
+	if deferred != nil {
+		return deferred
 	}
 	x.reportCopies(x.source, x.request, all[1:])
 	return &failure{stepRecipient, all[0].refused}

@@ -134,6 +134,36 @@ func TestRefusedRecipientsOfASideMail(t *testing.T) {
 	}
 }
 
+// Postfix defers an address with an unknown domain for ever (unknown_address_reject_code).
+func TestADeferredFirstRecipientHoldsUpASideMailOnlyBriefly(t *testing.T) {
+	s, l := senderOf(t,
+		question("a@typo.example", "b@carrier.example"),
+		question("a@typo.example", "gone@carrier.example"),
+	)
+	refuse := l.server.fail
+	l.server.fail = func(step, arg string) error {
+		if arg == "a@typo.example" {
+			const text = "Recipient address rejected: Domain not found"
+			return &smtp.SMTPError{Code: 450, EnhancedCode: smtp.EnhancedCode{4, 1, 2}, Message: text}
+		}
+		return refuse(step, arg)
+	}
+	if _, err := send(s, sideRequest(1)); !errors.As(err, new(*notSent)) || len(l.server.mails()) > 0 {
+		t.Fatalf("the first attempt: %v, sent to %v", err, l.accepted)
+	}
+	s.Now = func() time.Time { return now.Add(waitForCopy) }
+	if _, err := send(s, sideRequest(1)); err != nil || len(l.server.mails()) != 1 {
+		t.Fatalf("after the wait: %v, sent to %v", err, l.accepted)
+	}
+	if _, err := send(s, sideRequest(2)); !errors.As(err, new(*notSent)) {
+		t.Errorf("an e-mail that nobody has got is not tried again: %v", err)
+	}
+	failed := slices.DeleteFunc(l.told, func(f *conv.MailFailed) bool { return f.Next > 0 })
+	if len(failed) != 1 || failed[0].To != "a@typo.example" {
+		t.Errorf("the conversation is told %v", failed)
+	}
+}
+
 func TestABlindCopyHasOnlyItsReply(t *testing.T) {
 	s, l := senderOf(t, &conv.Posted{Text: "Hello"},
 		&conv.Posted{Text: "Sorry.", People: &conv.MailPeople{Bcc: []string{"secret@audit.example"}}},
