@@ -38,6 +38,9 @@ func Location(d Destination, key string) string {
 type Folder struct {
 	FS  vfs.FS
 	Dir string
+	// HideUnfinished lets the names of unfinished files begin with a dot. Programs that read a whole
+	// folder, such as Spark, then skip what a killed writer has left.
+	HideUnfinished bool
 }
 
 func (f Folder) String() string { return f.Dir }
@@ -62,6 +65,9 @@ func (f Folder) Put(ctx context.Context, key string, data []byte) error {
 		return err
 	}
 	part := fmt.Sprintf("%s.%d-%d%s", name, os.Getpid(), temporaries.Add(1), partSuffix)
+	if f.HideUnfinished {
+		part = f.FS.PathJoin(f.FS.PathDir(part), "."+f.FS.PathBase(part))
+	}
 	file, err := f.FS.Create(part, vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return fmt.Errorf("backup: %w", err)

@@ -45,7 +45,7 @@ func Open(ctx context.Context, d Destination, name string, keys Identities) (*Ba
 		return Verify(WithContext(ctx, f.FS), f.path(name), read)
 	}
 	b.install = func(ctx context.Context, s *journal.Store, shard uint16, read func(int64)) error {
-		files := verifier{folder: Folder{WithContext(ctx, f.FS), f.path(name)}}
+		files := verifier{folder: Folder{FS: WithContext(ctx, f.FS), Dir: f.path(name)}}
 		return files.installShard(ctx, s, shard, read)
 	}
 	return b, nil

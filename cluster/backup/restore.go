@@ -101,10 +101,10 @@ func (b *Backup) restore(ctx context.Context, t Target, log *logReader, readLate
 	state := Manifest{Began: log.at, Ended: laterOf(log.at, m.Ended)}
 	if later := state.ErasuresSince(slices.Clone(t.Erasures)); err == nil && len(later) > 0 {
 		made.Erasures = len(later)
-		_, err = AddErasures(ctx, Folder{t.FS, next}, later)
+		_, err = AddErasures(ctx, Folder{FS: t.FS, Dir: next}, later)
 	}
 	if err == nil && len(made.Revocations) > 0 {
-		err = writeRevocations(ctx, Folder{t.FS, next}, made.Revocations)
+		err = writeRevocations(ctx, Folder{FS: t.FS, Dir: next}, made.Revocations)
 	}
 	if err == nil {
 		err = writeNote(t.FS, next, Note{BackupAt: made.At, Resume: t.Resume})

@@ -235,7 +235,7 @@ func TestRevocationsThatNeedAPerson(t *testing.T) {
 }
 
 func TestReadRevocationsNamesAWrongLine(t *testing.T) {
-	d := Folder{vfs.NewMem(), "data"}
+	d := Folder{FS: vfs.NewMem(), Dir: "data"}
 	good := `{"agent":"` + id.Format(id.Agent, id.ID{1}) + `"}` + "\r\n\r\n"
 	for _, line := range []string{`{`, `{"name":"ana"}`, `{"api_key":"crm"}`} {
 		if err := d.Put(t.Context(), RevocationsName, []byte(good+line)); err != nil {

@@ -51,7 +51,7 @@ func (c *loggedCentre) check(err error) {
 
 // newLoggedCentre begins a log at second 0. With a centre as like, it is that cluster after it has lost its data.
 func newLoggedCentre(t *testing.T, like *loggedCentre) *loggedCentre {
-	c := &loggedCentre{t: t, d: Folder{vfs.NewMem(), "backups"}, term: 5, files: map[logFile]string{}}
+	c := &loggedCentre{t: t, d: Folder{FS: vfs.NewMem(), Dir: "backups"}, term: 5, files: map[logFile]string{}}
 	o := journaltest.Options(vfs.NewMem())
 	o.Shards, o.RetainBytes = 3, 1<<20
 	key, err := age.GenerateX25519Identity()
@@ -254,7 +254,7 @@ func (c *loggedCentre) expect(until time.Time, messages string, at int) restored
 
 // holders returns the restored files that contain a text.
 func (r restoredCentre) holders(t *testing.T, text string) (keys []string) {
-	d := Folder{r.fs, "."}
+	d := Folder{FS: r.fs, Dir: "."}
 	if err := d.Walk(t.Context(), journaltest.Dir, func(o objectstore.Object) {
 		if data, _ := d.Get(t.Context(), o.Key); bytes.Contains(data, []byte(text)) {
 			keys = append(keys, o.Key)

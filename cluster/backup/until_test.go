@@ -167,7 +167,7 @@ func TestPauseAndErasuresFollowTheRestoredMoment(t *testing.T) {
 		to.Erasures = []*era.Erasure{erasure(1, 0, 2*hour), erasure(2, 4*hour, 8*hour), erasure(3, 7*hour, 8*hour)}
 	})
 	c.check(err)
-	listed, err := ErasuresIn(t.Context(), Folder{r.fs, journaltest.Dir})
+	listed, err := ErasuresIn(t.Context(), Folder{FS: r.fs, Dir: journaltest.Dir})
 	if c.check(err); len(listed) != 1 || listed[0].Conversation[15] != 2 || r.Erasures != 1 {
 		t.Errorf("the node repeats %v", listed)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"parley/cluster/backup"
 	"parley/internal/objectstore"
 )
 
@@ -30,6 +31,16 @@ type GroupFS struct{ vfs.FS }
 // MkdirAll implements vfs.FS.
 func (f GroupFS) MkdirAll(dir string, _ os.FileMode) error { return f.FS.MkdirAll(dir, 0o750) }
 
+// withHiddenParts returns a destination in which the tables' readers skip unfinished files.
+func withHiddenParts(d Destination) Destination {
+	folder, isFolder := d.(backup.Folder)
+	if !isFolder {
+		return d
+	}
+	folder.HideUnfinished = true
+	return folder
+}
+
 // PathOf returns a destination as receipts show it: a bucket with its prefix, or a host with a folder.
 func PathOf(d Destination) string {
 	if objectstore.IsLocation(d.String()) {
@@ -46,7 +57,7 @@ func PathOf(d Destination) string {
 // ownFile matches the files that runs write, and those that a killed run has left unfinished. No others are ever
 // removed.
 var ownFile = regexp.MustCompile(
-	`^((conversations|parts|states)/\d+-\d\d-\d\d|agents/agents)\.(parquet|csv)(\.[\d-]+\.part)?$`,
+	`^((conversations|parts|states)/\.?\d+-\d\d-\d\d|agents/\.?agents)\.(parquet|csv)(\.[\d-]+\.part)?$`,
 )
 
 // listFiles returns the sizes of the tables' files, by path.

@@ -61,6 +61,7 @@ func Write(ctx context.Context, o Options) (result Result, err error) {
 	if o.Progress == nil {
 		o.Progress = func(Result) {}
 	}
+	o.To = withHiddenParts(o.To)
 	err = whileLocked(ctx, o, func(ctx context.Context, to Destination) error {
 		o := o
 		o.To = to
