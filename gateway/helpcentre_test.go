@@ -123,6 +123,7 @@ func TestHelpCentreKeepsTheLanguage(t *testing.T) {
 			t.Errorf("the chat: %v", h.page.header)
 		}
 		h.open("/" + german).click("Alle Artikel").shows("Lieferzeiten")
+		h.open("").shows(`alternate" hreflang="de" href="/articles/`+inbox+`?lang=de"`, `hreflang="x-default"`)
 		h.open("?lang=de_AT").shows("Lieferzeiten")
 		h.open("?lang=nl-NL").shows("Delivery times")
 		h.open("?lang=zh-TW").shows(`<html lang="zh-Hant"`, "如何申請退貨").hides("如何申请退货")
@@ -150,6 +151,10 @@ func TestHelpCentreHasCategoriesPagesAndASitemap(t *testing.T) {
 		h.click("Parcel 50").shows("More articles", "Parcel 00").click("Orders").hides("Invoices")
 		h.open("?q=parcel").click("Next page").shows("Search results", "First page")
 		h.open("/sitemap.xml").shows("<urlset", invoices+"</loc>", *billing).hides(draft).hides(*secret)
+		// A sitemap covers only its own folder (sitemaps.org), and this one lists the home page.
+		h.open("").shows(`rel="sitemap" type="application/xml" href="` + inbox + `.xml"`)
+		h.open(".xml").shows("<urlset", inbox+"</loc>", invoices+"</loc>")
+		h.follow(h.open("/?q=invoices").page.header.Get("Location")).shows("Search results", "Invoices")
 
 		deleted := h.rig.call(h.editor, "delete_article_category", map[string]string{"category": *billing})
 		must[protocol.Empty](t, deleted)

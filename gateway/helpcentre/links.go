@@ -18,7 +18,7 @@ func (l links) Base() string {
 
 func (l links) HomeURL() string    { return withQuery(l.Base(), "lang", l.Chosen) }
 func (l links) ChatURL() string    { return withQuery(l.root+"/chat/"+l.inbox, "lang", l.Chosen) }
-func (l links) SitemapURL() string { return l.Base() + "/" + sitemapName }
+func (l links) SitemapURL() string { return l.Base() + sitemapSuffix }
 
 func (l links) ArticleURL(article string) string {
 	return withQuery(l.Base()+"/"+article, "lang", l.Chosen)

@@ -44,6 +44,7 @@ type page struct {
 	Language           string   // of the content
 	Languages          []string // all that have articles
 	Query              string
+	Alternates         map[string]string // of the home page: its addresses by language, for search engines
 
 	Categories  []protocol.Category
 	Category    *protocol.Category
@@ -160,6 +161,7 @@ func (b *builder) list(ctx context.Context) *protocol.Error {
 		return nil
 	case req.category == "":
 		b.Kind, b.Title = "home", b.Words.HelpCentre
+		b.setAlternates()
 	case b.Category == nil:
 		b.Title = b.Words.NoCategory
 		return protocol.NewError(protocol.NotFound)
@@ -169,6 +171,18 @@ func (b *builder) list(ctx context.Context) *protocol.Error {
 	}
 	b.Canonical = b.listPage(req, req.after)
 	return nil
+}
+
+// setAlternates names the home page in each language, if there are several.
+func (b *builder) setAlternates() {
+	if len(b.Languages) < 2 || b.req.after != "" {
+		return
+	}
+	home := absoluteHome(b.env, id.FromBytes(b.inbox.Id))
+	b.Alternates = map[string]string{"x-default": home}
+	for _, language := range b.Languages {
+		b.Alternates[language] = withQuery(home, "lang", language)
+	}
 }
 
 // article builds the page of an article.

@@ -8,6 +8,7 @@ import (
 	"context"
 	"net/http"
 	"net/netip"
+	"net/url"
 	"strconv"
 	"time"
 
@@ -51,6 +52,7 @@ func Register(mux *http.ServeMux, svc *conversations.Service, perMinute int, r p
 	s.ratings.Rate = 1.0 / 60
 	s.ratings.Burst = ratingsAtOnce
 	mux.HandleFunc("GET /articles/{inbox}", s.serve)
+	mux.HandleFunc("GET /articles/{inbox}/{$}", redirectHome)
 	mux.HandleFunc("GET /articles/{inbox}/{article}", s.serve)
 	mux.HandleFunc("POST /articles/{inbox}/{article}", s.vote)
 	mux.HandleFunc("GET /rate/{token...}", s.serveRating)
@@ -86,6 +88,14 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request) {
 	s.answers.WithLabelValues(result).Inc()
 	h.Set("ETag", page.etag)
 	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(page.body))
+}
+
+// redirectHome removes a final slash. http.Redirect would drop the path that a proxy has added.
+func redirectHome(w http.ResponseWriter, r *http.Request) {
+	home := url.URL{Path: "../" + r.PathValue("inbox"), RawQuery: r.URL.RawQuery}
+	home.RawPath = "../" + url.PathEscape(r.PathValue("inbox"))
+	w.Header().Set("Location", home.String())
+	w.WriteHeader(http.StatusMovedPermanently)
 }
 
 func setPolicies(h http.Header) {

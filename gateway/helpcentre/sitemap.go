@@ -13,8 +13,18 @@ import (
 	"parley/service/conversations"
 )
 
-// sitemapName stands in the place of an article in the address of the sitemap.
-const sitemapName = "sitemap.xml"
+const (
+	// sitemapSuffix follows the inbox in the address of the sitemap. A sitemap may list only pages
+	// in its own folder and below (sitemaps.org), so it lies beside the home page.
+	sitemapSuffix = ".xml"
+	// sitemapName stands in the place of an article in a second address of the sitemap.
+	sitemapName = "sitemap.xml"
+)
+
+// absoluteHome returns the address of a home page for search engines.
+func absoluteHome(env *service.Env, inbox id.ID) string {
+	return env.PublicURL + "/articles/" + id.Format(id.Inbox, inbox)
+}
 
 type urlSet struct {
 	XMLName xml.Name     `xml:"http://www.sitemaps.org/schemas/sitemap/0.9 urlset"`
@@ -31,7 +41,7 @@ func sitemap(ctx context.Context, env *service.Env, inbox id.ID) ([]byte, *proto
 	if failed != nil {
 		return nil, failed
 	}
-	home := env.PublicURL + "/articles/" + id.Format(id.Inbox, inbox)
+	home := absoluteHome(env, inbox)
 	urls := map[string]bool{home: true}
 	for _, f := range all {
 		language := locale.Written(f.Article.Language)
