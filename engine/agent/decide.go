@@ -68,6 +68,8 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 		return m.mention(c.Mention, env)
 	case *agt.Command_ReadMention:
 		return m.readMention(c.ReadMention)
+	case *agt.Command_EndNotice:
+		return m.endNotice(c.EndNotice), nil
 	case *agt.Command_NoteDeed:
 		return m.noteAuditAction(c.NoteDeed, in.By, env)
 	case *agt.Command_SubscribePush:
@@ -98,7 +100,8 @@ func (m *Machine) authorize(by event.Author, cmd *agt.Command, env *entity.Env) 
 		if env.Config.Supervises(by.ID, env.Self.ID) {
 			return nil
 		}
-	case *agt.Command_Reserve, *agt.Command_Confirm, *agt.Command_Release, *agt.Command_Expect, *agt.Command_Mention, *agt.Command_IssueLink:
+	case *agt.Command_Reserve, *agt.Command_Confirm, *agt.Command_Release, *agt.Command_Expect,
+		*agt.Command_Mention, *agt.Command_EndNotice, *agt.Command_IssueLink:
 		return entity.ErrForbidden
 	}
 	if by.ID != env.Self.ID {

@@ -64,6 +64,8 @@ func (m *Machine) apply(body *agt.Event, at int64) {
 		m.mentioned(ev.Mentioned, at)
 	case *agt.Event_MentionRead:
 		m.mentionRead(ev.MentionRead)
+	case *agt.Event_NoticeEnded:
+		m.putMention(id.FromBytes(ev.NoticeEnded.Conversation), nil)
 	default:
 		m.applySignIn(body)
 	}

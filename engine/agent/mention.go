@@ -14,13 +14,37 @@ import (
 // maxMentions is the maximum number of conversations whose mentions are kept; the oldest are forgotten first.
 const maxMentions = 50
 
+const noticesEndSince = 7 // cluster version
+
 // mention records that a note mentions the agent (F44). The conversation has checked the agent and the cluster version.
 func (m *Machine) mention(c *agt.Mention, env *entity.Env) (entity.Outcome, error) {
 	o := m.begin(env)
-	if old := m.mentions[id.FromBytes(c.Conversation)]; old.GetSeq() < c.Seq && !m.deactivated(env) {
-		o.event(&agt.Event{Body: &agt.Event_Mentioned{Mentioned: c}})
+	old := m.mentions[id.FromBytes(c.Conversation)]
+	if old.GetSeq() >= c.Seq || m.deactivated(env) {
+		return o.Outcome, nil
 	}
+	if c.Reason != "" && isUnreadMention(old) && env.ClusterVersion >= noticesEndSince {
+		c = proto.CloneOf(c)
+		c.CoversMention = true
+	}
+	o.event(&agt.Event{Body: &agt.Event_Mentioned{Mentioned: c}})
 	return o.Outcome, nil
+}
+
+// isUnreadMention reports whether a row stands for a note that the agent has not read.
+func isUnreadMention(row *agt.Mention) bool {
+	return row != nil && !row.Read && (row.Reason == "" || row.CoversMention)
+}
+
+// endNotice removes the notice of a merge or a side conversation (F78). A mention stays until it
+// is read (F44). The conversation has checked the cluster version.
+func (m *Machine) endNotice(c *agt.EndNotice) entity.Outcome {
+	o := m.begin(nil)
+	row := m.mentions[id.FromBytes(c.Conversation)]
+	if row.GetReason() != "" && row.Seq <= c.Seq && !isUnreadMention(row) {
+		o.event(&agt.Event{Body: &agt.Event_NoticeEnded{NoticeEnded: c}})
+	}
+	return o.Outcome
 }
 
 func (m *Machine) readMention(c *agt.ReadMention) (entity.Outcome, error) {

@@ -19,6 +19,42 @@ func readMention(conversation byte) *agt.Command {
 	return &agt.Command{Body: &agt.Command_ReadMention{ReadMention: &agt.ReadMention{Conversation: id.ID{1: conversation}.Bytes()}}}
 }
 
+func notice(conversation byte, seq uint64) *agt.Command {
+	c := mention(conversation, seq)
+	c.GetMention().Reason = "merged"
+	return c
+}
+
+func endNotice(conversation byte, seq uint64) *agt.Command {
+	end := &agt.EndNotice{Conversation: id.ID{1: conversation}.Bytes(), Seq: seq}
+	return &agt.Command{Body: &agt.Command_EndNotice{EndNotice: end}}
+}
+
+func TestF78NoticesEndAndMentionsStay(t *testing.T) {
+	for _, tc := range []struct {
+		name   string
+		before []*agt.Command
+		want   int
+	}{
+		{"nothing", nil, 0},
+		{"a notice", []*agt.Command{notice(1, 5)}, 0},
+		{"a notice after the end", []*agt.Command{notice(1, 9)}, 1},
+		{"a mention", []*agt.Command{mention(1, 5)}, 1},
+		{"notices over an unread mention", []*agt.Command{mention(1, 4), notice(1, 5), notice(1, 6)}, 1},
+		{"a notice over a read mention", []*agt.Command{mention(1, 4), readMention(1), notice(1, 5)}, 0},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			s := begin()
+			for _, c := range append(tc.before, endNotice(1, 8)) {
+				must(t, s, event.System, c)
+			}
+			if all := view(s).Mentions; len(all) != tc.want {
+				t.Errorf("%v, want %d", all, tc.want)
+			}
+		})
+	}
+}
+
 func TestF44MentionsAreKeptUntilTheyAreRead(t *testing.T) {
 	s := begin()
 	for n := range byte(60) {

@@ -19,7 +19,8 @@ const (
 )
 
 var since = entity.SinceOf(&agt.Event{}, map[protoreflect.Name]uint32{"push_subscribed": 2, "push_unsubscribed": 2,
-	"mentioned": 3, "mention_read": 3, "deed_noted": 3, "wrap_up_ended": wrapUpsSince, "second_factor_set": 4, "code_used": 4})
+	"mentioned": 3, "mention_read": 3, "deed_noted": 3, "wrap_up_ended": wrapUpsSince, "second_factor_set": 4, "code_used": 4,
+	"notice_ended": noticesEndSince})
 
 // subscribePush stores the push subscription of the browser of a signed-in session. A page may repeat the command whenever it is
 // opened; an unchanged subscription has no effect.

@@ -350,5 +350,8 @@ func TestGolden(t *testing.T) {
 	must(t, s, event.Agent(ana), endWrapUp(102))
 	must(t, s, event.System, &agt.Command{Body: &agt.Command_SetSecondFactor{SetSecondFactor: &agt.SecondFactor{Salt: hash(1), Step: 5}}})
 	must(t, s, event.System, &agt.Command{Body: &agt.Command_UseCode{UseCode: &agt.SecondFactor{Salt: hash(1), UsedRecoveryCodes: 2}}})
+	must(t, s, event.System, notice(1, 6))
+	must(t, s, event.System, notice(3, 6))
+	must(t, s, event.System, endNotice(3, 7))
 	s.Golden(t, "agent")
 }

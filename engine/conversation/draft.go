@@ -67,7 +67,9 @@ func (d *draft) emitAs(body *conv.Event, by event.Author, key id.ID) {
 	var e event.Event
 	d.add(&e, entity.New{Body: body, Pub: public(body), By: cmp.Or(by, d.actor), Key: key})
 	d.timeUnread(body.GetPosted(), e.By)
+	notified := d.noticeRecipients()
 	d.apply(&e)
+	d.endNotices(notified, body)
 	d.notifyMentioned(body.GetPosted(), e.By.ID)
 }
 

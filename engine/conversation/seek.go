@@ -164,7 +164,7 @@ func ignoresDone(s entity.Send) bool {
 	case *que.Command:
 		return c.GetEnqueue() != nil && c.GetEnqueue().Check == nil || c.GetOffered() != nil || c.GetRemove() != nil
 	case *agt.Command:
-		return c.GetConfirm() != nil || c.GetRelease() != nil
+		return c.GetConfirm() != nil || c.GetRelease() != nil || c.GetEndNotice() != nil
 	case *ctc.Command:
 		return c.GetEnded() != nil || c.GetNoteRating() != nil
 	case *hook.Delivery:

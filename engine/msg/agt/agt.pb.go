@@ -226,6 +226,7 @@ type Command struct {
 	//	*Command_RenewToken
 	//	*Command_Mention
 	//	*Command_ReadMention
+	//	*Command_EndNotice
 	//	*Command_NoteDeed
 	//	*Command_EndWrapUp
 	Body          isCommand_Body `protobuf_oneof:"body"`
@@ -450,6 +451,15 @@ func (x *Command) GetReadMention() *ReadMention {
 	return nil
 }
 
+func (x *Command) GetEndNotice() *EndNotice {
+	if x != nil {
+		if x, ok := x.Body.(*Command_EndNotice); ok {
+			return x.EndNotice
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetNoteDeed() *AuditAction {
 	if x != nil {
 		if x, ok := x.Body.(*Command_NoteDeed); ok {
@@ -552,6 +562,10 @@ type Command_ReadMention struct {
 	ReadMention *ReadMention `protobuf:"bytes,91,opt,name=read_mention,json=readMention,proto3,oneof"` // the agent
 }
 
+type Command_EndNotice struct {
+	EndNotice *EndNotice `protobuf:"bytes,92,opt,name=end_notice,json=endNotice,proto3,oneof"` // from conversation
+}
+
 type Command_NoteDeed struct {
 	NoteDeed *AuditAction `protobuf:"bytes,370,opt,name=note_deed,json=noteDeed,proto3,oneof"` // from the gateway, or from a conversation
 }
@@ -599,6 +613,8 @@ func (*Command_RenewToken) isCommand_Body() {}
 func (*Command_Mention) isCommand_Body() {}
 
 func (*Command_ReadMention) isCommand_Body() {}
+
+func (*Command_EndNotice) isCommand_Body() {}
 
 func (*Command_NoteDeed) isCommand_Body() {}
 
@@ -1604,6 +1620,59 @@ func (x *UnsubscribePush) GetEndpoint() string {
 	return ""
 }
 
+// EndNotice removes the notice of a conversation, which is a Mention with a reason.
+type EndNotice struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Seq           uint64                 `protobuf:"varint,2,opt,name=seq,proto3" json:"seq,omitempty"` // later notices stay
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EndNotice) Reset() {
+	*x = EndNotice{}
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EndNotice) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EndNotice) ProtoMessage() {}
+
+func (x *EndNotice) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EndNotice.ProtoReflect.Descriptor instead.
+func (*EndNotice) Descriptor() ([]byte, []int) {
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *EndNotice) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *EndNotice) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
 type ReadMention struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
@@ -1613,7 +1682,7 @@ type ReadMention struct {
 
 func (x *ReadMention) Reset() {
 	*x = ReadMention{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[17]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1625,7 +1694,7 @@ func (x *ReadMention) String() string {
 func (*ReadMention) ProtoMessage() {}
 
 func (x *ReadMention) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[17]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1638,7 +1707,7 @@ func (x *ReadMention) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadMention.ProtoReflect.Descriptor instead.
 func (*ReadMention) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ReadMention) GetConversation() []byte {
@@ -1658,7 +1727,7 @@ type EndWrapUp struct {
 
 func (x *EndWrapUp) Reset() {
 	*x = EndWrapUp{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[18]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1670,7 +1739,7 @@ func (x *EndWrapUp) String() string {
 func (*EndWrapUp) ProtoMessage() {}
 
 func (x *EndWrapUp) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[18]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1683,7 +1752,7 @@ func (x *EndWrapUp) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndWrapUp.ProtoReflect.Descriptor instead.
 func (*EndWrapUp) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *EndWrapUp) GetConversation() []byte {
@@ -1705,7 +1774,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[19]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1717,7 +1786,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[19]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1730,7 +1799,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Reply) GetVersion() uint64 {
@@ -1787,6 +1856,7 @@ type Event struct {
 	//	*Event_PushUnsubscribed
 	//	*Event_Mentioned
 	//	*Event_MentionRead
+	//	*Event_NoticeEnded
 	//	*Event_DeedNoted
 	//	*Event_WrapUpEnded
 	Body          isEvent_Body `protobuf_oneof:"body"`
@@ -1796,7 +1866,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[20]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1808,7 +1878,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[20]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1821,7 +1891,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -2029,6 +2099,15 @@ func (x *Event) GetMentionRead() *ReadMention {
 	return nil
 }
 
+func (x *Event) GetNoticeEnded() *EndNotice {
+	if x != nil {
+		if x, ok := x.Body.(*Event_NoticeEnded); ok {
+			return x.NoticeEnded
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetDeedNoted() *AuditAction {
 	if x != nil {
 		if x, ok := x.Body.(*Event_DeedNoted); ok {
@@ -2139,6 +2218,10 @@ type Event_MentionRead struct {
 	MentionRead *ReadMention `protobuf:"bytes,91,opt,name=mention_read,json=mentionRead,proto3,oneof"` // since cluster version 3
 }
 
+type Event_NoticeEnded struct {
+	NoticeEnded *EndNotice `protobuf:"bytes,92,opt,name=notice_ended,json=noticeEnded,proto3,oneof"` // since cluster version 7
+}
+
 type Event_DeedNoted struct {
 	DeedNoted *AuditAction `protobuf:"bytes,370,opt,name=deed_noted,json=deedNoted,proto3,oneof"` // since cluster version 3; changes nothing of the agent
 }
@@ -2191,6 +2274,8 @@ func (*Event_Mentioned) isEvent_Body() {}
 
 func (*Event_MentionRead) isEvent_Body() {}
 
+func (*Event_NoticeEnded) isEvent_Body() {}
+
 func (*Event_DeedNoted) isEvent_Body() {}
 
 func (*Event_WrapUpEnded) isEvent_Body() {}
@@ -2215,7 +2300,7 @@ type Reserved struct {
 
 func (x *Reserved) Reset() {
 	*x = Reserved{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[21]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2227,7 +2312,7 @@ func (x *Reserved) String() string {
 func (*Reserved) ProtoMessage() {}
 
 func (x *Reserved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[21]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2240,7 +2325,7 @@ func (x *Reserved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reserved.ProtoReflect.Descriptor instead.
 func (*Reserved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Reserved) GetR() []byte {
@@ -2336,7 +2421,7 @@ type Confirmed struct {
 
 func (x *Confirmed) Reset() {
 	*x = Confirmed{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[22]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2348,7 +2433,7 @@ func (x *Confirmed) String() string {
 func (*Confirmed) ProtoMessage() {}
 
 func (x *Confirmed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[22]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2361,7 +2446,7 @@ func (x *Confirmed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Confirmed.ProtoReflect.Descriptor instead.
 func (*Confirmed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Confirmed) GetR() []byte {
@@ -2382,7 +2467,7 @@ type Released struct {
 
 func (x *Released) Reset() {
 	*x = Released{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[23]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2394,7 +2479,7 @@ func (x *Released) String() string {
 func (*Released) ProtoMessage() {}
 
 func (x *Released) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[23]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2407,7 +2492,7 @@ func (x *Released) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Released.ProtoReflect.Descriptor instead.
 func (*Released) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Released) GetR() []byte {
@@ -2446,7 +2531,7 @@ type PresenceSet struct {
 
 func (x *PresenceSet) Reset() {
 	*x = PresenceSet{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[24]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2458,7 +2543,7 @@ func (x *PresenceSet) String() string {
 func (*PresenceSet) ProtoMessage() {}
 
 func (x *PresenceSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[24]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2471,7 +2556,7 @@ func (x *PresenceSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PresenceSet.ProtoReflect.Descriptor instead.
 func (*PresenceSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *PresenceSet) GetPresence() Presence {
@@ -2533,7 +2618,7 @@ type SessionConnected struct {
 
 func (x *SessionConnected) Reset() {
 	*x = SessionConnected{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[25]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2545,7 +2630,7 @@ func (x *SessionConnected) String() string {
 func (*SessionConnected) ProtoMessage() {}
 
 func (x *SessionConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[25]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2558,7 +2643,7 @@ func (x *SessionConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SessionConnected.ProtoReflect.Descriptor instead.
 func (*SessionConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *SessionConnected) GetSession() []byte {
@@ -2586,7 +2671,7 @@ type SessionDisconnected struct {
 
 func (x *SessionDisconnected) Reset() {
 	*x = SessionDisconnected{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[26]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2598,7 +2683,7 @@ func (x *SessionDisconnected) String() string {
 func (*SessionDisconnected) ProtoMessage() {}
 
 func (x *SessionDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[26]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2611,7 +2696,7 @@ func (x *SessionDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SessionDisconnected.ProtoReflect.Descriptor instead.
 func (*SessionDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *SessionDisconnected) GetSession() []byte {
@@ -2646,7 +2731,7 @@ type WentOffline struct {
 
 func (x *WentOffline) Reset() {
 	*x = WentOffline{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[27]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2658,7 +2743,7 @@ func (x *WentOffline) String() string {
 func (*WentOffline) ProtoMessage() {}
 
 func (x *WentOffline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[27]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2671,7 +2756,7 @@ func (x *WentOffline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WentOffline.ProtoReflect.Descriptor instead.
 func (*WentOffline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *WentOffline) GetSignedOut() bool {
@@ -2705,7 +2790,7 @@ type LinkIssued struct {
 
 func (x *LinkIssued) Reset() {
 	*x = LinkIssued{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[28]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2717,7 +2802,7 @@ func (x *LinkIssued) String() string {
 func (*LinkIssued) ProtoMessage() {}
 
 func (x *LinkIssued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[28]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2730,7 +2815,7 @@ func (x *LinkIssued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkIssued.ProtoReflect.Descriptor instead.
 func (*LinkIssued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *LinkIssued) GetHash() []byte {
@@ -2756,7 +2841,7 @@ type LinkRedeemed struct {
 
 func (x *LinkRedeemed) Reset() {
 	*x = LinkRedeemed{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[29]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2768,7 +2853,7 @@ func (x *LinkRedeemed) String() string {
 func (*LinkRedeemed) ProtoMessage() {}
 
 func (x *LinkRedeemed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[29]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2781,7 +2866,7 @@ func (x *LinkRedeemed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkRedeemed.ProtoReflect.Descriptor instead.
 func (*LinkRedeemed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *LinkRedeemed) GetHash() []byte {
@@ -2808,7 +2893,7 @@ type TokenOpened struct {
 
 func (x *TokenOpened) Reset() {
 	*x = TokenOpened{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[30]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2820,7 +2905,7 @@ func (x *TokenOpened) String() string {
 func (*TokenOpened) ProtoMessage() {}
 
 func (x *TokenOpened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[30]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2833,7 +2918,7 @@ func (x *TokenOpened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TokenOpened.ProtoReflect.Descriptor instead.
 func (*TokenOpened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *TokenOpened) GetTokenHash() []byte {
@@ -2901,7 +2986,7 @@ type TokenClosed struct {
 
 func (x *TokenClosed) Reset() {
 	*x = TokenClosed{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[31]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2913,7 +2998,7 @@ func (x *TokenClosed) String() string {
 func (*TokenClosed) ProtoMessage() {}
 
 func (x *TokenClosed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[31]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2926,7 +3011,7 @@ func (x *TokenClosed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TokenClosed.ProtoReflect.Descriptor instead.
 func (*TokenClosed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *TokenClosed) GetTokenHash() []byte {
@@ -2945,7 +3030,7 @@ type PasswordSet struct {
 
 func (x *PasswordSet) Reset() {
 	*x = PasswordSet{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[32]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2957,7 +3042,7 @@ func (x *PasswordSet) String() string {
 func (*PasswordSet) ProtoMessage() {}
 
 func (x *PasswordSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[32]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2970,7 +3055,7 @@ func (x *PasswordSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PasswordSet.ProtoReflect.Descriptor instead.
 func (*PasswordSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *PasswordSet) GetEncoded() string {
@@ -2990,7 +3075,7 @@ type ReleasedUnknown struct {
 
 func (x *ReleasedUnknown) Reset() {
 	*x = ReleasedUnknown{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[33]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3002,7 +3087,7 @@ func (x *ReleasedUnknown) String() string {
 func (*ReleasedUnknown) ProtoMessage() {}
 
 func (x *ReleasedUnknown) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[33]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3015,7 +3100,7 @@ func (x *ReleasedUnknown) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReleasedUnknown.ProtoReflect.Descriptor instead.
 func (*ReleasedUnknown) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *ReleasedUnknown) GetR() []byte {
@@ -3042,7 +3127,7 @@ type Asked struct {
 
 func (x *Asked) Reset() {
 	*x = Asked{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[34]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3054,7 +3139,7 @@ func (x *Asked) String() string {
 func (*Asked) ProtoMessage() {}
 
 func (x *Asked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[34]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3067,7 +3152,7 @@ func (x *Asked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Asked.ProtoReflect.Descriptor instead.
 func (*Asked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Asked) GetR() []byte {
@@ -3098,7 +3183,7 @@ type Expected struct {
 
 func (x *Expected) Reset() {
 	*x = Expected{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[35]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3110,7 +3195,7 @@ func (x *Expected) String() string {
 func (*Expected) ProtoMessage() {}
 
 func (x *Expected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[35]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3123,7 +3208,7 @@ func (x *Expected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Expected.ProtoReflect.Descriptor instead.
 func (*Expected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Expected) GetConversation() []byte {
@@ -3162,7 +3247,7 @@ type CameBack struct {
 
 func (x *CameBack) Reset() {
 	*x = CameBack{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[36]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3174,7 +3259,7 @@ func (x *CameBack) String() string {
 func (*CameBack) ProtoMessage() {}
 
 func (x *CameBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[36]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3187,7 +3272,7 @@ func (x *CameBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CameBack.ProtoReflect.Descriptor instead.
 func (*CameBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{37}
 }
 
 type PushSubscribed struct {
@@ -3199,7 +3284,7 @@ type PushSubscribed struct {
 
 func (x *PushSubscribed) Reset() {
 	*x = PushSubscribed{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[37]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3211,7 +3296,7 @@ func (x *PushSubscribed) String() string {
 func (*PushSubscribed) ProtoMessage() {}
 
 func (x *PushSubscribed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[37]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3224,7 +3309,7 @@ func (x *PushSubscribed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PushSubscribed.ProtoReflect.Descriptor instead.
 func (*PushSubscribed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *PushSubscribed) GetSubscription() *PushSubscription {
@@ -3243,7 +3328,7 @@ type PushUnsubscribed struct {
 
 func (x *PushUnsubscribed) Reset() {
 	*x = PushUnsubscribed{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[38]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3255,7 +3340,7 @@ func (x *PushUnsubscribed) String() string {
 func (*PushUnsubscribed) ProtoMessage() {}
 
 func (x *PushUnsubscribed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[38]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3268,7 +3353,7 @@ func (x *PushUnsubscribed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PushUnsubscribed.ProtoReflect.Descriptor instead.
 func (*PushUnsubscribed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *PushUnsubscribed) GetTokenHash() []byte {
@@ -3312,7 +3397,7 @@ type AuditAction struct {
 
 func (x *AuditAction) Reset() {
 	*x = AuditAction{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[39]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3324,7 +3409,7 @@ func (x *AuditAction) String() string {
 func (*AuditAction) ProtoMessage() {}
 
 func (x *AuditAction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[39]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3337,7 +3422,7 @@ func (x *AuditAction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction.ProtoReflect.Descriptor instead.
 func (*AuditAction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *AuditAction) GetBody() isAuditAction_Body {
@@ -3698,7 +3783,7 @@ type PushSubscription struct {
 
 func (x *PushSubscription) Reset() {
 	*x = PushSubscription{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[40]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3710,7 +3795,7 @@ func (x *PushSubscription) String() string {
 func (*PushSubscription) ProtoMessage() {}
 
 func (x *PushSubscription) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[40]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3723,7 +3808,7 @@ func (x *PushSubscription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PushSubscription.ProtoReflect.Descriptor instead.
 func (*PushSubscription) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *PushSubscription) GetTokenHash() []byte {
@@ -3804,7 +3889,7 @@ type Reservation struct {
 
 func (x *Reservation) Reset() {
 	*x = Reservation{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[41]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3816,7 +3901,7 @@ func (x *Reservation) String() string {
 func (*Reservation) ProtoMessage() {}
 
 func (x *Reservation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[41]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3829,7 +3914,7 @@ func (x *Reservation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reservation.ProtoReflect.Descriptor instead.
 func (*Reservation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Reservation) GetR() []byte {
@@ -3936,7 +4021,7 @@ type WrapUp struct {
 
 func (x *WrapUp) Reset() {
 	*x = WrapUp{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[42]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3948,7 +4033,7 @@ func (x *WrapUp) String() string {
 func (*WrapUp) ProtoMessage() {}
 
 func (x *WrapUp) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[42]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3961,7 +4046,7 @@ func (x *WrapUp) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WrapUp.ProtoReflect.Descriptor instead.
 func (*WrapUp) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *WrapUp) GetConversation() []byte {
@@ -3996,19 +4081,20 @@ func (x *WrapUp) GetUntil() int64 {
 type Mention struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
-	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`   // of the conversation, as people see it
-	Seq           uint64                 `protobuf:"varint,3,opt,name=seq,proto3" json:"seq,omitempty"`         // of the note
-	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`            // who wrote it
-	At            int64                  `protobuf:"varint,5,opt,name=at,proto3" json:"at,omitempty"`           // not in commands and events
-	Read          bool                   `protobuf:"varint,6,opt,name=read,proto3" json:"read,omitempty"`       // likewise
-	Reason        string                 `protobuf:"bytes,2400,opt,name=reason,proto3" json:"reason,omitempty"` // as in the protocol; empty = a note mentions the agent. Since cluster version 6
+	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`                                    // of the conversation, as people see it
+	Seq           uint64                 `protobuf:"varint,3,opt,name=seq,proto3" json:"seq,omitempty"`                                          // of the note
+	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`                                             // who wrote it
+	At            int64                  `protobuf:"varint,5,opt,name=at,proto3" json:"at,omitempty"`                                            // not in commands and events
+	Read          bool                   `protobuf:"varint,6,opt,name=read,proto3" json:"read,omitempty"`                                        // likewise
+	Reason        string                 `protobuf:"bytes,2400,opt,name=reason,proto3" json:"reason,omitempty"`                                  // as in the protocol; empty = a note mentions the agent. Since cluster version 6
+	CoversMention bool                   `protobuf:"varint,7,opt,name=covers_mention,json=coversMention,proto3" json:"covers_mention,omitempty"` // the notice has replaced an unread mention. Since cluster version 7
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Mention) Reset() {
 	*x = Mention{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[43]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4020,7 +4106,7 @@ func (x *Mention) String() string {
 func (*Mention) ProtoMessage() {}
 
 func (x *Mention) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[43]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4033,7 +4119,7 @@ func (x *Mention) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mention.ProtoReflect.Descriptor instead.
 func (*Mention) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Mention) GetConversation() []byte {
@@ -4085,6 +4171,13 @@ func (x *Mention) GetReason() string {
 	return ""
 }
 
+func (x *Mention) GetCoversMention() bool {
+	if x != nil {
+		return x.CoversMention
+	}
+	return false
+}
+
 // Call is a phone call, or the wrap-up after it.
 type Call struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4099,7 +4192,7 @@ type Call struct {
 
 func (x *Call) Reset() {
 	*x = Call{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[44]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4111,7 +4204,7 @@ func (x *Call) String() string {
 func (*Call) ProtoMessage() {}
 
 func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[44]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4124,7 +4217,7 @@ func (x *Call) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Call.ProtoReflect.Descriptor instead.
 func (*Call) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Call) GetIds() []string {
@@ -4173,7 +4266,7 @@ type Done struct {
 
 func (x *Done) Reset() {
 	*x = Done{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[45]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4185,7 +4278,7 @@ func (x *Done) String() string {
 func (*Done) ProtoMessage() {}
 
 func (x *Done) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[45]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4198,7 +4291,7 @@ func (x *Done) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Done.ProtoReflect.Descriptor instead.
 func (*Done) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Done) GetConversation() []byte {
@@ -4249,7 +4342,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[46]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4261,7 +4354,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[46]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4274,7 +4367,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *View) GetId() []byte {
@@ -4466,7 +4559,7 @@ type Token struct {
 
 func (x *Token) Reset() {
 	*x = Token{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[47]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4478,7 +4571,7 @@ func (x *Token) String() string {
 func (*Token) ProtoMessage() {}
 
 func (x *Token) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[47]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4491,7 +4584,7 @@ func (x *Token) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Token.ProtoReflect.Descriptor instead.
 func (*Token) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Token) GetTokenHash() []byte {
@@ -4549,7 +4642,7 @@ type SecondFactor struct {
 
 func (x *SecondFactor) Reset() {
 	*x = SecondFactor{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[48]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4561,7 +4654,7 @@ func (x *SecondFactor) String() string {
 func (*SecondFactor) ProtoMessage() {}
 
 func (x *SecondFactor) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[48]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4574,7 +4667,7 @@ func (x *SecondFactor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SecondFactor.ProtoReflect.Descriptor instead.
 func (*SecondFactor) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *SecondFactor) GetSalt() []byte {
@@ -4632,7 +4725,7 @@ type Head struct {
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[49]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4644,7 +4737,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[49]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4657,7 +4750,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Head) GetVersion() uint64 {
@@ -4797,7 +4890,7 @@ type Session struct {
 
 func (x *Session) Reset() {
 	*x = Session{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[50]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4809,7 +4902,7 @@ func (x *Session) String() string {
 func (*Session) ProtoMessage() {}
 
 func (x *Session) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[50]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4822,7 +4915,7 @@ func (x *Session) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Session.ProtoReflect.Descriptor instead.
 func (*Session) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Session) GetSince() int64 {
@@ -4850,7 +4943,7 @@ type Link struct {
 
 func (x *Link) Reset() {
 	*x = Link{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[51]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4862,7 +4955,7 @@ func (x *Link) String() string {
 func (*Link) ProtoMessage() {}
 
 func (x *Link) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[51]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4875,7 +4968,7 @@ func (x *Link) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Link.ProtoReflect.Descriptor instead.
 func (*Link) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Link) GetHash() []byte {
@@ -4905,7 +4998,7 @@ type AuditAction_ToolReview struct {
 
 func (x *AuditAction_ToolReview) Reset() {
 	*x = AuditAction_ToolReview{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4917,7 +5010,7 @@ func (x *AuditAction_ToolReview) String() string {
 func (*AuditAction_ToolReview) ProtoMessage() {}
 
 func (x *AuditAction_ToolReview) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[52]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4930,7 +5023,7 @@ func (x *AuditAction_ToolReview) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction_ToolReview.ProtoReflect.Descriptor instead.
 func (*AuditAction_ToolReview) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 0}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{40, 0}
 }
 
 func (x *AuditAction_ToolReview) GetBot() []byte {
@@ -4973,7 +5066,7 @@ type AuditAction_PanelButton struct {
 
 func (x *AuditAction_PanelButton) Reset() {
 	*x = AuditAction_PanelButton{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[53]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4985,7 +5078,7 @@ func (x *AuditAction_PanelButton) String() string {
 func (*AuditAction_PanelButton) ProtoMessage() {}
 
 func (x *AuditAction_PanelButton) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[53]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4998,7 +5091,7 @@ func (x *AuditAction_PanelButton) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction_PanelButton.ProtoReflect.Descriptor instead.
 func (*AuditAction_PanelButton) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 1}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{40, 1}
 }
 
 func (x *AuditAction_PanelButton) GetPanel() []byte {
@@ -5039,7 +5132,7 @@ type AuditAction_FailedSignIns struct {
 
 func (x *AuditAction_FailedSignIns) Reset() {
 	*x = AuditAction_FailedSignIns{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[54]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5051,7 +5144,7 @@ func (x *AuditAction_FailedSignIns) String() string {
 func (*AuditAction_FailedSignIns) ProtoMessage() {}
 
 func (x *AuditAction_FailedSignIns) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[54]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5064,7 +5157,7 @@ func (x *AuditAction_FailedSignIns) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction_FailedSignIns.ProtoReflect.Descriptor instead.
 func (*AuditAction_FailedSignIns) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 2}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{40, 2}
 }
 
 func (x *AuditAction_FailedSignIns) GetAttempts() uint32 {
@@ -5095,7 +5188,7 @@ type AuditAction_Conversation struct {
 
 func (x *AuditAction_Conversation) Reset() {
 	*x = AuditAction_Conversation{}
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[55]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5107,7 +5200,7 @@ func (x *AuditAction_Conversation) String() string {
 func (*AuditAction_Conversation) ProtoMessage() {}
 
 func (x *AuditAction_Conversation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_agt_agt_proto_msgTypes[55]
+	mi := &file_engine_msg_agt_agt_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5120,7 +5213,7 @@ func (x *AuditAction_Conversation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditAction_Conversation.ProtoReflect.Descriptor instead.
 func (*AuditAction_Conversation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{39, 3}
+	return file_engine_msg_agt_agt_proto_rawDescGZIP(), []int{40, 3}
 }
 
 func (x *AuditAction_Conversation) GetId() []byte {
@@ -5170,7 +5263,7 @@ var File_engine_msg_agt_agt_proto protoreflect.FileDescriptor
 const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/agt/agt.proto\x12\n" +
-	"parley.agt\x1a engine/sensitive/sensitive.proto\"\x89\n" +
+	"parley.agt\x1a engine/sensitive/sensitive.proto\"\xc1\n" +
 	"\n" +
 	"\aCommand\x12/\n" +
 	"\areserve\x18\x01 \x01(\v2\x13.parley.agt.ReserveH\x00R\areserve\x12/\n" +
@@ -5200,7 +5293,9 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\vrenew_token\x18\x10 \x01(\v2\x16.parley.agt.RenewTokenH\x00R\n" +
 	"renewToken\x12/\n" +
 	"\amention\x18Z \x01(\v2\x13.parley.agt.MentionH\x00R\amention\x12<\n" +
-	"\fread_mention\x18[ \x01(\v2\x17.parley.agt.ReadMentionH\x00R\vreadMention\x127\n" +
+	"\fread_mention\x18[ \x01(\v2\x17.parley.agt.ReadMentionH\x00R\vreadMention\x126\n" +
+	"\n" +
+	"end_notice\x18\\ \x01(\v2\x15.parley.agt.EndNoticeH\x00R\tendNotice\x127\n" +
 	"\tnote_deed\x18\xf2\x02 \x01(\v2\x17.parley.agt.AuditActionH\x00R\bnoteDeed\x128\n" +
 	"\vend_wrap_up\x18\xb4\x06 \x01(\v2\x15.parley.agt.EndWrapUpH\x00R\tendWrapUpB\x06\n" +
 	"\x04body\"\xeb\x02\n" +
@@ -5284,7 +5379,10 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x0fUnsubscribePush\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12 \n" +
-	"\bendpoint\x18\x02 \x01(\tB\x04\x80\xb5\x18\x05R\bendpoint\"1\n" +
+	"\bendpoint\x18\x02 \x01(\tB\x04\x80\xb5\x18\x05R\bendpoint\"A\n" +
+	"\tEndNotice\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x10\n" +
+	"\x03seq\x18\x02 \x01(\x04R\x03seq\"1\n" +
 	"\vReadMention\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\"/\n" +
 	"\tEndWrapUp\x12\"\n" +
@@ -5293,7 +5391,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x12\x18\n" +
 	"\agranted\x18\x02 \x01(\bR\agranted\x120\n" +
 	"\bpresence\x18\x03 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +
-	"\x06reason\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\"\xe4\v\n" +
+	"\x06reason\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\"\xa0\f\n" +
 	"\x05Event\x122\n" +
 	"\breserved\x18\x01 \x01(\v2\x14.parley.agt.ReservedH\x00R\breserved\x125\n" +
 	"\tconfirmed\x18\x02 \x01(\v2\x15.parley.agt.ConfirmedH\x00R\tconfirmed\x122\n" +
@@ -5320,7 +5418,8 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x0fpush_subscribed\x18\x11 \x01(\v2\x1a.parley.agt.PushSubscribedH\x00R\x0epushSubscribed\x12K\n" +
 	"\x11push_unsubscribed\x18\x12 \x01(\v2\x1c.parley.agt.PushUnsubscribedH\x00R\x10pushUnsubscribed\x123\n" +
 	"\tmentioned\x18Z \x01(\v2\x13.parley.agt.MentionH\x00R\tmentioned\x12<\n" +
-	"\fmention_read\x18[ \x01(\v2\x17.parley.agt.ReadMentionH\x00R\vmentionRead\x129\n" +
+	"\fmention_read\x18[ \x01(\v2\x17.parley.agt.ReadMentionH\x00R\vmentionRead\x12:\n" +
+	"\fnotice_ended\x18\\ \x01(\v2\x15.parley.agt.EndNoticeH\x00R\vnoticeEnded\x129\n" +
 	"\n" +
 	"deed_noted\x18\xf2\x02 \x01(\v2\x17.parley.agt.AuditActionH\x00R\tdeedNoted\x12<\n" +
 	"\rwrap_up_ended\x18\xb4\x06 \x01(\v2\x15.parley.agt.EndWrapUpH\x00R\vwrapUpEndedB\x06\n" +
@@ -5489,7 +5588,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x16\n" +
 	"\x06weight\x18\x03 \x01(\x05R\x06weight\x12\x14\n" +
-	"\x05until\x18\x04 \x01(\x03R\x05until\"\xaa\x01\n" +
+	"\x05until\x18\x04 \x01(\x03R\x05until\"\xd1\x01\n" +
 	"\aMention\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x10\n" +
@@ -5497,7 +5596,8 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x0e\n" +
 	"\x02at\x18\x05 \x01(\x03R\x02at\x12\x12\n" +
 	"\x04read\x18\x06 \x01(\bR\x04read\x12\x1d\n" +
-	"\x06reason\x18\xe0\x12 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\"\x9e\x01\n" +
+	"\x06reason\x18\xe0\x12 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\x12%\n" +
+	"\x0ecovers_mention\x18\a \x01(\bR\rcoversMention\"\x9e\x01\n" +
 	"\x04Call\x12\x16\n" +
 	"\x03ids\x18\x01 \x03(\tB\x04\x80\xb5\x18\x01R\x03ids\x12,\n" +
 	"\x06before\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\x06before\x12\x1c\n" +
@@ -5632,7 +5732,7 @@ func file_engine_msg_agt_agt_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_agt_agt_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_engine_msg_agt_agt_proto_msgTypes = make([]protoimpl.MessageInfo, 56)
+var file_engine_msg_agt_agt_proto_msgTypes = make([]protoimpl.MessageInfo, 57)
 var file_engine_msg_agt_agt_proto_goTypes = []any{
 	(Presence)(0),                     // 0: parley.agt.Presence
 	(Ask)(0),                          // 1: parley.agt.Ask
@@ -5654,45 +5754,46 @@ var file_engine_msg_agt_agt_proto_goTypes = []any{
 	(*Expect)(nil),                    // 17: parley.agt.Expect
 	(*SubscribePush)(nil),             // 18: parley.agt.SubscribePush
 	(*UnsubscribePush)(nil),           // 19: parley.agt.UnsubscribePush
-	(*ReadMention)(nil),               // 20: parley.agt.ReadMention
-	(*EndWrapUp)(nil),                 // 21: parley.agt.EndWrapUp
-	(*Reply)(nil),                     // 22: parley.agt.Reply
-	(*Event)(nil),                     // 23: parley.agt.Event
-	(*Reserved)(nil),                  // 24: parley.agt.Reserved
-	(*Confirmed)(nil),                 // 25: parley.agt.Confirmed
-	(*Released)(nil),                  // 26: parley.agt.Released
-	(*PresenceSet)(nil),               // 27: parley.agt.PresenceSet
-	(*SessionConnected)(nil),          // 28: parley.agt.SessionConnected
-	(*SessionDisconnected)(nil),       // 29: parley.agt.SessionDisconnected
-	(*WentOffline)(nil),               // 30: parley.agt.WentOffline
-	(*LinkIssued)(nil),                // 31: parley.agt.LinkIssued
-	(*LinkRedeemed)(nil),              // 32: parley.agt.LinkRedeemed
-	(*TokenOpened)(nil),               // 33: parley.agt.TokenOpened
-	(*TokenClosed)(nil),               // 34: parley.agt.TokenClosed
-	(*PasswordSet)(nil),               // 35: parley.agt.PasswordSet
-	(*ReleasedUnknown)(nil),           // 36: parley.agt.ReleasedUnknown
-	(*Asked)(nil),                     // 37: parley.agt.Asked
-	(*Expected)(nil),                  // 38: parley.agt.Expected
-	(*CameBack)(nil),                  // 39: parley.agt.CameBack
-	(*PushSubscribed)(nil),            // 40: parley.agt.PushSubscribed
-	(*PushUnsubscribed)(nil),          // 41: parley.agt.PushUnsubscribed
-	(*AuditAction)(nil),               // 42: parley.agt.AuditAction
-	(*PushSubscription)(nil),          // 43: parley.agt.PushSubscription
-	(*Reservation)(nil),               // 44: parley.agt.Reservation
-	(*WrapUp)(nil),                    // 45: parley.agt.WrapUp
-	(*Mention)(nil),                   // 46: parley.agt.Mention
-	(*Call)(nil),                      // 47: parley.agt.Call
-	(*Done)(nil),                      // 48: parley.agt.Done
-	(*View)(nil),                      // 49: parley.agt.View
-	(*Token)(nil),                     // 50: parley.agt.Token
-	(*SecondFactor)(nil),              // 51: parley.agt.SecondFactor
-	(*Head)(nil),                      // 52: parley.agt.Head
-	(*Session)(nil),                   // 53: parley.agt.Session
-	(*Link)(nil),                      // 54: parley.agt.Link
-	(*AuditAction_ToolReview)(nil),    // 55: parley.agt.AuditAction.ToolReview
-	(*AuditAction_PanelButton)(nil),   // 56: parley.agt.AuditAction.PanelButton
-	(*AuditAction_FailedSignIns)(nil), // 57: parley.agt.AuditAction.FailedSignIns
-	(*AuditAction_Conversation)(nil),  // 58: parley.agt.AuditAction.Conversation
+	(*EndNotice)(nil),                 // 20: parley.agt.EndNotice
+	(*ReadMention)(nil),               // 21: parley.agt.ReadMention
+	(*EndWrapUp)(nil),                 // 22: parley.agt.EndWrapUp
+	(*Reply)(nil),                     // 23: parley.agt.Reply
+	(*Event)(nil),                     // 24: parley.agt.Event
+	(*Reserved)(nil),                  // 25: parley.agt.Reserved
+	(*Confirmed)(nil),                 // 26: parley.agt.Confirmed
+	(*Released)(nil),                  // 27: parley.agt.Released
+	(*PresenceSet)(nil),               // 28: parley.agt.PresenceSet
+	(*SessionConnected)(nil),          // 29: parley.agt.SessionConnected
+	(*SessionDisconnected)(nil),       // 30: parley.agt.SessionDisconnected
+	(*WentOffline)(nil),               // 31: parley.agt.WentOffline
+	(*LinkIssued)(nil),                // 32: parley.agt.LinkIssued
+	(*LinkRedeemed)(nil),              // 33: parley.agt.LinkRedeemed
+	(*TokenOpened)(nil),               // 34: parley.agt.TokenOpened
+	(*TokenClosed)(nil),               // 35: parley.agt.TokenClosed
+	(*PasswordSet)(nil),               // 36: parley.agt.PasswordSet
+	(*ReleasedUnknown)(nil),           // 37: parley.agt.ReleasedUnknown
+	(*Asked)(nil),                     // 38: parley.agt.Asked
+	(*Expected)(nil),                  // 39: parley.agt.Expected
+	(*CameBack)(nil),                  // 40: parley.agt.CameBack
+	(*PushSubscribed)(nil),            // 41: parley.agt.PushSubscribed
+	(*PushUnsubscribed)(nil),          // 42: parley.agt.PushUnsubscribed
+	(*AuditAction)(nil),               // 43: parley.agt.AuditAction
+	(*PushSubscription)(nil),          // 44: parley.agt.PushSubscription
+	(*Reservation)(nil),               // 45: parley.agt.Reservation
+	(*WrapUp)(nil),                    // 46: parley.agt.WrapUp
+	(*Mention)(nil),                   // 47: parley.agt.Mention
+	(*Call)(nil),                      // 48: parley.agt.Call
+	(*Done)(nil),                      // 49: parley.agt.Done
+	(*View)(nil),                      // 50: parley.agt.View
+	(*Token)(nil),                     // 51: parley.agt.Token
+	(*SecondFactor)(nil),              // 52: parley.agt.SecondFactor
+	(*Head)(nil),                      // 53: parley.agt.Head
+	(*Session)(nil),                   // 54: parley.agt.Session
+	(*Link)(nil),                      // 55: parley.agt.Link
+	(*AuditAction_ToolReview)(nil),    // 56: parley.agt.AuditAction.ToolReview
+	(*AuditAction_PanelButton)(nil),   // 57: parley.agt.AuditAction.PanelButton
+	(*AuditAction_FailedSignIns)(nil), // 58: parley.agt.AuditAction.FailedSignIns
+	(*AuditAction_Conversation)(nil),  // 59: parley.agt.AuditAction.Conversation
 }
 var file_engine_msg_agt_agt_proto_depIdxs = []int32{
 	4,  // 0: parley.agt.Command.reserve:type_name -> parley.agt.Reserve
@@ -5707,88 +5808,90 @@ var file_engine_msg_agt_agt_proto_depIdxs = []int32{
 	13, // 9: parley.agt.Command.open_token:type_name -> parley.agt.OpenToken
 	14, // 10: parley.agt.Command.close_token:type_name -> parley.agt.CloseToken
 	16, // 11: parley.agt.Command.set_password:type_name -> parley.agt.SetPassword
-	51, // 12: parley.agt.Command.set_second_factor:type_name -> parley.agt.SecondFactor
-	51, // 13: parley.agt.Command.use_code:type_name -> parley.agt.SecondFactor
+	52, // 12: parley.agt.Command.set_second_factor:type_name -> parley.agt.SecondFactor
+	52, // 13: parley.agt.Command.use_code:type_name -> parley.agt.SecondFactor
 	17, // 14: parley.agt.Command.expect:type_name -> parley.agt.Expect
 	18, // 15: parley.agt.Command.subscribe_push:type_name -> parley.agt.SubscribePush
 	19, // 16: parley.agt.Command.unsubscribe_push:type_name -> parley.agt.UnsubscribePush
 	15, // 17: parley.agt.Command.renew_token:type_name -> parley.agt.RenewToken
-	46, // 18: parley.agt.Command.mention:type_name -> parley.agt.Mention
-	20, // 19: parley.agt.Command.read_mention:type_name -> parley.agt.ReadMention
-	42, // 20: parley.agt.Command.note_deed:type_name -> parley.agt.AuditAction
-	21, // 21: parley.agt.Command.end_wrap_up:type_name -> parley.agt.EndWrapUp
-	1,  // 22: parley.agt.Reserve.ask:type_name -> parley.agt.Ask
-	2,  // 23: parley.agt.Release.why:type_name -> parley.agt.ReleaseWhy
-	0,  // 24: parley.agt.SetPresence.presence:type_name -> parley.agt.Presence
-	43, // 25: parley.agt.SubscribePush.subscription:type_name -> parley.agt.PushSubscription
-	0,  // 26: parley.agt.Reply.presence:type_name -> parley.agt.Presence
-	24, // 27: parley.agt.Event.reserved:type_name -> parley.agt.Reserved
-	25, // 28: parley.agt.Event.confirmed:type_name -> parley.agt.Confirmed
-	26, // 29: parley.agt.Event.released:type_name -> parley.agt.Released
-	27, // 30: parley.agt.Event.presence_set:type_name -> parley.agt.PresenceSet
-	28, // 31: parley.agt.Event.session_connected:type_name -> parley.agt.SessionConnected
-	29, // 32: parley.agt.Event.session_disconnected:type_name -> parley.agt.SessionDisconnected
-	30, // 33: parley.agt.Event.went_offline:type_name -> parley.agt.WentOffline
-	31, // 34: parley.agt.Event.link_issued:type_name -> parley.agt.LinkIssued
-	32, // 35: parley.agt.Event.link_redeemed:type_name -> parley.agt.LinkRedeemed
-	33, // 36: parley.agt.Event.token_opened:type_name -> parley.agt.TokenOpened
-	34, // 37: parley.agt.Event.token_closed:type_name -> parley.agt.TokenClosed
-	35, // 38: parley.agt.Event.password_set:type_name -> parley.agt.PasswordSet
-	51, // 39: parley.agt.Event.second_factor_set:type_name -> parley.agt.SecondFactor
-	51, // 40: parley.agt.Event.code_used:type_name -> parley.agt.SecondFactor
-	36, // 41: parley.agt.Event.released_unknown:type_name -> parley.agt.ReleasedUnknown
-	37, // 42: parley.agt.Event.asked:type_name -> parley.agt.Asked
-	38, // 43: parley.agt.Event.expected:type_name -> parley.agt.Expected
-	39, // 44: parley.agt.Event.came_back:type_name -> parley.agt.CameBack
-	40, // 45: parley.agt.Event.push_subscribed:type_name -> parley.agt.PushSubscribed
-	41, // 46: parley.agt.Event.push_unsubscribed:type_name -> parley.agt.PushUnsubscribed
-	46, // 47: parley.agt.Event.mentioned:type_name -> parley.agt.Mention
-	20, // 48: parley.agt.Event.mention_read:type_name -> parley.agt.ReadMention
-	42, // 49: parley.agt.Event.deed_noted:type_name -> parley.agt.AuditAction
-	21, // 50: parley.agt.Event.wrap_up_ended:type_name -> parley.agt.EndWrapUp
-	1,  // 51: parley.agt.Reserved.ask:type_name -> parley.agt.Ask
-	2,  // 52: parley.agt.Released.why:type_name -> parley.agt.ReleaseWhy
-	45, // 53: parley.agt.Released.wrap_up:type_name -> parley.agt.WrapUp
-	0,  // 54: parley.agt.PresenceSet.presence:type_name -> parley.agt.Presence
-	47, // 55: parley.agt.PresenceSet.call:type_name -> parley.agt.Call
-	43, // 56: parley.agt.PushSubscribed.subscription:type_name -> parley.agt.PushSubscription
-	58, // 57: parley.agt.AuditAction.observed:type_name -> parley.agt.AuditAction.Conversation
-	58, // 58: parley.agt.AuditAction.taken_over:type_name -> parley.agt.AuditAction.Conversation
-	58, // 59: parley.agt.AuditAction.forwarded:type_name -> parley.agt.AuditAction.Conversation
-	58, // 60: parley.agt.AuditAction.copies_added:type_name -> parley.agt.AuditAction.Conversation
-	58, // 61: parley.agt.AuditAction.deleted:type_name -> parley.agt.AuditAction.Conversation
-	58, // 62: parley.agt.AuditAction.restored:type_name -> parley.agt.AuditAction.Conversation
-	58, // 63: parley.agt.AuditAction.erased:type_name -> parley.agt.AuditAction.Conversation
-	58, // 64: parley.agt.AuditAction.resolved:type_name -> parley.agt.AuditAction.Conversation
-	58, // 65: parley.agt.AuditAction.transferred:type_name -> parley.agt.AuditAction.Conversation
-	58, // 66: parley.agt.AuditAction.merged:type_name -> parley.agt.AuditAction.Conversation
-	58, // 67: parley.agt.AuditAction.unmerged:type_name -> parley.agt.AuditAction.Conversation
-	58, // 68: parley.agt.AuditAction.assigned:type_name -> parley.agt.AuditAction.Conversation
-	57, // 69: parley.agt.AuditAction.sign_in_failed:type_name -> parley.agt.AuditAction.FailedSignIns
-	58, // 70: parley.agt.AuditAction.message_deleted:type_name -> parley.agt.AuditAction.Conversation
-	58, // 71: parley.agt.AuditAction.message_redacted:type_name -> parley.agt.AuditAction.Conversation
-	56, // 72: parley.agt.AuditAction.panel_button:type_name -> parley.agt.AuditAction.PanelButton
-	55, // 73: parley.agt.AuditAction.tool_review:type_name -> parley.agt.AuditAction.ToolReview
-	1,  // 74: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
-	0,  // 75: parley.agt.Call.before:type_name -> parley.agt.Presence
-	0,  // 76: parley.agt.View.presence:type_name -> parley.agt.Presence
-	44, // 77: parley.agt.View.reservations:type_name -> parley.agt.Reservation
-	48, // 78: parley.agt.View.done:type_name -> parley.agt.Done
-	51, // 79: parley.agt.View.second_factor:type_name -> parley.agt.SecondFactor
-	50, // 80: parley.agt.View.tokens:type_name -> parley.agt.Token
-	43, // 81: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
-	46, // 82: parley.agt.View.mentions:type_name -> parley.agt.Mention
-	45, // 83: parley.agt.View.wrap_ups:type_name -> parley.agt.WrapUp
-	0,  // 84: parley.agt.Head.presence:type_name -> parley.agt.Presence
-	47, // 85: parley.agt.Head.call:type_name -> parley.agt.Call
-	45, // 86: parley.agt.Head.wrap_ups:type_name -> parley.agt.WrapUp
-	58, // 87: parley.agt.AuditAction.ToolReview.conversation:type_name -> parley.agt.AuditAction.Conversation
-	58, // 88: parley.agt.AuditAction.PanelButton.conversation:type_name -> parley.agt.AuditAction.Conversation
-	89, // [89:89] is the sub-list for method output_type
-	89, // [89:89] is the sub-list for method input_type
-	89, // [89:89] is the sub-list for extension type_name
-	89, // [89:89] is the sub-list for extension extendee
-	0,  // [0:89] is the sub-list for field type_name
+	47, // 18: parley.agt.Command.mention:type_name -> parley.agt.Mention
+	21, // 19: parley.agt.Command.read_mention:type_name -> parley.agt.ReadMention
+	20, // 20: parley.agt.Command.end_notice:type_name -> parley.agt.EndNotice
+	43, // 21: parley.agt.Command.note_deed:type_name -> parley.agt.AuditAction
+	22, // 22: parley.agt.Command.end_wrap_up:type_name -> parley.agt.EndWrapUp
+	1,  // 23: parley.agt.Reserve.ask:type_name -> parley.agt.Ask
+	2,  // 24: parley.agt.Release.why:type_name -> parley.agt.ReleaseWhy
+	0,  // 25: parley.agt.SetPresence.presence:type_name -> parley.agt.Presence
+	44, // 26: parley.agt.SubscribePush.subscription:type_name -> parley.agt.PushSubscription
+	0,  // 27: parley.agt.Reply.presence:type_name -> parley.agt.Presence
+	25, // 28: parley.agt.Event.reserved:type_name -> parley.agt.Reserved
+	26, // 29: parley.agt.Event.confirmed:type_name -> parley.agt.Confirmed
+	27, // 30: parley.agt.Event.released:type_name -> parley.agt.Released
+	28, // 31: parley.agt.Event.presence_set:type_name -> parley.agt.PresenceSet
+	29, // 32: parley.agt.Event.session_connected:type_name -> parley.agt.SessionConnected
+	30, // 33: parley.agt.Event.session_disconnected:type_name -> parley.agt.SessionDisconnected
+	31, // 34: parley.agt.Event.went_offline:type_name -> parley.agt.WentOffline
+	32, // 35: parley.agt.Event.link_issued:type_name -> parley.agt.LinkIssued
+	33, // 36: parley.agt.Event.link_redeemed:type_name -> parley.agt.LinkRedeemed
+	34, // 37: parley.agt.Event.token_opened:type_name -> parley.agt.TokenOpened
+	35, // 38: parley.agt.Event.token_closed:type_name -> parley.agt.TokenClosed
+	36, // 39: parley.agt.Event.password_set:type_name -> parley.agt.PasswordSet
+	52, // 40: parley.agt.Event.second_factor_set:type_name -> parley.agt.SecondFactor
+	52, // 41: parley.agt.Event.code_used:type_name -> parley.agt.SecondFactor
+	37, // 42: parley.agt.Event.released_unknown:type_name -> parley.agt.ReleasedUnknown
+	38, // 43: parley.agt.Event.asked:type_name -> parley.agt.Asked
+	39, // 44: parley.agt.Event.expected:type_name -> parley.agt.Expected
+	40, // 45: parley.agt.Event.came_back:type_name -> parley.agt.CameBack
+	41, // 46: parley.agt.Event.push_subscribed:type_name -> parley.agt.PushSubscribed
+	42, // 47: parley.agt.Event.push_unsubscribed:type_name -> parley.agt.PushUnsubscribed
+	47, // 48: parley.agt.Event.mentioned:type_name -> parley.agt.Mention
+	21, // 49: parley.agt.Event.mention_read:type_name -> parley.agt.ReadMention
+	20, // 50: parley.agt.Event.notice_ended:type_name -> parley.agt.EndNotice
+	43, // 51: parley.agt.Event.deed_noted:type_name -> parley.agt.AuditAction
+	22, // 52: parley.agt.Event.wrap_up_ended:type_name -> parley.agt.EndWrapUp
+	1,  // 53: parley.agt.Reserved.ask:type_name -> parley.agt.Ask
+	2,  // 54: parley.agt.Released.why:type_name -> parley.agt.ReleaseWhy
+	46, // 55: parley.agt.Released.wrap_up:type_name -> parley.agt.WrapUp
+	0,  // 56: parley.agt.PresenceSet.presence:type_name -> parley.agt.Presence
+	48, // 57: parley.agt.PresenceSet.call:type_name -> parley.agt.Call
+	44, // 58: parley.agt.PushSubscribed.subscription:type_name -> parley.agt.PushSubscription
+	59, // 59: parley.agt.AuditAction.observed:type_name -> parley.agt.AuditAction.Conversation
+	59, // 60: parley.agt.AuditAction.taken_over:type_name -> parley.agt.AuditAction.Conversation
+	59, // 61: parley.agt.AuditAction.forwarded:type_name -> parley.agt.AuditAction.Conversation
+	59, // 62: parley.agt.AuditAction.copies_added:type_name -> parley.agt.AuditAction.Conversation
+	59, // 63: parley.agt.AuditAction.deleted:type_name -> parley.agt.AuditAction.Conversation
+	59, // 64: parley.agt.AuditAction.restored:type_name -> parley.agt.AuditAction.Conversation
+	59, // 65: parley.agt.AuditAction.erased:type_name -> parley.agt.AuditAction.Conversation
+	59, // 66: parley.agt.AuditAction.resolved:type_name -> parley.agt.AuditAction.Conversation
+	59, // 67: parley.agt.AuditAction.transferred:type_name -> parley.agt.AuditAction.Conversation
+	59, // 68: parley.agt.AuditAction.merged:type_name -> parley.agt.AuditAction.Conversation
+	59, // 69: parley.agt.AuditAction.unmerged:type_name -> parley.agt.AuditAction.Conversation
+	59, // 70: parley.agt.AuditAction.assigned:type_name -> parley.agt.AuditAction.Conversation
+	58, // 71: parley.agt.AuditAction.sign_in_failed:type_name -> parley.agt.AuditAction.FailedSignIns
+	59, // 72: parley.agt.AuditAction.message_deleted:type_name -> parley.agt.AuditAction.Conversation
+	59, // 73: parley.agt.AuditAction.message_redacted:type_name -> parley.agt.AuditAction.Conversation
+	57, // 74: parley.agt.AuditAction.panel_button:type_name -> parley.agt.AuditAction.PanelButton
+	56, // 75: parley.agt.AuditAction.tool_review:type_name -> parley.agt.AuditAction.ToolReview
+	1,  // 76: parley.agt.Reservation.ask:type_name -> parley.agt.Ask
+	0,  // 77: parley.agt.Call.before:type_name -> parley.agt.Presence
+	0,  // 78: parley.agt.View.presence:type_name -> parley.agt.Presence
+	45, // 79: parley.agt.View.reservations:type_name -> parley.agt.Reservation
+	49, // 80: parley.agt.View.done:type_name -> parley.agt.Done
+	52, // 81: parley.agt.View.second_factor:type_name -> parley.agt.SecondFactor
+	51, // 82: parley.agt.View.tokens:type_name -> parley.agt.Token
+	44, // 83: parley.agt.View.push_subscriptions:type_name -> parley.agt.PushSubscription
+	47, // 84: parley.agt.View.mentions:type_name -> parley.agt.Mention
+	46, // 85: parley.agt.View.wrap_ups:type_name -> parley.agt.WrapUp
+	0,  // 86: parley.agt.Head.presence:type_name -> parley.agt.Presence
+	48, // 87: parley.agt.Head.call:type_name -> parley.agt.Call
+	46, // 88: parley.agt.Head.wrap_ups:type_name -> parley.agt.WrapUp
+	59, // 89: parley.agt.AuditAction.ToolReview.conversation:type_name -> parley.agt.AuditAction.Conversation
+	59, // 90: parley.agt.AuditAction.PanelButton.conversation:type_name -> parley.agt.AuditAction.Conversation
+	91, // [91:91] is the sub-list for method output_type
+	91, // [91:91] is the sub-list for method input_type
+	91, // [91:91] is the sub-list for extension type_name
+	91, // [91:91] is the sub-list for extension extendee
+	0,  // [0:91] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_agt_agt_proto_init() }
@@ -5817,10 +5920,11 @@ func file_engine_msg_agt_agt_proto_init() {
 		(*Command_RenewToken)(nil),
 		(*Command_Mention)(nil),
 		(*Command_ReadMention)(nil),
+		(*Command_EndNotice)(nil),
 		(*Command_NoteDeed)(nil),
 		(*Command_EndWrapUp)(nil),
 	}
-	file_engine_msg_agt_agt_proto_msgTypes[20].OneofWrappers = []any{
+	file_engine_msg_agt_agt_proto_msgTypes[21].OneofWrappers = []any{
 		(*Event_Reserved)(nil),
 		(*Event_Confirmed)(nil),
 		(*Event_Released)(nil),
@@ -5843,10 +5947,11 @@ func file_engine_msg_agt_agt_proto_init() {
 		(*Event_PushUnsubscribed)(nil),
 		(*Event_Mentioned)(nil),
 		(*Event_MentionRead)(nil),
+		(*Event_NoticeEnded)(nil),
 		(*Event_DeedNoted)(nil),
 		(*Event_WrapUpEnded)(nil),
 	}
-	file_engine_msg_agt_agt_proto_msgTypes[39].OneofWrappers = []any{
+	file_engine_msg_agt_agt_proto_msgTypes[40].OneofWrappers = []any{
 		(*AuditAction_Exported)(nil),
 		(*AuditAction_Observed)(nil),
 		(*AuditAction_TakenOver)(nil),
@@ -5876,7 +5981,7 @@ func file_engine_msg_agt_agt_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_agt_agt_proto_rawDesc), len(file_engine_msg_agt_agt_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   56,
+			NumMessages:   57,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
