@@ -18,27 +18,31 @@ import (
 	"parley/node/config"
 )
 
-// cli lists the subcommands. Each is in the file of its name.
+// cli lists the subcommands. Each is in the file of its name. printHelp uses section and summary.
 type cli struct {
-	Demo        demoCmd        `cmd:"" help:"Run a contact centre with sample data on this computer to try parley."`
-	Serve       serveCmd       `cmd:"" help:"Run a node."`
-	Bench       benchCmd       `cmd:"" help:"Measure a server through its public protocol."`
-	Simulate    simulateCmd    `cmd:"" help:"Simulate a contact centre to see waits, service level and occupancy."`
-	Config      configCmd      `cmd:"" help:"Create, check and show the configuration of a node."`
-	Centre      centreCmd      `cmd:"" help:"Keep the queues, inboxes, agents and rules of a centre in YAML files."`
-	Export      exportCmd      `cmd:"" help:"Write the conversations, customers, files, articles and settings of a centre into a folder."`
-	Import      importCmd      `cmd:"" help:"Bring history into a centre: from an export, from Chatwoot or from Zendesk."`
-	Tables      tablesCmd      `cmd:"" help:"Write conversations, agents' parts in them and their states as Parquet or CSV files, by day."`
-	Cluster     clusterCmd     `cmd:"" help:"Manage the keys and nodes of a cluster."`
-	Backup      backupCmd      `cmd:"" help:"Create, check and list backups."`
-	Attachments attachmentsCmd `cmd:"" help:"Show where attachments are kept, and move them to an S3-compatible store."`
-	Restore     restoreCmd     `cmd:"" help:"Create the first node of a new cluster from a backup."`
-	Admin       adminCmd       `cmd:"" help:"Get a sign-in link, or resume a restored centre. Needs the data folder of a running node."`
-	Entity      entityCmd      `cmd:"" help:"Show a conversation, agent, queue or contact, and repair it."`
-	Search      searchCmd      `cmd:"" help:"Show and rebuild the index of the full-text search of a running node."`
-	Recount     recountCmd     `cmd:"" help:"Compute the figures of the reports again from the log of a stopped node."`
-	Doctor      doctorCmd      `cmd:"" help:"Check this machine: folder, disk, ports, other nodes, keys, clock, limits, and the connections to other systems."`
-	Version     versionCmd     `cmd:"" help:"Print version, commit and Go version."`
+	Demo     demoCmd     `cmd:"" section:"Try" summary:"Run a contact centre with sample data." help:"Run a contact centre with sample data on this computer to try parley."`
+	Simulate simulateCmd `cmd:"" section:"Try" summary:"Simulate waits, service level and occupancy." help:"Simulate a contact centre to see waits, service level and occupancy."`
+	Bench    benchCmd    `cmd:"" section:"Try" summary:"Measure a server's speed and capacity." help:"Measure a server through its public protocol."`
+
+	Serve   serveCmd   `cmd:"" section:"Run" summary:"Run a node." help:"Run a node."`
+	Config  configCmd  `cmd:"" section:"Run" summary:"Create, check and show a node's configuration." help:"Create, check and show the configuration of a node."`
+	Cluster clusterCmd `cmd:"" section:"Run" summary:"Manage the keys and nodes of a cluster." help:"Manage the keys and nodes of a cluster."`
+	Admin   adminCmd   `cmd:"" section:"Run" summary:"Get a sign-in link, or resume a restored centre." help:"Get a sign-in link, or resume a restored centre. Needs the data folder of a running node."`
+	Version versionCmd `cmd:"" section:"Run" summary:"Print the version." help:"Print version, commit and Go version."`
+
+	Backup      backupCmd      `cmd:"" section:"Store" summary:"Create, check and list backups." help:"Create, check and list backups."`
+	Restore     restoreCmd     `cmd:"" section:"Store" summary:"Create a new cluster from a backup." help:"Create the first node of a new cluster from a backup."`
+	Attachments attachmentsCmd `cmd:"" section:"Store" summary:"Show where files are kept, and move them to S3." help:"Show where attachments are kept, and move them to an S3-compatible store."`
+
+	Centre centreCmd `cmd:"" section:"Move" summary:"Keep queues, inboxes, agents and rules in YAML files." help:"Keep the queues, inboxes, agents and rules of a centre in YAML files."`
+	Export exportCmd `cmd:"" section:"Move" summary:"Write a whole centre into a folder." help:"Write the conversations, customers, files, articles and settings of a centre into a folder."`
+	Import importCmd `cmd:"" section:"Move" summary:"Read an export, Chatwoot, Zendesk or articles." help:"Bring history into a centre: from an export, from Chatwoot or from Zendesk."`
+	Tables tablesCmd `cmd:"" section:"Move" summary:"Write conversations as Parquet or CSV files." help:"Write conversations, agents' parts in them and their states as Parquet or CSV files, by day."`
+
+	Doctor  doctorCmd  `cmd:"" section:"Repair" summary:"Check this machine and its connections." help:"Check this machine: folder, disk, ports, other nodes, keys, clock, limits, and the connections to other systems."`
+	Entity  entityCmd  `cmd:"" section:"Repair" summary:"Show and repair a conversation, agent, queue or contact." help:"Show a conversation, agent, queue or contact, and repair it."`
+	Search  searchCmd  `cmd:"" section:"Repair" summary:"Show and rebuild the search index." help:"Show and rebuild the index of the full-text search of a running node."`
+	Recount recountCmd `cmd:"" section:"Repair" summary:"Compute the figures of the reports again." help:"Compute the figures of the reports again from the log of a stopped node."`
 }
 
 // streams is where a subcommand writes: results to Out, and all other messages to Err.
@@ -66,10 +70,11 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (err erro
 	var c cli
 	parser, err := kong.New(&c,
 		kong.Name("parley"),
-		kong.Description("A chat engine for contact centres: one node or a cluster, no other service needed."),
+		kong.Description("A chat engine for contact centres: one node or a cluster, nothing else needed."),
 		kong.Writers(stdout, stderr),
 		kong.Exit(func(code int) { panic(exit{code}) }),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
+		kong.Help(printHelp),
 		kong.BindTo(ctx, (*context.Context)(nil)),
 		kong.Bind(streams{Out: stdout, Err: stderr}),
 	)
@@ -122,7 +127,7 @@ func exitCode(err error, stderr io.Writer) int {
 	case errors.Is(err, errDiffers):
 		return 3
 	case errors.As(err, &usage):
-		fmt.Fprintf(stderr, "parley: %v\nparley --help lists all commands\n", err)
+		fmt.Fprintf(stderr, "parley: %v\nparley --help lists the commands\n", err)
 		return 2
 	}
 	fmt.Fprintf(stderr, "parley: %v\n", err)

@@ -28,7 +28,8 @@ const (
 // recordInterface records the commands, settings and REST operations of the released program.
 func recordInterface(t *testing.T, r releasedProgram) {
 	commands := map[string][]string{}
-	for _, command := range commandsOf(string(runProgram(t, *recordWith, "--help"))) {
+	help := func(args ...string) string { return string(runProgram(t, *recordWith, args...)) }
+	for _, command := range commandsInHelp(help) {
 		commands[command] = flagsOf(string(runProgram(t, *recordWith, append(strings.Fields(command), "--help")...)))
 	}
 	var text bytes.Buffer
@@ -40,7 +41,7 @@ func recordInterface(t *testing.T, r releasedProgram) {
 	do(t, os.WriteFile(r.file(releasedREST), openAPI(t, n.at.URL), 0o644))
 }
 
-// commandsOf lists the commands of the first help page: lines such as "  config init [<file>] [flags]".
+// commandsOf lists the commands of a help page: lines such as "  config init [<file>] [flags]".
 func commandsOf(help string) (all []string) {
 	_, list, _ := strings.Cut(help, "\nCommands:\n")
 	for _, m := range regexp.MustCompile(`(?m)^  ([a-z][a-z -]*[a-z])(  | [\[<]|$)`).FindAllStringSubmatch(list, -1) {

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"io"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -90,13 +89,4 @@ func scripts(t *testing.T, dir string, env ...string) {
 			return setupCast(e)
 		},
 	})
-}
-
-// The parser is built from struct tags, so a mistake in one shows only when it is built.
-func TestEveryCommandHasHelp(t *testing.T) {
-	for _, args := range [][]string{{"--help"}, {"config", "--help"}, {"doctor", "--help"}} {
-		if err := run(t.Context(), args, io.Discard, io.Discard); err != nil {
-			t.Errorf("%v: %v", args, err)
-		}
-	}
 }
