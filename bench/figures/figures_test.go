@@ -120,10 +120,11 @@ func TestFiguresKeepTheirCommitAndMachine(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	readme := contains(t, readmeFile, beginMark+"One node carries **20,000 agents",
-		"fast (commit c2). More agents were not tried.\n\nOne node carries **1,000 agents", "slow (commit c3)")
-	if bytes.Contains(readme, []byte("slow (commit c1)")) {
-		t.Errorf("the earlier search of a machine has stayed:\n%s", readme)
+	contains(t, readmeFile, beginMark+"One node carries **1,000 agents", "slow (commit c3)")
+	for _, file := range []string{readmeFile, pageFile, sizingFile} {
+		if text := contains(t, file); bytes.Contains(text, []byte("c2")) {
+			t.Errorf("an earlier search has stayed in %s:\n%s", file, text)
+		}
 	}
 	contains(t, pageFile, "measured at commit c1 on today, with slow.", "| 9,600 |")
 }
@@ -146,7 +147,8 @@ func TestInterruptedSearchKeepsItsFinishedSteps(t *testing.T) {
 	if err := publish(ctx, options{parts: "all"}, node.run); err == nil {
 		t.Error("no error")
 	}
-	contains(t, readmeFile, "**1,000 agents", "More agents were not tried.")
+	contains(t, readmeFile, "**1,000 agents")
+	contains(t, pageFile, "More agents were not tried.")
 }
 
 func TestWrongOptionsMeasureNothing(t *testing.T) {

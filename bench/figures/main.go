@@ -90,7 +90,7 @@ func publish(ctx context.Context, o options, run runFunc) error {
 	if o.parts == "all" || o.parts == "capacity" {
 		s := search{o.origin, raise(ctx, agents, run)}
 		if len(s.Steps) > 0 {
-			r.putSearch(s)
+			r.Search = s
 		}
 		if last := s.Failed(); last != nil && last.Error != "" {
 			faults = append(faults, fmt.Errorf("%d agents: %s", last.Agents, last.Error))

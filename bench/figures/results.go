@@ -26,8 +26,8 @@ const (
 
 // results are the published figures.
 type results struct {
-	Searches []search `json:"searches"` // the last one of each machine, with the largest capacity first
-	Details  details  `json:"details"`
+	Search  search  `json:"search"` // the last one
+	Details details `json:"details"`
 
 	Peers *comparison `json:"peers,omitempty"`
 }
@@ -97,21 +97,12 @@ func (r *results) Sizing() (rows []sizingRow) {
 			}
 		}
 	}
-	for _, s := range r.Searches {
-		add(s.origin, s.Steps)
-	}
+	add(r.Search.origin, r.Search.Steps)
 	add(r.Details.origin, r.Details.Centres)
 	slices.SortStableFunc(rows, func(a, b sizingRow) int {
 		return cmp.Or(cmp.Compare(a.Agents, b.Agents), cmp.Compare(a.Open, b.Open))
 	})
 	return rows
-}
-
-// putSearch replaces the search of the same machine.
-func (r *results) putSearch(s search) {
-	others := slices.DeleteFunc(r.Searches, func(old search) bool { return old.Machine == s.Machine })
-	r.Searches = append(others, s)
-	slices.SortStableFunc(r.Searches, func(a, b search) int { return cmp.Compare(b.capacity(), a.capacity()) })
 }
 
 func readResults() (*results, error) {

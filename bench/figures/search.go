@@ -49,13 +49,6 @@ func (s search) Failed() *load {
 	return nil
 }
 
-func (s search) capacity() int {
-	if largest := s.Largest(); largest != nil {
-		return largest.Agents
-	}
-	return 0
-}
-
 // PerDay returns the conversations of a day at the rate of a step.
 func (l load) PerDay() float64 { return l.Rate / messagesPerDialogue * busyHours * 3600 }
 
