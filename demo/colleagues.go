@@ -1,11 +1,15 @@
 package demo
 
 import (
+	"slices"
+
 	"parley/engine/centre"
+	"parley/engine/id"
 	"parley/engine/msg/cfg"
 )
 
-// Colleagues are the agents who have worked in the history beside the People. Nobody signs in as one of them.
+// Colleagues are the agents who have worked in the history beside the People. Staff plays them while
+// simulated customers come.
 var Colleagues = []Person{
 	{named("agent aylin"), "Aylin Demir", centre.Role_AGENT},
 	{named("agent tomas"), "Tomas Novák", centre.Role_AGENT},
@@ -13,6 +17,10 @@ var Colleagues = []Person{
 	{named("agent kwame"), "Kwame Mensah", centre.Role_AGENT},
 	{named("agent mateo"), "Mateo Ruiz", centre.Role_AGENT},
 	{named("agent sanna"), "Sanna Virtanen", centre.Role_AGENT},
+}
+
+func isColleague(agent id.ID) bool {
+	return slices.ContainsFunc(Colleagues, func(p Person) bool { return p.ID == agent })
 }
 
 // teamCommands returns the commands that create the teams of a centre with a history. Ines supervises the first.

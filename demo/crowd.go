@@ -17,6 +17,7 @@ const (
 	mostHere   = 100 // who are here at once; who comes beyond goes away again
 	// PerCustomer converts a number of customers into a rate: each of them comes about every five minutes.
 	PerCustomer = 12
+	firstAfter  = 2 * time.Second // until a customer enters an empty shop; agents sign in meanwhile
 )
 
 // Rate is how many simulated customers come; the shape of GET and POST /demo/customers (web/demo/state.ts).
@@ -26,21 +27,24 @@ type Rate struct {
 	Here   int  `json:"here"` // of those, in the shop at the moment; read-only
 }
 
-// Crowd are simulated customers who come to the shop, wait, talk like people do, and go. Their lines are our own dialogues;
-// the agent's half is up to the agents.
+// arriving reports whether new customers come.
+func (r Rate) arriving() bool { return r.AnHour > 0 && !r.Paused }
+
+// Crowd are simulated customers who come to the shop, wait, talk like people do, and go. Their lines are our own dialogues.
 type Crowd struct {
 	log *slog.Logger
 	mu  struct {
 		sync.Mutex
 		rate Rate
 	}
-	changed chan struct{}
-	visits  sync.WaitGroup
+	changed chan struct{} // the rate was set
+	moved   chan struct{} // the rate was set, or a customer has left
+	running sync.WaitGroup
 }
 
 // NewCrowd begins with nobody.
 func NewCrowd(log *slog.Logger) *Crowd {
-	return &Crowd{log: log, changed: make(chan struct{}, 1)}
+	return &Crowd{log: log, changed: make(chan struct{}, 1), moved: make(chan struct{}, 1)}
 }
 
 // Set changes how many come; it holds at once for those to come. Errors: a rate out of range, which changes nothing.
@@ -52,6 +56,7 @@ func (c *Crowd) Set(r Rate) error {
 	c.mu.rate.AnHour, c.mu.rate.Paused = r.AnHour, r.Paused
 	c.mu.Unlock()
 	signal(c.changed)
+	signal(c.moved)
 	return nil
 }
 
@@ -63,12 +68,23 @@ func (c *Crowd) Rate() Rate {
 }
 
 // Run lets them come until ctx ends, and waits until all have gone. base is where the server is.
-func (c *Crowd) Run(ctx context.Context, base string) error {
+// work is called when the first customers are due, and its context ends when the last have gone.
+func (c *Crowd) Run(ctx context.Context, base string, work func(context.Context, []bench.Dialogue)) error {
 	corpus, err := bench.Corpus("")
 	if err != nil {
 		return err
 	}
-	defer c.visits.Wait()
+	defer c.running.Wait()
+	c.running.Go(func() {
+		for c.await(ctx, true) {
+			shift, end := context.WithCancel(ctx)
+			var agents sync.WaitGroup
+			agents.Go(func() { work(shift, corpus) })
+			c.await(ctx, false)
+			end()
+			agents.Wait()
+		}
+	})
 	for n := uint64(0); ; n++ {
 		dice := mathrand.New(mathrand.NewPCG(n, mostHere))
 		if !c.next(ctx, dice) {
@@ -78,20 +94,38 @@ func (c *Crowd) Run(ctx context.Context, base string) error {
 	}
 }
 
+// await waits until customers are here or due, or until none are. It returns false if ctx ends.
+func (c *Crowd) await(ctx context.Context, busy bool) bool {
+	for ctx.Err() == nil {
+		r := c.Rate()
+		if busy == (r.arriving() || r.Here > 0) {
+			return true
+		}
+		select {
+		case <-c.moved:
+		case <-ctx.Done():
+		}
+	}
+	return false
+}
+
 // next waits until the next one is due, by the rate as it is then, and reports whether there is one.
 func (c *Crowd) next(ctx context.Context, dice *mathrand.Rand) bool {
+	t := time.NewTimer(gap(c.Rate(), dice))
+	defer t.Stop()
 	for {
-		// The first change of the rate starts the wait again: from ten to six hundred an hour must not take six minutes.
-		t := time.NewTimer(gap(c.Rate(), dice))
 		select {
 		case <-t.C:
-			if r := c.Rate(); r.AnHour > 0 && !r.Paused {
+			if c.Rate().arriving() {
 				return true
 			}
-		case <-c.changed:
-			t.Stop()
+		case <-c.changed: // from ten to six hundred an hour must not take six minutes
+			if r := c.Rate(); r.Here == 0 {
+				t.Reset(firstAfter)
+			} else {
+				t.Reset(gap(r, dice))
+			}
 		case <-ctx.Done():
-			t.Stop()
 			return false
 		}
 	}
@@ -99,7 +133,7 @@ func (c *Crowd) next(ctx context.Context, dice *mathrand.Rand) bool {
 
 // gap is the time until the next one comes: around the mean, never much shorter, so that small rates do not look broken.
 func gap(r Rate, dice *mathrand.Rand) time.Duration {
-	if r.AnHour == 0 || r.Paused {
+	if !r.arriving() {
 		return time.Hour
 	}
 	return time.Duration(float64(time.Hour) / float64(r.AnHour) * (0.5 + dice.Float64()))
@@ -115,12 +149,13 @@ func (c *Crowd) comes(ctx context.Context, base string, who customer) {
 	if full {
 		return
 	}
-	c.visits.Go(func() {
+	c.running.Go(func() {
 		if err := who.visit(ctx, base); err != nil && ctx.Err() == nil {
 			c.log.Debug("simulated customer", "err", err)
 		}
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		c.mu.rate.Here--
+		signal(c.moved)
 	})
 }

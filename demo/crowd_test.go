@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/bench"
 	"parley/demo"
 )
 
@@ -40,7 +41,13 @@ func TestCrowdComesAsSet(t *testing.T) {
 	base, came := door(t)
 	ctx, end := context.WithCancel(t.Context())
 	done := make(chan error, 1)
-	go func() { done <- crowd.Run(ctx, base) }()
+	working := make(chan bool, 2)
+	work := func(ctx context.Context, _ []bench.Dialogue) {
+		working <- true
+		<-ctx.Done()
+		working <- false
+	}
+	go func() { done <- crowd.Run(ctx, base, work) }()
 	for _, bad := range []int{-1, demo.MostAnHour + 1} {
 		if err := crowd.Set(demo.Rate{AnHour: bad}); err == nil {
 			t.Fatalf("%d an hour was taken", bad)
@@ -61,6 +68,12 @@ func TestCrowdComesAsSet(t *testing.T) {
 		case <-deadline:
 			t.Fatal("nobody came")
 		}
+	}
+	if err := crowd.Set(demo.Rate{}); err != nil {
+		t.Fatal(err)
+	}
+	if !<-working || <-working {
+		t.Error("the agents do not come and go with the customers")
 	}
 	end()
 	if err := <-done; err != nil {

@@ -2,17 +2,32 @@ package demo
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	mathrand "math/rand/v2"
+	"strings"
 	"time"
 
 	"parley/bench"
 	"parley/client"
 	"parley/engine/id"
+	"parley/gateway/protocol"
 )
 
 // simulatedAt is the end of every simulated customer's e-mail address.
 const simulatedAt = "@nordlicht.example"
+
+// isSimulated reports whether an e-mail address is that of a simulated customer.
+func isSimulated(email string) bool { return strings.HasSuffix(email, simulatedAt) }
+
+// longestTyping is how long a customer takes for a line at most.
+const longestTyping = 8 * time.Second
+
+// Each customer picks one of these inboxes and one of these ratings.
+var (
+	inboxes = []id.ID{ShopInbox, ShopInbox, OpenInbox}
+	scores  = []string{"good", "good", "good", "good", "good", "fine", "bad"}
+)
 
 var names = []string{"Anna-Lena Vogel", "Tomasz Wiśniewski", "مريم الحسيني", "Oluwaseun Adébáyọ̀", "Jürgen Krämer", "Priya Raghunathan", "Lucía Fernández", "Hotel Alpenblick"}
 
@@ -30,17 +45,21 @@ func somebody(dice *mathrand.Rand, corpus []bench.Dialogue) customer {
 	return customer{name: names[who], email: fmt.Sprintf("visitor%d%s", who+1, simulatedAt), dice: dice, lines: corpus[dice.IntN(len(corpus))]}
 }
 
-// visit starts a conversation, answers each line of the agent with the next one and leaves when it was resolved or
-// after ten minutes.
+// visit starts a conversation, answers each line of the agent with the next one, and rates it when it
+// was resolved. The customer leaves after ten minutes.
 func (c customer) visit(ctx context.Context, base string) error {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Minute)
 	defer cancel()
 	answered, ended := make(chan struct{}, 1), make(chan struct{}, 1)
-	conn, err := client.Dial(ctx, base, map[string]any{"role": "customer", "inbox": id.Format(id.Inbox, ShopInbox),
+	inbox := inboxes[c.dice.IntN(len(inboxes))]
+	conn, err := client.Dial(ctx, base, map[string]any{"role": "customer", "inbox": id.Format(id.Inbox, inbox),
 		"secret": client.NewSecret()}, nil, func(f client.Frame) {
 		switch f.Ev {
 		case "message":
-			signal(answered)
+			var m protocol.PublicMessage
+			if json.Unmarshal(f.Body, &m) == nil && m.From.Kind == "agent" {
+				signal(answered)
+			}
 		case "resolved", "closed":
 			signal(ended)
 		}
@@ -55,9 +74,6 @@ func (c customer) visit(ctx context.Context, base string) error {
 	if err := conn.Do(ctx, "start", map[string]any{"name": c.name, "email": c.email, "text": c.lines.Turns[0].Text}, &started); err != nil {
 		return err
 	}
-	if !next(ctx, conn, answered, nil) { // its own line
-		return nil
-	}
 	for _, turn := range c.lines.Turns[1:] {
 		if turn.By != "customer" {
 			continue
@@ -68,18 +84,17 @@ func (c customer) visit(ctx context.Context, base string) error {
 		if err := conn.Tell("typing", map[string]any{"conv": started.Conv, "on": true}); err != nil {
 			return err
 		}
-		if !pause(ctx, seconds(c.dice, 2, 8)) {
+		if !pause(ctx, longestTyping-seconds(c.dice, 0, 6)) {
 			return nil
 		}
 		if err := conn.Do(ctx, "send", map[string]any{"conv": started.Conv, "text": turn.Text}, nil); err != nil {
 			return err
 		}
-		if !next(ctx, conn, answered, nil) { // its own line is no answer
-			return nil
-		}
 	}
-	next(ctx, conn, ended, nil)
-	return nil
+	if !next(ctx, conn, ended, nil) {
+		return nil
+	}
+	return conn.Do(ctx, "rate", protocol.Rate{Conv: started.Conv, Score: scores[c.dice.IntN(len(scores))]}, nil)
 }
 
 // next waits for what is to come and reports whether it came: not when something ended, the connection is gone or the

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 )
@@ -13,6 +14,7 @@ import (
 var (
 	ReturnsQueue = named("queue returns")
 	ReturnsInbox = named("inbox returns")
+	OrdersInbox  = named("inbox orders")
 	OrderSystem  = named("key order system") // a program that sends the status of parcels
 )
 
@@ -59,6 +61,36 @@ func returnsCommands() []*cfg.Command {
 			Queue: ReturnsQueue.Bytes(), Rating: true, Brand: "#0b6c80", RememberOnSite: true, Articles: true,
 		}}},
 	}
+}
+
+// MoveForm returns the commands with which a history ends. They move the shop's form with its topics
+// to another inbox, so that a chat in the shop begins with one line.
+func MoveForm(c *centre.Config) []*cfg.Command {
+	orders := event.Clone(c.Inbox(ShopInbox))
+	orders.Id, orders.Name = OrdersInbox.Bytes(), "Nordlicht orders"
+	shop := event.Clone(c.Inbox(ShopInbox))
+	shop.Anonymous, shop.NoForm, shop.Topics = true, true, nil
+	shop.Greeting = "Hello! How can we help you?"
+	return []*cfg.Command{
+		{Body: &cfg.Command_PutInbox{PutInbox: orders}},
+		{Body: &cfg.Command_PutInbox{PutInbox: shop}, Given: []string{"topics"}},
+	}
+}
+
+// QuickInbox returns an inbox in which a customer needs to give nothing but a message.
+func QuickInbox(c *centre.Config) id.ID {
+	if c.Inbox(ShopInbox).GetAnonymous() {
+		return ShopInbox
+	}
+	return OpenInbox
+}
+
+// FormInbox returns an inbox that asks for the customer's name and e-mail address.
+func FormInbox(c *centre.Config) id.ID {
+	if c.Inbox(OrdersInbox) != nil {
+		return OrdersInbox
+	}
+	return ShopInbox
 }
 
 // HasHistory reports whether the centre was created with a history.

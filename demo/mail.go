@@ -16,6 +16,7 @@ var MailAddresses = map[id.ID]string{
 	ShopInbox:    "help@nordlicht-outdoor.example",
 	OpenInbox:    "advice@nordlicht-outdoor.example",
 	ReturnsInbox: "returns@nordlicht-outdoor.example",
+	OrdersInbox:  "orders@nordlicht-outdoor.example",
 	BotInbox:     "robin@nordlicht-outdoor.example",
 }
 

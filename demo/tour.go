@@ -1,7 +1,6 @@
 package demo
 
 import (
-	"strings"
 	"sync"
 	"time"
 
@@ -162,10 +161,11 @@ func (k *conversationSink) Opened(view event.Message) {
 	if !ok {
 		return
 	}
-	k.simulated, k.queued = strings.HasSuffix(v.Email, simulatedAt), time.UnixMilli(v.QueuedAt)
+	k.simulated, k.queued = isSimulated(v.Email), time.UnixMilli(v.QueuedAt)
 	k.tour.tick(func(s *Steps) {
 		s.Wrote = s.Wrote || !k.simulated
-		s.Answered = s.Answered || len(v.Agent) > 0 && !v.LastByCustomer && v.Messages > 1
+		s.Answered = s.Answered || len(v.Agent) > 0 && !isColleague(id.FromBytes(v.Agent)) &&
+			!v.LastByCustomer && v.Messages > 1
 	})
 }
 
@@ -183,14 +183,14 @@ func (k *conversationSink) Events(events []event.Event) {
 			k.assigned(e.At)
 		case *conv.Event_OfferEnded:
 			k.tour.tick(func(s *Steps) { s.Lapsed = s.Lapsed || b.OfferEnded.Why == conv.OfferEnd_LAPSED })
-		case *conv.Event_Closed:
+		case *conv.Event_Resolved, *conv.Event_Closed:
 			k.tour.leave(k.conv)
 		}
 	}
 }
 
 func (k *conversationSink) posted(by event.Author, p *conv.Posted) {
-	if !by.IsAgent() {
+	if !by.IsAgent() || isColleague(by.ID) {
 		return
 	}
 	k.tour.tick(func(s *Steps) {

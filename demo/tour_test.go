@@ -77,6 +77,7 @@ func TestTour(t *testing.T) {
 		{"a simulated customer writes", "visitor1@nordlicht.example", event.Author{}, nil, demo.Steps{}},
 		{"the customer again is no answer", "", event.Customer(id.ID{15: 9}), posted(false), demo.Steps{Wrote: true}},
 		{"an answer", "", agent, posted(false), demo.Steps{Wrote: true, Answered: true}},
+		{"a simulated answer", "visitor1@nordlicht.example", event.Agent(demo.Colleagues[0].ID), posted(false), demo.Steps{}},
 		{"a note is no answer", "", agent, posted(true), demo.Steps{Wrote: true, Noted: true}},
 		{"assigned", "", agent, &conv.Event{Body: &conv.Event_Assigned{Assigned: &conv.Assigned{}}}, demo.Steps{Wrote: true, WaitedMS: 9000}},
 		{"a decline is no lapse", "", event.System, ended(conv.OfferEnd_DECLINED), demo.Steps{Wrote: true}},

@@ -26,7 +26,7 @@ type demoCmd struct {
 	Port      *int   `help:"Port for browsers; 0 takes any free one. Default: 8080, or the next free one."`
 	OpsPort   *int   `help:"Port of metrics and health; 0 takes any free one. Default: 9090, or the next free one."`
 	Nodes     int    `default:"1" help:"1, or 3 for a cluster of three processes and a page on which to kill one of them." enum:"1,3"`
-	Customers int    `default:"0" help:"Number of simulated customers who chat repeatedly. It can be changed on the start page."`
+	Customers int    `default:"0" help:"Number of simulated customers who chat repeatedly with simulated agents. It can be changed on the start page."`
 	History   bool   `default:"true" negatable:"" help:"Begin a new centre on one node with two to three weeks of simulated conversations."`
 	Mail      bool   `default:"true" negatable:"" help:"Give the inboxes e-mail accounts on a server inside the demo, whose page shows what they send."`
 	LogLevel  string `default:"warn" enum:"debug,info,warn,error" help:"debug, info, warn or error."`

@@ -35,6 +35,7 @@ func (c *demoCmd) runNodes(ctx context.Context, s streams) (err error) {
 	}
 	defer l.Close()
 	cluster := server.NewCluster(conf.Data, c.LogLevel, s.Err)
+	cluster.Customers = c.Customers
 	cluster.Mail, err = c.startMail(ctx, slog.New(slog.NewTextHandler(s.Err, nil)), cluster.NodeURL)
 	if err != nil {
 		return err
@@ -59,7 +60,7 @@ func (c *demoCmd) runNodes(ctx context.Context, s streams) (err error) {
 	if err := c.tellNodes(s.Out, at); err != nil {
 		return err
 	}
-	return cluster.Serve(ctx, l, c.Customers)
+	return cluster.Serve(ctx, l)
 }
 
 func (c *demoCmd) tellNodes(w io.Writer, at nodesOutput) error {

@@ -102,6 +102,7 @@ func Make(o Options) (History, error) {
 	if err := g.Run(o.Until); err != nil {
 		return History{}, fmt.Errorf("simulate the history: %w", err)
 	}
+	g.config.change(o.Until, administrator, demo.MoveForm(g.config.Config())...)
 	g.Setup = append(g.Setup, &g.config.log)
 	return g.History, g.config.err
 }

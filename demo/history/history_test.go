@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/demo"
 	"parley/demo/history"
 	"parley/engine/agent"
 	"parley/engine/conversation"
@@ -63,6 +64,10 @@ func checkNoWorkIsLeft(t *testing.T, h history.History, until time.Time) {
 	for _, e := range h.Setup[len(h.Setup)-1].Events {
 		config.Evolve(&e)
 	}
+	c := config.Config()
+	if shop := c.Inbox(demo.ShopInbox); len(c.Form(shop))+len(shop.Topics) > 0 {
+		t.Errorf("the shop has a form: %v", shop)
+	}
 	for _, l := range h.Logs {
 		if last := l.Events[len(l.Events)-1].At; last.After(until) {
 			t.Fatalf("%v has an event at %v", l.Ref, last)
@@ -74,7 +79,11 @@ func checkNoWorkIsLeft(t *testing.T, h history.History, until time.Time) {
 			for i := range l.Events {
 				m.Evolve(&l.Events[i])
 			}
-			if v := m.View(l.Ref.ID, config.Config()); v.Presence != agt.Presence_OFFLINE || v.Workload != 0 {
+			v := m.View(l.Ref.ID, config.Config())
+			if len(v.Mentions) > 0 {
+				t.Errorf("an agent has the notices %v", v.Mentions)
+			}
+			if v.Presence != agt.Presence_OFFLINE || v.Workload != 0 {
 				t.Errorf("an agent is %v with %d conversations", v.Presence, v.Workload)
 			}
 		case id.Conversation:

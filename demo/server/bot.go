@@ -7,14 +7,10 @@ import (
 
 	"parley/demo"
 	"parley/engine/entity"
-	"parley/engine/id"
 	"parley/examples/bot/shopbot"
 	"parley/node"
 	"parley/service/backend"
 )
-
-// botShop is the address of the shop with the bot's inbox, relative to the root.
-var botShop = "shop/?key=" + id.Format(id.Inbox, demo.BotInbox)
 
 // connectBot makes this node the address of the example bot. The demo works without a bot too, as in the folder of an earlier release.
 func (s *Site) connectBot(ctx context.Context, n *node.Node) {

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log/slog"
 	"net"
 	"net/http"
 	"os"
@@ -41,6 +40,8 @@ type Cluster struct {
 
 	// Mail is the mail server of the nodes, or nil. It is set before Start.
 	Mail *Mail
+	// Customers is the number of customers that the first node simulates. It is set before Start.
+	Customers int
 }
 
 // NewCluster returns a cluster whose nodes have their data folders in dir, and write their logs to stderr.
@@ -80,13 +81,8 @@ func (c *Cluster) Links() Links {
 	return at
 }
 
-// Serve simulates customers and serves the page that shows the nodes, until ctx ends.
-func (c *Cluster) Serve(ctx context.Context, l net.Listener, customers int) error {
-	crowd, err := crowdOf(customers, slog.New(slog.DiscardHandler))
-	if err != nil {
-		return err
-	}
-	go func() { _ = crowd.Run(ctx, c.nodes[0].serves().URL) }() // it runs as long as the demo
+// Serve serves the page that shows the nodes, until ctx ends.
+func (c *Cluster) Serve(ctx context.Context, l net.Listener) error {
 	s := &http.Server{Handler: c.pages(), ReadHeaderTimeout: 5 * time.Second}
 	defer context.AfterFunc(ctx, func() { _ = s.Close() })()
 	if err := s.Serve(l); !errors.Is(err, http.ErrServerClosed) {
@@ -163,6 +159,9 @@ func (c *Cluster) start(ctx context.Context, n *process) error {
 	if c.Mail != nil {
 		account := c.Mail.Account()
 		args = append(args, "--demo-mail-port", strconv.Itoa(account.Port), "--demo-mail-secret", account.Secret)
+	}
+	if n == c.nodes[0] {
+		args = append(args, "--demo-customers="+strconv.Itoa(c.Customers))
 	}
 	others := c.gossip(n)
 	args = append(args, "--join", strings.Join(others, ","))

@@ -15,7 +15,7 @@ const MailPath = "/demo/mail"
 var mailHTML string
 
 var mailTemplate = template.Must(template.New("mail").
-	Funcs(template.FuncMap{"join": strings.Join, "lines": linesOf}).
+	Funcs(template.FuncMap{"join": strings.Join, "lines": linesOf, "framed": framedMail}).
 	Parse(mailHTML))
 
 // line is a line of an e-mail. Only one that is a web address as a whole becomes a link.
@@ -34,6 +34,10 @@ func linesOf(text string) (all []line) {
 	return all
 }
 
+// framedMail returns the HTML of an e-mail for a sandboxed frame, whose links open in a new tab.
+// The result is a plain string, so the template escapes all of it.
+func framedMail(html string) string { return `<base target="_blank">` + html }
+
 // ServeHTTP shows the e-mails, or for POST lets a customer write one. The caller must check that
 // the request is from this machine.
 func (m *Mail) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -45,7 +49,7 @@ func (m *Mail) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("Content-Type", "text/html; charset=utf-8")
 	h.Set("Cache-Control", "no-store")
 	h.Set("Content-Security-Policy",
-		"default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'")
+		"default-src 'none'; img-src data:; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'")
 	page := map[string]any{"Sent": m.sent(), "Kept": keptMails, "Written": r.URL.Query().Has("written")}
 	_ = mailTemplate.Execute(w, page) // the reader may have left
 }

@@ -53,8 +53,9 @@ func (s *Site) Open(ctx context.Context, n *node.Node, o SiteOptions) (Links, er
 	}
 	s.connectBot(ctx, n)
 	s.connectMail(ctx, n, o.Mail)
-	crowd, err := crowdOf(o.Customers, s.log)
-	if err != nil {
+	crowd := demo.NewCrowd(s.log)
+	rate := demo.Rate{AnHour: min(o.Customers*demo.PerCustomer, demo.MostAnHour)}
+	if err := crowd.Set(rate); err != nil {
 		return Links{}, err
 	}
 	tour := demo.NewTour(actors, seeded && !o.History)
@@ -80,17 +81,13 @@ func (s *Site) connectMail(ctx context.Context, n *node.Node, account demo.MailA
 	}
 }
 
-// crowdOf returns a crowd that is as busy as so many customers who chat repeatedly.
-func crowdOf(customers int, log *slog.Logger) (*demo.Crowd, error) {
-	crowd := demo.NewCrowd(log)
-	return crowd, crowd.Set(demo.Rate{AnHour: min(customers*demo.PerCustomer, demo.MostAnHour)})
-}
-
-// Run simulates customers until ctx ends.
+// Run simulates customers and agents until ctx ends.
 func (s *Site) Run(ctx context.Context) error {
 	page := s.page.Load()
 	defer page.tour.Close()
-	return page.crowd.Run(ctx, page.node.LocalURL())
+	n := page.node
+	staff := demo.Staff{Centre: n.Core().Actors, URL: n.LocalURL(), SignInLink: n.SignInLink, Log: s.log}
+	return page.crowd.Run(ctx, n.LocalURL(), staff.Work)
 }
 
 // mostRate bounds the body of POST /demo/customers.
@@ -120,7 +117,11 @@ func (s *Site) Middleware(gateway http.Handler) http.Handler {
 	}))
 	mux.HandleFunc("POST "+demo.BotPath, s.localOnly(serveBot))
 	mux.HandleFunc("GET "+demo.BotPath, s.localOnly(func(w http.ResponseWriter, r *http.Request, _ *startPage) {
-		http.Redirect(w, r, "/"+botShop, http.StatusFound)
+		http.Redirect(w, r, shopPath(demo.BotInbox), http.StatusFound)
+	}))
+	mux.HandleFunc("GET /demo/form", s.localOnly(func(w http.ResponseWriter, r *http.Request, page *startPage) {
+		inbox := demo.FormInbox(page.node.Core().Actors.Config())
+		http.Redirect(w, r, shopPath(inbox), http.StatusFound)
 	}))
 	mux.HandleFunc("POST /demo/customers", s.localOnly(func(w http.ResponseWriter, r *http.Request, page *startPage) {
 		// A form of a foreign page cannot send this type without a preflight request, which is not answered.

@@ -32,13 +32,16 @@ type AgentLink struct {
 	URL  string `json:"url"`
 }
 
+// shopPath returns the address of the shop with the chat of an inbox.
+func shopPath(inbox id.ID) string { return "/shop/?key=" + id.Format(id.Inbox, inbox) }
+
 func linksOf(ctx context.Context, n *node.Node) (Links, error) {
 	at := Links{
 		ShopURL: n.Addresses().URL + "/shop/", DemoURL: n.LocalURL() + "/demo/",
 		OpsURL: n.Addresses().OpsURL, Data: n.Addresses().Data,
 	}
 	if n.Core().Actors.Config().Inbox(demo.BotInbox) != nil {
-		at.BotURL = n.Addresses().URL + "/" + botShop
+		at.BotURL = n.Addresses().URL + shopPath(demo.BotInbox)
 	}
 	for _, p := range activePeople(n) {
 		url, err := n.SignInLink(ctx, p.ID)
@@ -78,17 +81,18 @@ type startPage struct {
 
 // State is the shape of web/demo/state.ts.
 type State struct {
-	Inbox     string       `json:"inbox"`
-	Centre    string       `json:"centre"`
-	People    []PersonLink `json:"people"`
-	Queues    int          `json:"queues"`
-	Address   string       `json:"address"`
-	Metrics   string       `json:"metrics"`
-	Data      string       `json:"data"`
-	ReadyMS   int64        `json:"ready_ms"`
-	History   bool         `json:"history,omitempty"`   // the centre began with simulated conversations
-	Temporary bool         `json:"temporary,omitempty"` // the folder is deleted at the end
-	Mail      bool         `json:"mail,omitempty"`      // this node has the page with the e-mails
+	Inbox      string       `json:"inbox"`
+	QuickInbox string       `json:"quick_inbox"`
+	Centre     string       `json:"centre"`
+	People     []PersonLink `json:"people"`
+	Queues     int          `json:"queues"`
+	Address    string       `json:"address"`
+	Metrics    string       `json:"metrics"`
+	Data       string       `json:"data"`
+	ReadyMS    int64        `json:"ready_ms"`
+	History    bool         `json:"history,omitempty"`   // the centre began with simulated conversations
+	Temporary  bool         `json:"temporary,omitempty"` // the folder is deleted at the end
+	Mail       bool         `json:"mail,omitempty"`      // this node has the page with the e-mails
 	Progress
 }
 
@@ -113,7 +117,7 @@ func (p *startPage) state(ctx context.Context) (State, error) {
 	s := State{
 		Inbox: id.Format(id.Inbox, demo.ShopInbox), Centre: c.Settings.GetName(), Queues: len(c.Queues), Address: p.node.Addresses().URL,
 		Metrics: p.node.Addresses().OpsURL + "/metrics", Data: p.node.Addresses().Data, Temporary: p.temporary, ReadyMS: p.ready.Milliseconds(), Progress: p.now(),
-		History: demo.HasHistory(c), Mail: p.mail != nil,
+		History: demo.HasHistory(c), Mail: p.mail != nil, QuickInbox: id.Format(id.Inbox, demo.QuickInbox(c)),
 	}
 	for _, person := range activePeople(p.node) {
 		url, err := p.node.SignInLink(ctx, person.ID)

@@ -205,6 +205,9 @@ func TestTheExampleReadsTypedText(t *testing.T) {
 		if row := write("delivery"); row.Last.Text != "Orders arrive within three working days." {
 			t.Errorf("%+v", row.Last)
 		}
+		if row := write("And #1002?"); !strings.HasPrefix(row.Last.Text, "Order 1002") {
+			t.Errorf("%+v", row.Last)
+		}
 		if row := write("Where is order 4711?"); row.Handover != "bot" {
 			t.Errorf("%+v", row)
 		}

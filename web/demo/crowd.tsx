@@ -82,8 +82,6 @@ export function Crowd({ live }: { live: Live }) {
 function said({ an_hour, paused, here }: { an_hour: number; paused: boolean; here: number }): string {
   const inside = here === 1 ? '1 is here now.' : `${here} are here now.`;
   if (an_hour === 0)
-    return here > 0
-      ? `Nobody new comes. ${inside}`
-      : 'Nobody comes. They wait, write and leave like people; the answers are yours.';
+    return here > 0 ? `Nobody new comes. ${inside}` : 'Nobody comes yet. Simulated agents will answer them.';
   return paused ? `Nobody new comes while paused. ${inside}` : inside;
 }

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { arrow, cart, help, refresh, split, term } from '../kit/icons';
+import { arrow, cart, file, help, refresh, split } from '../kit/icons';
 import { Avatar, Icon } from '../widget/icon';
 import { fresh, type Live } from './live';
 import type { Person } from './state';
@@ -44,16 +44,16 @@ export function Doors({ live }: { live: Live }) {
       ))}
       <Door
         plain
-        icon={term}
-        title="Engineer"
-        text="Protocol, REST reference and metrics."
+        icon={file}
+        title="Help centre"
+        text="The shop’s articles, as its customers read and search them."
         go="Open"
-        href="../api/docs"
+        href={`../articles/${live.state!.inbox}`}
       />
       <Door
         plain
         icon={help}
-        title="Help"
+        title="Manual"
         text="How to install, answer, watch over and run it."
         go="Read"
         href="../help"

@@ -10,6 +10,12 @@ export function Facts({ state }: { state: State }) {
         <Fact name="Address" value={state.address} />
         <Fact name="Metrics" value={state.metrics} />
         <Fact name="Data" value={state.data} />
+        <dt>API</dt>
+        <dd>
+          <a href="../api/docs" target="_blank" rel="noopener">
+            Protocol and REST reference
+          </a>
+        </dd>
         {state.mail && (
           <>
             <dt>E-mail</dt>

@@ -30,6 +30,8 @@ export interface Rate {
 export interface State extends Now {
   /** Inbox of the shop page. */
   inbox: string;
+  /** An inbox that asks for nothing but a message. */
+  quick_inbox: string;
   centre: string;
   /** Each with a one-time link; every answer contains new ones. */
   people: Person[];

@@ -117,12 +117,12 @@ export function words(
           ? waited
             ? `You waited ${clock(waited)}.`
             : 'You are in the queue.'
-          : 'Open the shop and the chat in it. You see your place in the queue.',
+          : 'Type a line into the chat of the shop, and send it.',
       };
     case 'answered':
       return {
         title: `Accept as ${agent}, answer, leave a note`,
-        text: done ? 'The customer never sees the note.' : 'Go online, accept, answer. N writes a note.',
+        text: done ? 'The customer never sees the note.' : 'An agent who is online gets the offer. N writes a note.',
       };
     case 'lapsed':
       return {
@@ -171,7 +171,9 @@ export function words(
     case 'room':
       return {
         title: 'Fill the room',
-        text: done ? 'Customers come by themselves.' : 'Let simulated customers come, and look at the live dashboard.',
+        text: done
+          ? 'Customers and agents come by themselves.'
+          : 'Let simulated customers and agents come, and look at the live dashboard as the supervisor.',
       };
   }
 }

@@ -30,7 +30,7 @@ test('ci: a conversation goes from the bot to an agent and back', async () => {
 
   await page.getByRole('button', { name: 'Set status' }).click();
   await page.getByRole('menuitem', { name: 'Back to the bot' }).click();
-  await marta.line('Hello! I can help with delivery and returns. To reach a person, write “agent”.').nth(1).waitFor();
+  await marta.line('Hello! I can help with delivery and returns').nth(1).waitFor();
   await log.getByText('You gave it back to the bot.').waitFor();
   await shot(page, 'bot-returned');
   const since = Date.now();

@@ -26,16 +26,17 @@ test('in the demo a carrier answers a forward, and the customer rates by e-mail'
   await marta.say('It arrives tomorrow.');
   await marta.line('It arrives tomorrow.').waitFor();
   await marta.resolve();
-  const good = mails.getByRole('link', { name: 'score=good' });
+  const good = mails.frameLocator('iframe >> nth=0').locator('a[href*="score=good"]');
   for (let tries = 0; tries < 40 && !(await good.isVisible()); tries++) {
     await mails.waitForTimeout(1000); // the reply is sent after 20 seconds
     await mails.getByRole('link', { name: 'Check for new e-mails' }).click();
   }
-  await mails.getByText('Where is the tent?').waitFor();
+  await mails.frameLocator('iframe >> nth=-1').getByText('Where is the tent?').waitFor();
+  if (process.env.SHOTS) await mails.screenshot({ path: `${process.env.SHOTS}/sent-e-mails.png`, fullPage: true });
   await accessibleInBothSchemes(reader, 'the sent e-mails');
-  await good.click();
-  await mails.getByLabel('Comment').fill('Quick help');
-  await mails.getByRole('button', { name: 'Send rating' }).click();
-  await mails.getByRole('heading', { name: 'Thank you' }).waitFor();
+  const [rating] = await Promise.all([reader.context.waitForEvent('page'), good.click()]);
+  await rating.getByLabel('Comment').fill('Quick help');
+  await rating.getByRole('button', { name: 'Send rating' }).click();
+  await rating.getByRole('heading', { name: 'Thank you' }).waitFor();
   await page.getByText('Quick help').first().waitFor();
 });

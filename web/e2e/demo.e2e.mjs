@@ -7,7 +7,7 @@ import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { centre } from './lib/centre.mjs';
 import { until } from './lib/listen.mjs';
-import { administrator } from './lib/rest.mjs';
+import { administrator, stranger } from './lib/rest.mjs';
 import { ANNA } from './lib/visitor.mjs';
 import { person } from './lib/browser.mjs';
 
@@ -26,6 +26,32 @@ async function start(options) {
   return one;
 }
 const step = ({ page }, title) => page.locator('.try li', { hasText: title });
+
+test('ci: the first minute: one line reaches the agent, and the bot knows an order', async (t) => {
+  const own = await centre({ history: true });
+  t.after(() => own.close());
+  const { page } = await person(own.browser, { viewport: { width: 1440, height: 900 } });
+  await page.goto(`${own.demo.demo_url}side-by-side/`);
+  const chat = page.frameLocator('iframe[title^="The shop"]').frameLocator('iframe[title=Chat]');
+  const desk = page.frameLocator('iframe[title^="The console"]');
+  await chat.getByRole('textbox').fill('Is the tent waterproof?');
+  await chat.getByRole('textbox').press('Enter');
+  await desk.locator('section.offer', { hasText: 'Is the tent waterproof?' }).waitFor();
+  assert.equal(await desk.locator('a[href$="/mentions"]').count(), 0);
+
+  const anna = await own.visitor({ url: own.demo.bot_url });
+  await anna.open();
+  await anna.say('Where is my order 1001?');
+  await anna.line('It arrives tomorrow').waitFor();
+  await anna.page.goto(own.demo.shop_url);
+  const help = anna.page.getByRole('link', { name: 'Help centre' });
+  const [articles] = await Promise.all([anna.context.waitForEvent('page'), help.click()]);
+  await articles.getByRole('link', { name: 'Orders and delivery' }).waitFor();
+  await anna.page.getByRole('link', { name: 'Try the chat with a form' }).click();
+  await anna.page.waitForURL(/key=/);
+  await anna.open();
+  await anna.frame.locator('select[name=topic]').waitFor();
+});
 
 test('a door’s link works once: used, it says so and offers another', async () => {
   const one = await start();
@@ -48,12 +74,14 @@ test('everyday: both sides at once: a customer on the left, an agent on the righ
   const desk = page.frameLocator('iframe[title^="The console"]');
   await desk.locator('.me, .tabbar').first().waitFor({ state: 'attached' });
   await page.getByText('Write as a customer').waitFor();
-  await shop.getByRole('button', { name: /^Open chat/ }).click();
+  await desk.locator('.me .l2', { hasText: 'Online' }).waitFor({ state: 'attached' });
   const chat = shop.frameLocator('iframe[title=Chat]');
-  await chat.getByLabel('Name').fill(ANNA.name);
-  await chat.getByLabel('E-mail').fill(ANNA.email);
   await chat.getByLabel('How can we help?').fill('Both of us in one window');
   await chat.getByRole('button', { name: 'Start the chat' }).click();
+  await desk
+    .locator('section.offer')
+    .getByRole('button', { name: /^Accept/ })
+    .click();
   await page.getByText('Accept as Marta, answer, leave a note').waitFor();
   await narrow(one, 'side by side');
   assert.equal(
@@ -65,8 +93,7 @@ test('everyday: both sides at once: a customer on the left, an agent on the righ
   assert.deepEqual(one.complaints, []);
 
   const marta = await place.agent(0, { url: (await fresh('Marta')).url });
-  await marta.presence('Online');
-  await marta.accept(ANNA.name);
+  await marta.page.locator('a.cv').first().click();
   await marta.say('I am here');
   await marta.note('The left window is me');
   const page2 = await start();
@@ -109,7 +136,7 @@ test('without TLS there is no clipboard, and copying works', async () => {
   await one.context.close();
 });
 
-test('customers are switched on, come, and are paused; foreign pages can not do that', async () => {
+test('customers are switched on, are answered, and are paused; foreign pages can not do that', async () => {
   const one = await start();
   await one.page.getByRole('button', { name: 'Black Friday' }).click();
   await one.page.getByText('600', { exact: true }).waitFor();
@@ -118,6 +145,20 @@ test('customers are switched on, come, and are paused; foreign pages can not do 
     'somebody in the shop',
     60_000,
   );
+  const ines = await place.supervisor();
+  await ines.page.goto(`${place.demo.base}/wall`);
+  await ines.page.getByText('Aylin Demir').first().waitFor();
+  const admin = await administrator({ ...place.demo, admin_url: (await fresh('Lindiwe')).url });
+  const answered = async () => {
+    const { rows } = await admin.call('list', {});
+    return rows.some((row) => row.email?.endsWith('@nordlicht.example') && row.last?.from === 'agent');
+  };
+  await until(answered, 'the answer of a simulated agent', 60_000);
+  await ines.context.close();
+  const { inbox } = await (await fetch(`${place.demo.demo_url}state`)).json();
+  const { conv } = await stranger(place.demo.base, inbox)('start', { ...ANNA, text: 'I am not simulated' });
+  const declined = async () => (await admin.call('history', { conv })).events.some((e) => e.body?.why === 'declined');
+  await until(declined, 'a simulated agent leaves a person to people', 60_000);
   await one.page.getByRole('button', { name: 'Pause' }).click();
   await one.page.getByText('Nobody new comes while paused').waitFor();
   await until(async () => /done/.test(await step(one, 'Fill the room').getAttribute('class')), 'the last step');

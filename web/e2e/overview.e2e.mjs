@@ -81,7 +81,7 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
   await shot('overview-phone');
   await page.setViewportSize(size);
 
-  const anna = await place.visitor();
+  const anna = await place.visitor({ url: `${place.demo.demo_url}form` });
   await anna.open();
   await anna.begin({ name: '=1+1', email: 'anna@example.org', text: '@SUM(A1)' });
   await page.goto(`${place.demo.base}/all?period=week`);

@@ -111,6 +111,7 @@ function demoState() {
   ];
   return {
     inbox: 'inb_1',
+    quick_inbox: 'inb_1',
     centre: 'Nordlicht Outdoor',
     queues: 2,
     address: 'http://127.0.0.1:8080',

@@ -30,6 +30,7 @@ document.getElementById('buy')!.addEventListener('click', () => {
 
 key().then(
   (inbox) => {
+    document.getElementById('help')!.setAttribute('href', `../articles/${encodeURIComponent(inbox)}`);
     const script = document.createElement('script');
     script.async = true;
     script.src = new URL('../widget.js', location.href).href;

@@ -1,4 +1,5 @@
-// Package shopbot is a bot that answers two questions with buttons, and hands the rest to agents. It needs only the standard library.
+// Package shopbot is a bot that answers two questions with buttons, looks up orders, and hands the rest to agents.
+// It needs only the standard library.
 package shopbot
 
 import (
@@ -10,6 +11,7 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -26,6 +28,14 @@ var (
 	menu    = []map[string]string{{"label": "Delivery", "value": "delivery"}, {"label": "Returns", "value": "returns"}, {"label": "Something else", "value": "other"}, {"label": "That is all", "value": "done"}}
 	answers = map[string]string{"delivery": "Orders arrive within three working days.", "returns": "Returns are free for 60 days."}
 )
+
+// orders stands in for a shop's database. A real bot first checks that the order is the customer's.
+var orders = map[string]string{
+	"1001": "Order 1001, a Fjell 3 tent, is on its way with Fjordpost. It arrives tomorrow.",
+	"1002": "Order 1002, a sleeping bag, is packed. It leaves our warehouse today.",
+}
+
+var orderNumber = regexp.MustCompile(`\b\d{4}\b`)
 
 // ServeHTTP takes an event. After any status but 2xx, parley sends it again.
 func (b *Bot) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -44,10 +54,13 @@ func (b *Bot) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	d, ok := e.Data, true
 	topic := cmp.Or(d.Value, strings.ToLower(strings.TrimSpace(d.Text))) // in a channel with few buttons the customer types a label
+	order := orders[orderNumber.FindString(d.Text)]
 	switch {
 	case d.Notice, d.From.Kind != "customer" && !d.Returned: // neither a message of the customer, nor a conversation that an agent has returned
+	case order != "":
+		ok = b.call("send", map[string]any{"conv": d.Conv, "text": order, "choices": menu, "reply_to_seq": d.Seq})
 	case d.Seq == 2 || d.Returned: // the first message has the seq 2; a messaging channel has no button for a person, so the greeting names the word
-		ok = b.call("send", map[string]any{"conv": d.Conv, "text": "Hello! I can help with delivery and returns. To reach a person, write “agent”.", "choices": menu, "reply_to_seq": d.Seq})
+		ok = b.call("send", map[string]any{"conv": d.Conv, "text": "Hello! I can help with delivery and returns, or tell you where order 1001 is. To reach a person, write “agent”.", "choices": menu, "reply_to_seq": d.Seq})
 	case topic == "done" || topic == "that is all":
 		ok = b.call("resolve", map[string]any{"conv": d.Conv, "reply_to_seq": d.Seq})
 	case answers[topic] == "":

@@ -2,7 +2,9 @@
 package sink
 
 import (
+	"encoding/base64"
 	"errors"
+	"html"
 	"io"
 	"log/slog"
 	"net"
@@ -16,6 +18,7 @@ import (
 const (
 	maxBytes = 64 << 20 // of an e-mail with its files
 	maxText  = 64 << 10 // the rest of a text is dropped
+	maxImage = 1 << 20  // likewise
 	idleFor  = 5 * time.Minute
 )
 
@@ -28,6 +31,7 @@ type Message struct {
 	To      []string // all recipients, also those in copy and blind copy
 	Subject string
 	Text    string   // the plain version
+	HTML    string   // the HTML version, with its inline images as data URLs
 	Files   []string // their names
 }
 
@@ -93,6 +97,7 @@ func firstAddress(h mail.Header, keys ...string) string {
 	return ""
 }
 
+// readParts expects images after the HTML that refers to them.
 func (m *Message) readParts(r *mail.Reader) error {
 	for {
 		part, err := r.NextPart()
@@ -103,16 +108,34 @@ func (m *Message) readParts(r *mail.Reader) error {
 			return err
 		}
 		file, attached := part.Header.(*mail.AttachmentHeader)
+		mediaType, _, _ := strings.Cut(part.Header.Get("Content-Type"), ";")
+		contentID := strings.Trim(part.Header.Get("Content-Id"), "<>")
 		switch {
+		case contentID != "" && strings.HasPrefix(mediaType, "image/"):
+			err = m.embed(contentID, mediaType, part.Body)
 		case attached:
 			name, _ := file.Filename()
 			m.Files = append(m.Files, name)
-		case strings.HasPrefix(part.Header.Get("Content-Type"), "text/plain"):
-			text, err := io.ReadAll(io.LimitReader(part.Body, maxText))
-			if err != nil {
-				return err
-			}
-			m.Text = string(text)
+		case mediaType == "text/plain":
+			m.Text, err = readText(part.Body)
+		case mediaType == "text/html":
+			m.HTML, err = readText(part.Body)
+		}
+		if err != nil {
+			return err
 		}
 	}
+}
+
+func readText(r io.Reader) (string, error) {
+	text, err := io.ReadAll(io.LimitReader(r, maxText))
+	return string(text), err
+}
+
+// embed replaces the first reference to an image by its data.
+func (m *Message) embed(contentID, mediaType string, r io.Reader) error {
+	image, err := io.ReadAll(io.LimitReader(r, maxImage))
+	url := "data:" + html.EscapeString(mediaType) + ";base64," + base64.StdEncoding.EncodeToString(image)
+	m.HTML = strings.Replace(m.HTML, `src="cid:`+contentID+`"`, `src="`+url+`"`, 1)
+	return err
 }

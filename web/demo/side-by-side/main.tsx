@@ -11,15 +11,16 @@ import { Icon } from '../../widget/icon';
 import { followScheme, type Live, useDemo } from '../live';
 import { Again, nameOf, words } from '../steps';
 import { TOURS } from '../tour';
+import { SIGNED_IN, useOnline } from './online';
 
 followScheme();
 
-/** The name under which the console stores who is signed in, in this browser. */
-const SIGNED_IN = 'parley.session';
+/** The shop's window. Calls of the page API wait in this list until the chat's script has run. */
+type ShopWindow = Window & { $parley?: { push(call: [string]): unknown } };
 
 /**
  * Shop and console in one window. An agent who is already signed in in this browser stays signed in; otherwise the
- * one-time link of the first agent is used.
+ * one-time link of the first agent is used. The chat opens as soon as the agent is online.
  */
 function Both() {
   const live = useDemo();
@@ -39,6 +40,14 @@ function Both() {
     return () => removeEventListener('storage', out);
   });
   useEffect(() => followSignOut(), [agent?.url]);
+  const online = useOnline();
+  const [shop, setShop] = useState<ShopWindow | null>(null);
+  useEffect(() => {
+    if (!online || !shop) return;
+    shop.$parley ??= [] as [string][];
+    shop.$parley.push(['open']);
+  }, [online, shop]);
+  const inbox = live.state?.quick_inbox;
   return (
     <div class="both">
       <header>
@@ -58,7 +67,15 @@ function Both() {
         </div>
       </header>
       <main class={side}>
-        <iframe title="The shop, as a customer sees it" src="../../shop/" />
+        {inbox ? (
+          <iframe
+            title="The shop, as a customer sees it"
+            src={`../../shop/?key=${inbox}`}
+            onLoad={(e) => setShop(e.currentTarget.contentWindow)}
+          />
+        ) : (
+          <div />
+        )}
         {desk ? <iframe title={`The console of ${agent?.name ?? 'an agent'}`} src={desk} /> : <div />}
       </main>
     </div>

@@ -22,7 +22,9 @@ async function partials(frame, context, options) {
   const all = [own];
   for (const { frameSelector, frameContext } of inner) {
     const element = await frame.evaluateHandle((selector) => axe.utils.shadowSelect(selector), frameSelector);
-    const child = await element.asElement()?.contentFrame();
+    // axe would wait for ever in a frame that may not run scripts.
+    const mayRun = await element.evaluate((e) => !e?.hasAttribute('sandbox') || e.sandbox.contains('allow-scripts'));
+    const child = mayRun && (await element.asElement()?.contentFrame());
     all.push(...(child ? await partials(child, frameContext, options) : ['null']));
   }
   return all;

@@ -16,7 +16,7 @@ export async function visitor(browser, url, { url: _, ...options } = {}) {
       if (name) await frame.getByLabel(/^Name/).fill(name);
       if (email) await frame.getByLabel(/^E-mail/).fill(email);
       await frame.getByLabel('How can we help?').fill(text);
-      const topic = frame.locator('select[name=topic]'); // a demo with a history asks for one
+      const topic = frame.locator('select[name=topic]');
       if (await topic.count()) await topic.selectOption({ index: 1 });
       await frame.getByRole('button', { name: 'Start the chat' }).click();
     },
