@@ -53,7 +53,8 @@ var unmarked = []string{"Started.greeting", "Started.proactive", "Started.langua
 	"ArticleCard.title", "ArticleCard.url", // of a published article
 	"RatingRequest.via", "RatingRequest.reason", "RatingState.excluded", "RatingState.language",
 	"Posted.detected_language",
-	"ToolStep.name", "ToolStep.reason", // of notes by an assistant, which integration/bot tests
+	// Of notes by an assistant, which integration/bot tests:
+	"ToolStep.name", "ToolStep.reason", "ToolStep.email", "ModelReasoning.text", "ModelReasoning.signature",
 }
 
 // Customers and agents act at random, and every text that they write has a marker. Customers never receive a private one, nor one of
