@@ -91,7 +91,7 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
   assert.equal(lines.length, 1 + volume + 1);
   assert.match(
     lines[1],
-    /^\d+,'=1\+1,anna@example.org,Chat,Waiting,Support,.*,'@SUM\(A1\),Website,Normal,0,Nordlicht Outdoor,{5}Delivery,*$/,
+    /^\d+,'=1\+1,anna@example.org,Chat,Waiting,Support,.*,'@SUM\(A1\),Website,Normal,0,Nordlicht orders,{5}Delivery,*$/,
   );
   await shot('export');
 
