@@ -144,7 +144,10 @@ func New(o Options) *Gateway {
 	g.service = g.newServices(store)
 	env := g.service.Env
 	starts := session.StartsAMinute(l.StartsMinute)
-	g.hub = hub.New(hub.Options{Backend: o.Backend, Now: o.Now, Logger: o.Logger, Registerer: o.Registerer, Faults: o.Faults})
+	g.hub = hub.New(hub.Options{
+		Backend: o.Backend, Now: o.Now, Logger: o.Logger, Registerer: o.Registerer, Faults: o.Faults,
+		Access: env.StaffAccess,
+	})
 	env.RecentSeq = g.hub.RecentSeq
 	g.live = live.New(env, o.Registerer)
 	g.sessions = session.New(session.Options{

@@ -2,6 +2,7 @@ package gateway_test
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -27,6 +28,14 @@ func TestTheCustomerOfAMergedChat(t *testing.T) {
 			sent := done[protocol.SendOK](phone, "send", protocol.Send{Conv: source, Text: "Still here"})
 			if sent.Moved != nil {
 				t.Errorf("the customer is led to %+v", sent.Moved)
+			}
+			h.pass(200 * time.Millisecond)
+			pushed, _ := agent.received()
+			if !slices.ContainsFunc(pushed, func(f frame) bool {
+				raw, _ := json.Marshal(f)
+				return strings.Contains(string(raw), "merged_from_conv") && strings.Contains(string(raw), "Still here")
+			}) {
+				t.Errorf("the agent of the target does not get the message: %v", pushed)
 			}
 			done[protocol.SendOK](agent, "send", protocol.Send{Conv: target, Text: "Only for Anna"})
 			h.pass(wait)

@@ -58,8 +58,8 @@ func (r *redaction) noteRelay(e *event.Event) {
 	}
 }
 
-// eraseRelayed erases the notes that the conversation has left in others, which may belong to
-// another customer by now.
+// eraseRelayed erases the notes, references and copies that the conversation has left in others,
+// which may belong to another customer by now.
 func (r *redaction) eraseRelayed() error {
 	searched := map[id.ID]bool{} // targets of imported notes
 	for _, relayed := range r.relayed {
@@ -99,8 +99,11 @@ func (r *redaction) eraseNote(relayed *conv.Relayed) error {
 		return err
 	}
 	body, _ := events[0].Body.(*conv.Event)
-	if r.order.Reason == conversation.ErasedByRetention && body.GetPosted().GetSide() != nil {
+	if r.order.Reason == conversation.ErasedByRetention && body.GetPosted().Kind() == conv.SideMessage {
 		return nil // the side conversation may go on there, and ends with the target's own period
+	}
+	if conversation.Referenced(&events[0]) != nil && conversation.IsGone(view.(*conv.View), events[0].Seq) {
+		return nil
 	}
 	return x.eraseStoredNote(ctx, target, &events[0])
 }
@@ -117,7 +120,7 @@ func (x *Eraser) eraseImportedNotes(ctx context.Context, source id.ID, target id
 			page.After = e.Seq
 			body, _ := e.Body.(*conv.Event)
 			path := body.GetPosted().GetMergedFrom().GetPath()
-			if len(path) == 0 || id.FromBytes(path[0]) != source || !body.GetPosted().Note {
+			if len(path) == 0 || id.FromBytes(path[0]) != source {
 				continue
 			}
 			if err := x.eraseStoredNote(ctx, target, &events[i]); err != nil {
@@ -129,11 +132,14 @@ func (x *Eraser) eraseImportedNotes(ctx context.Context, source id.ID, target id
 
 func (x *Eraser) eraseStoredNote(ctx context.Context, target id.Ref, note *event.Event) error {
 	erase := conversation.EraseRelayed(&conv.Relayed{
-		Note: &conv.MessageCopy{Seq: note.Seq}, At: note.At.UnixMilli(),
+		Note: &conv.MessageCopy{Seq: note.Seq}, Pub: note.Pub, At: note.At.UnixMilli(),
 	})
 	body, _ := note.Body.(*conv.Event)
-	erase.GetRedactMessage().Message.Side = body.GetPosted().GetSide().GetId() // with its subject
-	if conversation.Redacted(note, erase.GetRedactMessage()) == nil {
+	whole := erase.GetRedactMessage()
+	whole.Message.Side = body.GetPosted().GetSide().GetId() // with its subject
+	whole.WithRecipients = whole.Message.Side != 0 && x.node.ClusterVersion() >= conversation.ReferencesSince
+	// A reference has no content, but open pages and programs have to drop what they have got for it.
+	if conversation.Redacted(note, whole) == nil && conversation.Referenced(note) == nil {
 		return nil
 	}
 	return x.eraseAll(ctx, erase, target)

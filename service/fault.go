@@ -45,6 +45,9 @@ func Fault(err error) *protocol.Error {
 	if err == nil {
 		return nil
 	}
+	if converted, ok := err.(*protocol.Error); ok {
+		return converted
+	}
 	if refusal, ok := errors.AsType[*entity.Refusal](err); ok {
 		return protocol.NewError(string(refusal.Code))
 	}

@@ -28,7 +28,7 @@ func (s *State) erase(c *ctc.Erase, in entity.Input, env *entity.Env) (entity.Ou
 	case in.By == event.System && s.erasedAt >= c.At:
 		return entity.Outcome{}, nil // what the card has since then is newer than the request
 	case in.By == event.System:
-		return s.erased(s.eraseSetAside(c.By, env), max(now, c.At), env), nil
+		return s.erased(s.eraseSetAside(c.By, env), max(now, c.At), true, env), nil
 	case !env.Config.Staff(in.By).Leads():
 		return entity.Outcome{}, entity.ErrForbidden
 	}
@@ -37,7 +37,7 @@ func (s *State) erase(c *ctc.Erase, in entity.Input, env *entity.Env) (entity.Ou
 		entry.Contacts = append(entry.Contacts, m.Contact)
 	}
 	entry.Contacts = append(entry.Contacts, c.Entered...)
-	out := s.erased(s.eraseSetAside(entry.By, env), now, env)
+	out := s.erased(s.eraseSetAside(entry.By, env), now, true, env)
 	out.Await = env.NextEffect + uint64(len(out.Effects))
 	out.Effects = append(out.Effects, erasures.Record(entry))
 	return out, nil
@@ -71,11 +71,19 @@ func (s *State) forget(c *ctc.Forget, in entity.Input, env *entity.Env) (entity.
 	case s.find(id.FromBytes(c.Conversation)) == nil && s.mergedFrom(id.FromBytes(c.Contact)) == nil:
 		return entity.Outcome{}, nil
 	}
-	out := wrote(&ctc.Event{Body: &ctc.Event_Forgotten{Forgotten: c}})
-	if len(s.conversations)+len(s.merged) > 1 {
+	remains := len(s.conversations)+len(s.merged) > 1
+	// A restore can bring back a merge that was undone before the other record was erased.
+	if c.OnRequest && remains {
+		out := wrote(&ctc.Event{Body: &ctc.Event_Separated{Separated: &ctc.Separate{Contact: c.Contact}}})
+		out.Effects = []entity.Send{follow(id.FromBytes(c.Contact), &ctc.Follow{Asked: true}, env)}
 		return out, nil
 	}
-	return s.erased(out, env.Now.UnixMilli(), env), nil
+	forgotten := &ctc.Forget{Conversation: c.Conversation, Contact: c.Contact}
+	out := wrote(&ctc.Event{Body: &ctc.Event_Forgotten{Forgotten: forgotten}})
+	if remains {
+		return out, nil
+	}
+	return s.erased(out, env.Now.UnixMilli(), false, env), nil
 }
 
 // applyForgotten keeps what the card has taken from a merged record: it belongs to this customer.
@@ -88,7 +96,7 @@ func (s *State) applyForgotten(e *ctc.Forget) {
 }
 
 // erased adds the erasure of the card to an outcome. The state loses the text with the event, and the log by an effect.
-func (s *State) erased(out entity.Outcome, at int64, env *entity.Env) entity.Outcome {
+func (s *State) erased(out entity.Outcome, at int64, onRequest bool, env *entity.Env) entity.Outcome {
 	out.Events = append(out.Events, entity.New{Body: &ctc.Event{Body: &ctc.Event_Erased{Erased: &ctc.Erase{At: at}}}})
 	for _, l := range s.conversations {
 		out.Effects = append(out.Effects, toConversation(id.FromBytes(l.Conversation), &conv.Command{Body: &conv.Command_Erase{
@@ -100,8 +108,9 @@ func (s *State) erased(out entity.Outcome, at int64, env *entity.Env) entity.Out
 	out.Effects = append(out.Effects, entity.Send{Target: bans.All, Subject: env.Self.ID,
 		Body: &ban.Command{Body: &ban.Command_Erase{Erase: &ban.Same{Contacts: [][]byte{env.Self.ID.Bytes()}}}}})
 	if s.into != nil {
+		forget := &ctc.Forget{Contact: env.Self.ID.Bytes(), OnRequest: onRequest}
 		out.Effects = append(out.Effects, entity.Send{Target: id.Ref{Kind: id.Contact, ID: id.FromBytes(s.into.Into)}, Subject: env.Self.ID,
-			Body: &ctc.Command{Body: &ctc.Command_Forget{Forget: &ctc.Forget{Contact: env.Self.ID.Bytes()}}}})
+			Body: &ctc.Command{Body: &ctc.Command_Forget{Forget: forget}}})
 	}
 	out.Effects = append(out.Effects, entity.Send{Target: id.Ref{Kind: id.Erasure, ID: env.Self.ID},
 		Body: &entity.Erase{Upto: env.Seq + uint64(len(out.Events)), Reason: "with the customer"}})

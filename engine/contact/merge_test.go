@@ -223,3 +223,21 @@ func TestF80AnyOrderOfMergesAndUndos(t *testing.T) {
 		}
 	})
 }
+
+// The restore of a backup brings back a merge that was undone before the other customer was erased.
+func TestARecordThatIsErasedOnRequestTakesItsValuesAlong(t *testing.T) {
+	for onRequest, kept := range map[bool]int{true: 0, false: 1} {
+		k := newCard(t)
+		k.do(customer, startIn(shop, "k1"))
+		k.do(event.Agent(ana), mergeWith("laptop", func(m *ctc.Merge) {
+			since := &centre.Value{Key: "since", Value: &centre.Value_Text{Text: "2020-01-01"}}
+			m.Attributes = &centre.ValueChange{Values: []*centre.Value{since}}
+		}))
+		other := id.Ref{Kind: id.Contact, ID: name("laptop")}
+		forget := &ctc.Forget{Contact: other.ID.Bytes(), OnRequest: onRequest}
+		k.do(event.Entity(other), &ctc.Command{Body: &ctc.Command_Forget{Forget: forget}})
+		if v := k.s.View(); len(v.Attributes) != kept || len(v.Merged) > 0 {
+			t.Errorf("on request %v: %v", onRequest, v)
+		}
+	}
+}

@@ -106,6 +106,7 @@ func (d *draft) returnToBot(who *centre.Agent) error {
 	case bot == nil:
 		return ErrNoBot
 	}
+	d.releaseSources(isUnanswered) // a bot cannot read them
 	d.endSeek("transferred")
 	for _, i := range d.invitations {
 		d.endInvitation(i, conv.OfferEnd_OFFER_END_UNSET)
@@ -277,8 +278,8 @@ func (c *core) applyBotAssigned(b *conv.BotAssigned, at int64) {
 func (c *core) applyPostedWithBot(b *conv.Posted, e *event.Event, at int64) {
 	c.unansweredSince = 0
 	switch {
-	case b.Tool != nil && b.Tool.Call < c.bot.From: // it has begun before the conversation was returned
-	case b.Note && (b.Tool != nil || b.Verification != nil):
+	case b.Kind() == conv.ToolNote && b.Tool.Call < c.bot.From: // it has begun before the conversation was returned
+	case b.Kind() == conv.ToolNote, b.Kind() == conv.VerificationNote:
 		c.applyBotStep(e.Seq, at)
 	case b.Note:
 	case e.By.IsBot():

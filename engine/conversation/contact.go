@@ -34,7 +34,7 @@ func (d *draft) setContact(c *conv.SetContact) error {
 		c.Verified = false
 	}
 	if next == d.contact {
-		d.emit(&conv.Event{Body: &conv.Event_ContactSet{ContactSet: c}})
+		d.emitContactSet(c)
 		return nil
 	}
 	for _, session := range d.sessions {
@@ -43,7 +43,7 @@ func (d *draft) setContact(c *conv.SetContact) error {
 		}
 	}
 	asked := d.awaitsVerification()
-	d.emit(&conv.Event{Body: &conv.Event_ContactSet{ContactSet: c}})
+	d.emitContactSet(c)
 	if asked && d.verified {
 		d.skipVerification()
 	}
@@ -51,6 +51,15 @@ func (d *draft) setContact(c *conv.SetContact) error {
 		d.contactEnded() // the former card may have been told after it had handed the conversation over
 	}
 	return nil
+}
+
+func (d *draft) emitContactSet(c *conv.SetContact) {
+	record := idOf(d.record.GetContact())
+	followed := !record.IsZero() && record != d.contact
+	d.emit(&conv.Event{Body: &conv.Event_ContactSet{ContactSet: c}})
+	if followed && record != cmp.Or(idOf(d.record.GetContact()), d.contact) {
+		d.separateMerges()
+	}
 }
 
 func (c *core) applyContactSet(b *conv.SetContact) {

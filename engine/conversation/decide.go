@@ -19,6 +19,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	if err != nil {
 		return entity.Outcome{}, err
 	}
+	d.releaseStranded()
 	d.automate()
 	d.settleToolCall(&s.core)
 	d.settleUnattended(&s.core)
@@ -214,7 +215,7 @@ func (d *draft) effect(cmd *conv.Command) error {
 	case *conv.Command_Ticket:
 		return d.becomeTicket(c.Ticket)
 	case *conv.Command_AddSource, *conv.Command_UpdateSource, *conv.Command_RemoveSource,
-		*conv.Command_ReleaseSource, *conv.Command_Relay, *conv.Command_Relayed:
+		*conv.Command_ReleaseSource, *conv.Command_Relay, *conv.Command_Relayed, *conv.Command_Show:
 		return d.mergeCommand(cmd)
 	case *conv.Command_DeleteMessage:
 		return d.deleteMessage(c.DeleteMessage)

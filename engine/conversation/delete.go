@@ -72,7 +72,7 @@ func (d *draft) remove(who *centre.Agent) error {
 	case d.status != conv.Status_CLOSED:
 		d.shut(conv.CloseReason_BY_AGENT, false)
 	}
-	d.withdrawNeeds()
+	d.withdrawNeeds(false)
 	d.emit(&conv.Event{Body: &conv.Event_Deleted{Deleted: &conv.Delete{}}})
 	d.answer()
 	return nil
@@ -140,6 +140,11 @@ func (c *core) isLast(b *conv.MessageRef) bool {
 	by := idOf(b.GetBy())
 	mine := c.lastByCustomer == (by == c.contact) && (c.last.by.IsZero() || c.last.by == by)
 	return c.last.exists && b.GetPub() > 0 && b.At == c.lastAt && mine
+}
+
+// IsGone reports whether a message is deleted or erased, alone or with its conversation.
+func IsGone(v *conv.View, seq uint64) bool {
+	return v.DeletedAt != 0 || slices.Contains(v.Deleted, seq)
 }
 
 // RefOf returns the reference to a message without its files, or nil if the event is not one. customer is the customer of the

@@ -71,7 +71,7 @@ func (d *draft) erase(why conv.EraseWhy) {
 		d.shut(conv.CloseReason_BY_AGENT, false)
 	}
 	if d.deletedAt == 0 {
-		d.withdrawNeeds()
+		d.withdrawNeeds(why == conv.EraseWhy_RETENTION)
 		d.emit(&conv.Event{Body: &conv.Event_Deleted{Deleted: &conv.Delete{}}})
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Erased{Erased: &conv.Erase{Why: why}}})

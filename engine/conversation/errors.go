@@ -34,6 +34,7 @@ var (
 	ErrNotMerged     = entity.Refuse("not_merged", "it is not merged into another conversation")
 	ErrMuted         = entity.Refuse("conversation_muted", "a muted conversation cannot be merged")
 	ErrTargetClosed  = entity.Refuse("target_closed", "the target of the merge is closed")
+	ErrUnreachable   = entity.Refuse("target_unreachable", "replies in the target do not reach the customer")
 	ErrTooManyMerged = entity.Refuse("too_many_merged", "50 conversations are merged into it")
 
 	ErrTaken        = entity.Refuse("taken", "somebody else has the conversation")

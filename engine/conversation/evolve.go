@@ -271,12 +271,18 @@ func (c *core) applyStarted(b *conv.Started, at int64) {
 }
 
 func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
-	if b.Side != nil {
+	if b.WhileMerged {
+		c.applyWhileMerged(b.Awaits, b.Side != nil && !b.Side.Automatic, at)
+	}
+	switch b.Kind() {
+	case conv.SideMessage:
 		c.applySide(b, e, at)
 		return
-	}
-	if b.Tool != nil {
+	case conv.ToolNote:
 		c.applyToolStep(b, e, at)
+		return
+	case conv.Reference:
+		c.applyReference(b, at)
 		return
 	}
 	if b.Verification != nil {
@@ -288,7 +294,8 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	if b.MergedFrom != nil {
 		c.applyRelayed(b, at)
 	}
-	if b.Note && (b.People.GetInCopy() || b.MergedFrom != nil && !b.Notice) { // it changes neither the last message nor the copies of a reply, which the customer can read
+	// Such a note changes neither the last message nor the copies of a reply, which the customer reads.
+	if b.Note && b.Permits(conv.Notifying) {
 		c.applyIncoming(b, at)
 		return
 	}
@@ -335,6 +342,7 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 		return
 	}
 	c.answered = true
+	c.applyReplyToSources()
 	if !e.By.IsProgram() { // its message may be automatic, so an agent still owes the reply
 		c.unansweredSince, c.snoozeEndedAt = 0, 0
 	}

@@ -120,7 +120,8 @@ func (d *draft) importEvent(e *conv.PastEvent) {
 		by.ID = d.contact
 	}
 	p := e.Event.GetPosted()
-	if closed && (p != nil && !p.Note && !by.IsAutomatic() || len(e.Event.GetAssigned().GetR()) > 0) { // it went on in the source after an earlier import
+	whileMerged := d.reason == conv.CloseReason_MERGED && by.IsCustomer()
+	if closed && (p != nil && !p.Note && !by.IsAutomatic() && !whileMerged || len(e.Event.GetAssigned().GetR()) > 0) { // it went on in the source after an earlier import
 		d.emitPast(e.At, 0, by, &conv.Event{Body: &conv.Event_Reopened{Reopened: &conv.Reopened{ByCustomer: by.IsCustomer(), Resolved: true}}})
 	}
 	d.emitPast(e.At, e.Position, by, d.withUndoneMerge(d.withQuotedSeqs(e.Event)))

@@ -27,11 +27,10 @@ const idDigits = 32
 // names change.
 func mentionMark(k id.Kind) string { return "@" + k.Prefix() + "_" }
 
-// MentionsInText returns the agents or the teams that the text of a note mentions, each once, in the order of the text. Messages to customers, and
-// notes to one agent or to a third party, mention nobody. Nor does a note that came by e-mail or from a merged conversation,
-// because a mention gives access and a sender can be forged.
+// MentionsInText returns the agents or the teams that the text of a note mentions, each once, in
+// the order of the text.
 func MentionsInText(p *conv.Posted, k id.Kind) []id.ID {
-	if !p.GetNote() || len(p.To) > 0 || p.Via != "" || p.Side != nil || p.MergedFrom != nil {
+	if !p.Permits(conv.Mentioning) {
 		return nil
 	}
 	var all []id.ID

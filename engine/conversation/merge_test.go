@@ -37,6 +37,7 @@ type pendingEffect struct {
 	from    *stage.Stage
 	send    entity.Send
 	verdict *entity.Answered // nil until it is delivered
+	awaits  *pendingEffect   // the effect of its target whose verdict decides its own
 }
 
 func newDuplicates(t fataler, n int) *duplicates {
@@ -94,21 +95,43 @@ func (w *duplicates) step(i int) {
 		return e.from == chosen.from && e.send.Target == chosen.send.Target
 	})
 	e := w.pending[i]
+	if e.awaits != nil {
+		w.step(slices.Index(w.pending, e.awaits))
+		return
+	}
 	if e.verdict != nil {
 		w.pending = slices.Delete(w.pending, i, i+1)
-		if _, err := w.decide(e.from, entity.Input{By: event.System, Answered: e.verdict}); err != nil {
+		out, err := w.decide(e.from, entity.Input{By: event.System, Answered: e.verdict})
+		if err != nil {
 			w.t.Fatalf("verdict: %v", err)
+		}
+		for _, waiting := range w.pending {
+			if waiting.awaits == e {
+				waiting.awaits, waiting.verdict.Code = nil, e.verdict.Code
+				waiting.verdict.Reply = encodeReply(out)
+			}
 		}
 		return
 	}
 	target := w.all[w.index(e.send.Target.ID.Bytes())]
+	first := target.Env().NextEffect
 	out, err := w.decide(target, entity.Input{By: event.Entity(e.from.Self), Body: e.send.Body})
-	e.verdict = &entity.Answered{Effect: e.send}
+	e.verdict = &entity.Answered{Effect: e.send, Reply: encodeReply(out)}
+	for _, own := range w.pending {
+		if out.Await != 0 && own.send.Body == out.Effects[out.Await-first].Body {
+			e.awaits = own
+		}
+	}
 	if refusal := (*entity.Refusal)(nil); errors.As(err, &refusal) {
 		e.verdict.Code = refusal.Code
-	} else if out.Reply != nil {
-		e.verdict.Reply = entity.EncodeRow(out.Reply)
 	}
+}
+
+func encodeReply(out entity.Outcome) []byte {
+	if out.Reply == nil {
+		return nil
+	}
+	return entity.EncodeRow(out.Reply)
 }
 
 // settle delivers everything, checks that both sides of each merge agree and that there is no cycle,
@@ -384,6 +407,9 @@ func merges(k *talk) {
 		{Body: &conv.Command_AddSource{AddSource: &conv.AddSource{Source: source}}},
 		{Body: &conv.Command_UpdateSource{UpdateSource: source}},
 		{Body: &conv.Command_Relay{Relay: relay}},
+		{Body: &conv.Command_Show{Show: &conv.Show{Reference: &conv.Posted{
+			Note: true, MergedFrom: &conv.MergedFrom{Number: 8, Path: relay.From.Path, Kept: true, Seq: 9},
+		}}}},
 	} {
 		k.do(event.Entity(other), cmd)
 	}
@@ -391,8 +417,10 @@ func merges(k *talk) {
 	k.mergesInto(name("target"), "")
 	k.do(customer, say("Are you there?"))
 	stored := &conv.Reply{Conversation: name("target").Bytes(), Seq: 9, At: k.now.UnixMilli()}
-	if _, err := k.answered(k.last[0], "", stored); err != nil {
-		k.t.Fatalf("verdict: %v", err)
+	for _, reply := range []*conv.Reply{{WantsReference: true}, stored} {
+		if _, err := k.answered(k.last[0], "", reply); err != nil {
+			k.t.Fatalf("verdict: %v", err)
+		}
 	}
 	k.undoesMerge()
 	r, _ := k.reserve()

@@ -60,8 +60,18 @@ func (d *draft) asSource() *conv.MergeSource {
 		Conversation: d.env.Self.ID.Bytes(), Number: d.number, At: d.now(),
 		Attempt: d.merging.GetAttempt(), By: d.merging.GetBy(), Priority: d.rank.Priority,
 	}
+	if d.env.ClusterVersion >= ReferencesSince {
+		s.Contact = d.contact.Bytes()
+	}
 	if d.status == conv.Status_RESOLVED {
 		return s
+	}
+	if d.env.ClusterVersion >= ReferencesSince {
+		s.OwesReply = d.hasThread() && !d.internal() && d.unansweredSince != 0
+		for _, own := range d.merged {
+			s.OwesReply, s.OnlyShown = s.OwesReply || own.OwesReply, s.OnlyShown || own.OnlyShown
+			s.SideAnswered = s.SideAnswered || own.SideAnswered
+		}
 	}
 	s.UnansweredSince, s.Unresolved = d.unansweredSince, d.merging.GetResolved() == nil
 	if d.withBot() && d.bot.Owes {
@@ -109,6 +119,7 @@ func (d *draft) endAsMerged(asked *conv.MergeSource, target *conv.Reply) {
 	d.emit(&conv.Event{Body: &conv.Event_Merged{Merged: &conv.Merged{
 		Conversation: asked.Conversation, Number: d.number,
 		Into: d.merging.Into, IntoNumber: target.Number,
+		Shared: target.Shared && d.env.ClusterVersion >= ReferencesSince,
 	}}})
 	closed := &conv.Closed{Reason: conv.CloseReason_MERGED, ByEmail: target.ByEmail}
 	if target.Shared {
@@ -116,7 +127,8 @@ func (d *draft) endAsMerged(asked *conv.MergeSource, target *conv.Reply) {
 	}
 	d.closeWith(closed)
 	changed := current.Priority != asked.Priority || current.Unresolved != asked.Unresolved ||
-		current.UnansweredSince != asked.UnansweredSince
+		current.UnansweredSince != asked.UnansweredSince || current.OnlyShown != asked.OnlyShown ||
+		current.OwesReply != asked.OwesReply || current.SideAnswered != asked.SideAnswered
 	if wrote || changed {
 		d.updateTarget(current)
 	}
@@ -139,14 +151,18 @@ func (d *draft) updateTarget(s *conv.MergeSource) {
 	d.send(id.Conversation, d.mergedInto, &conv.Command{Body: update})
 }
 
-// withdrawNeeds takes the deadlines of a source that is being deleted out of its target.
-func (d *draft) withdrawNeeds() {
+// withdrawNeeds takes the deadlines of a source that is being deleted out of its target. Only the
+// target knows whether the sources of this one still have work. None has if its time has expired.
+func (d *draft) withdrawNeeds(expired bool) {
 	if !d.isMerged() || d.merging.GetAttempt() == 0 {
 		return
 	}
-	s := d.asSource()
-	s.UnansweredSince, s.Unresolved, s.Reply, s.Resolution = 0, false, nil, nil
-	d.updateTarget(s)
+	own := d.asSource()
+	d.updateTarget(&conv.MergeSource{
+		Conversation: own.Conversation, Number: own.Number, Attempt: own.Attempt,
+		Priority: own.Priority, Contact: own.Contact,
+		Deleted: !expired && slices.ContainsFunc(d.merged, isUnfinished),
+	})
 }
 
 // leaveTarget asks a target to forget an attempt, and returns the number of the effect. by is who
@@ -177,11 +193,15 @@ func (d *draft) unmergeVerdict(a *entity.Answered, asked *conv.MergeSource) {
 	if a.Code != "" || !d.isMerged() || d.merging.GetAttempt() != asked.Attempt {
 		return
 	}
-	action := d.auditActionOfMerge(d.lastAgent)
-	noted := &agt.AuditAction{Body: &agt.AuditAction_Unmerged{Unmerged: action}}
-	d.noteAuditAction(idOf(asked.By), id.ID{}, noted)
-	d.actor = d.env.Config.Author(idOf(asked.By))
-	d.resume(nil)
+	d.actor = event.System
+	if by := idOf(asked.By); !by.IsZero() {
+		action := d.auditActionOfMerge(d.lastAgent)
+		d.noteAuditAction(by, id.ID{}, &agt.AuditAction{Body: &agt.AuditAction_Unmerged{Unmerged: action}})
+		d.actor = d.env.Config.Author(by)
+	}
+	var target conv.Reply
+	_ = target.UnmarshalVT(a.Reply) // without it, only the messages that are stored here count
+	d.resume(target.Left)
 }
 
 // releasedByTarget handles a target that has ended without serving this conversation. That news
@@ -190,6 +210,8 @@ func (d *draft) releasedByTarget(c *conv.MergeSource) {
 	d.actor = event.System
 	switch {
 	case idOf(d.merging.GetInto()) != d.in.By.ID || d.merging.GetAttempt() != c.Attempt:
+	case d.isMerged() && c.Silenced:
+		d.releaseOthers()
 	case d.isMerged():
 		d.resume(c)
 	default:
@@ -198,36 +220,41 @@ func (d *draft) releasedByTarget(c *conv.MergeSource) {
 }
 
 // resume undoes the merge. The conversation is resolved or parked again, or returns to its last
-// agent or to its place in the queue. left is what a target that has ended leaves undone, or nil.
+// agent or to its place in the queue. left is what the target leaves undone, or nil.
+//
+// A later message needs an agent even if the target has replied, because the merge may have been a
+// mistake, and the reply have gone to somebody else.
 func (d *draft) resume(left *conv.MergeSource) {
 	resolved, parked := d.merging.GetResolved(), d.merging.GetParked()
-	unansweredSince := waitingSince(left)
-	needsAgent := unansweredSince != 0 || left.GetSideAnswered()
+	unansweredSince := earlierTime(waitingSince(left), d.merging.GetWroteAt())
+	hasWork := unansweredSince != 0 || left.GetOwesReply() || left.GetSideAnswered() ||
+		d.merging.GetSideAnswered()
 	hadBot := d.endedWithBot()
 	d.emit(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: &conv.Merged{
 		Conversation: d.env.Self.ID.Bytes(), Number: d.number,
 		Into: d.mergedInto.Bytes(), IntoNumber: d.mergedIntoNumber,
 	}}})
 	if d.deletedAt != 0 {
+		d.releaseSources(isUnfinished)
 		return
 	}
 	resumed := &ctc.Command_Resumed{Resumed: &ctc.Resumed{Conversation: d.env.Self.ID.Bytes()}}
 	d.send(id.Contact, d.contact, &ctc.Command{Body: resumed})
-	if resolved != nil && !needsAgent {
+	if resolved != nil && !hasWork {
 		d.restoreResolution(resolved)
 		d.awaitSessions()
 		return
 	}
 	reopened := &conv.Reopened{
 		Unmerged: true, Resolved: resolved != nil, UnansweredSince: unansweredSince,
-		SideReply: needsAgent && unansweredSince == 0,
+		SideReply: hasWork && !left.GetOwesReply() && unansweredSince == 0,
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: reopened}})
 	if hadBot { // it was told that the conversation is over
 		d.leaveBot(conv.Handover_HANDOVER_AGENT, event.Author{})
 	}
 	d.awaitSessions()
-	if parked != nil && !needsAgent && d.mayReturn() {
+	if parked != nil && !hasWork && d.mayReturn() {
 		d.park(event.Clone(parked)) // a snooze that is over ends at the next wake-up
 		// As in leaveWith, a public event tells the customer's page that it is in no queue.
 		assigned := &conv.Assigned{Agent: d.lastAgent.Bytes(), How: conv.How_RETURNED}
@@ -279,6 +306,7 @@ func (c *core) applyMerge(body *conv.Event) {
 		c.mergedInto, c.mergedIntoNumber = idOf(b.Merged.Into), b.Merged.IntoNumber
 		c.merging = &conv.Merging{
 			Into: b.Merged.Into, By: c.merging.GetBy(), Attempt: c.merging.GetAttempt(),
+			Shared: b.Merged.Shared,
 		}
 		if c.status == conv.Status_RESOLVED {
 			c.merging.Resolved = &conv.Resolved{By: c.reason, Survey: c.survey}

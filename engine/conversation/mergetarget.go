@@ -27,6 +27,8 @@ func (d *draft) mergeCommand(cmd *conv.Command) error {
 		return d.removeSource(c.RemoveSource)
 	case *conv.Command_Relay:
 		return d.takeRelayed(c.Relay)
+	case *conv.Command_Show:
+		d.show(c.Show)
 	case *conv.Command_Relayed:
 		d.noteSideMessage(c.Relayed)
 	case *conv.Command_UpdateSource:
@@ -46,6 +48,8 @@ func (d *draft) mergeCommandVerdict(a *entity.Answered, cmd *conv.Command) {
 		d.unmergeVerdict(a, c.RemoveSource)
 	case *conv.Command_Relay:
 		d.relayVerdict(a, c.Relay)
+	case *conv.Command_Show:
+		d.showVerdict(a, c.Show)
 	}
 }
 
@@ -54,7 +58,7 @@ func (d *draft) mergeCommandVerdict(a *entity.Answered, cmd *conv.Command) {
 // A conversation that is merging takes no other, so no cycle can form. The exception is two that
 // ask each other: the one with the lower id accepts, and its own request will be refused.
 //
-// Errors: ErrMerged, ErrMerging, ErrTargetClosed, ErrMuted, ErrTooManyMerged.
+// Errors: ErrMerged, ErrMerging, ErrTargetClosed, ErrMuted, ErrTooManyMerged, ErrUnreachable.
 func (d *draft) addSource(c *conv.AddSource) error {
 	source := idOf(c.Source.Conversation)
 	yields := idOf(d.merging.GetInto()) == source && compareIDs(d.env.Self.ID, source) < 0
@@ -69,6 +73,8 @@ func (d *draft) addSource(c *conv.AddSource) error {
 		return ErrMuted
 	case len(d.merged) >= MaxSources:
 		return ErrTooManyMerged
+	case c.Source.OwesReply && !d.reachesCustomer():
+		return ErrUnreachable
 	}
 	by, agent := idOf(c.Source.By), d.presentOrLastAgent()
 	d.actor = d.env.Config.Author(by)
@@ -132,8 +138,16 @@ func (d *draft) updateSource(c *conv.MergeSource) {
 	if known == nil || known.Attempt != c.Attempt {
 		return
 	}
-	if d.status == conv.Status_CLOSED && !d.isMerged() {
-		if isUnfinished(c) && d.reason != conv.CloseReason_BANNED {
+	if c.Deleted && isUnfinished(known) {
+		d.releaseSource(known)
+		return
+	}
+	if d.status == conv.Status_CLOSED && !d.relays() || d.muted {
+		switch {
+		case !isUnfinished(c):
+		case d.reason == conv.CloseReason_BANNED || d.muted:
+			d.releaseOther(known)
+		default:
 			d.releaseSource(known)
 		}
 		return
@@ -141,7 +155,15 @@ func (d *draft) updateSource(c *conv.MergeSource) {
 	d.actor = event.System
 	d.wakeFor(c)
 	taken := d.withOwnValues(c)
-	taken.RelayedSince, taken.SideAnswered = known.RelayedSince, known.SideAnswered
+	taken.Deleted = false
+	// A source has no work left only after its deletion, which takes what references show with it.
+	if isUnfinished(c) || !known.OnlyShown {
+		taken.RelayedSince = known.RelayedSince
+		taken.SideAnswered = c.SideAnswered || known.SideAnswered
+	}
+	if isUnfinished(c) {
+		taken.OwesReply, taken.OnlyShown = c.OwesReply || known.OwesReply, c.OnlyShown || known.OnlyShown
+	}
 	d.emit(&conv.Event{Body: &conv.Event_SourceUpdated{SourceUpdated: taken}})
 	d.changePriority(d.priorityWithout(known))
 	d.takeOverFrom(taken)
@@ -154,12 +176,16 @@ func (d *draft) updateSource(c *conv.MergeSource) {
 
 // removeSource gives a source back. A merge that has failed is forgotten in every status.
 //
-// Errors: ErrMerged, ErrTargetClosed.
+// Errors: ErrMerged, also if separated records leave the merge as it is, and ErrTargetClosed.
 func (d *draft) removeSource(c *conv.MergeSource) error {
 	known := d.source(idOf(c.Conversation))
 	switch {
 	case known == nil || known.Attempt != c.Attempt:
 		return nil
+	case c.Separated && !d.ofAnother(c):
+		return ErrMerged
+	case c.Separated && d.status == conv.Status_CLOSED && !d.isMerged():
+		return ErrTargetClosed
 	case len(c.By) == 0:
 		d.actor = event.System
 	case d.isMerged():
@@ -171,36 +197,7 @@ func (d *draft) removeSource(c *conv.MergeSource) error {
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: d.mergeOf(known)}})
 	d.changePriority(d.priorityWithout(known))
+	left := &conv.MergeSource{RelayedSince: known.RelayedSince, SideAnswered: known.SideAnswered}
+	d.out.Reply = &conv.Reply{Left: left}
 	return nil
-}
-
-// waitingSince returns since when the customer of a source waits for a reply of the target, or 0.
-func waitingSince(s *conv.MergeSource) int64 {
-	return earlierTime(s.GetUnansweredSince(), s.GetRelayedSince())
-}
-
-func isUnanswered(s *conv.MergeSource) bool { return waitingSince(s) != 0 }
-
-func isUnfinished(s *conv.MergeSource) bool {
-	return s.Unresolved || s.SideAnswered || isUnanswered(s)
-}
-
-// releaseSources undoes merges before this conversation ends without an agent's decision. Otherwise
-// an e-mail would be lost with the chat that its sender has left.
-func (d *draft) releaseSources(hasWork func(*conv.MergeSource) bool) {
-	for _, s := range d.merged {
-		if hasWork(s) {
-			d.releaseSource(s)
-		}
-	}
-}
-
-func (d *draft) releaseSource(s *conv.MergeSource) {
-	d.emitAs(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: d.mergeOf(s)}}, event.System, id.ID{})
-	own := d.priorityWithout(s)
-	if own != d.rank.Priority && d.status != conv.Status_CLOSED { // it is about to leave its queue
-		d.emit(&conv.Event{Body: &conv.Event_PrioritySet{PrioritySet: &conv.PrioritySet{Priority: own}}})
-	}
-	release := &conv.Command_ReleaseSource{ReleaseSource: s}
-	d.send(id.Conversation, idOf(s.Conversation), &conv.Command{Body: release})
 }

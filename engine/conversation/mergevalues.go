@@ -156,8 +156,19 @@ func (c *core) settleSources(resolved bool) {
 			s.UnansweredSince, s.OwnUnansweredSince, s.RelayedSince, s.Reply = 0, 0, 0, nil
 			if resolved {
 				s.Unresolved, s.SideAnswered, s.Resolution = false, false, nil
+				s.OwesReply, s.OnlyShown = false, false
 			}
 		})
+	}
+}
+
+// applyReplyToSources applies the reply of an agent or a program. Nothing else but the resolution
+// settles what is owed: neither a bot's message nor a status does.
+func (c *core) applyReplyToSources() {
+	for _, s := range c.merged {
+		if s.OwesReply {
+			c.changeSource(s, func(s *conv.MergeSource) { s.OwesReply, s.OnlyShown = false, false })
+		}
 	}
 }
 

@@ -33,6 +33,9 @@ func (d *draft) mute(who *centre.Agent, c *conv.Mute) error {
 	if c.Off && after > 0 {
 		muted.CloseAt = d.after(after)
 	}
+	if !c.Off {
+		d.releaseOthers()
+	}
 	d.emit(&conv.Event{Body: &conv.Event_Muted{Muted: muted}})
 	d.answer()
 	switch {

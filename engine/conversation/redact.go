@@ -76,7 +76,9 @@ func (d *draft) redactMessage(r *conv.Redaction) error {
 		return entity.Invalid("ranges")
 	}
 	if r.Whole && !slices.Contains(d.deleted, r.Message.Seq) && len(d.deleted) < maxDeleted {
-		deleted := &conv.MessageRef{Seq: r.Message.Seq, At: r.Message.At, By: d.contact.Bytes()}
+		deleted := &conv.MessageRef{
+			Seq: r.Message.Seq, Pub: r.Message.Pub, At: r.Message.At, By: d.contact.Bytes(),
+		}
 		d.emit(&conv.Event{Body: &conv.Event_MessageDeleted{MessageDeleted: deleted}})
 	}
 	d.emit(&conv.Event{Body: &conv.Event_MessageRedacted{MessageRedacted: r}})
@@ -90,6 +92,10 @@ func (c *core) applyRedacted(r *conv.Redaction) {
 		c.subject = ""
 	}
 	c.maskSideSubjects(r.Message)
+	if thread := SideByID(c.sides, r.Message.GetSide()); thread != nil && r.WithRecipients {
+		thread = c.editSide(thread)
+		thread.To, thread.Cc = nil, nil
+	}
 	c.dropToolExcerpt(seq)
 	if seq == c.bot.GetSummarySeq() {
 		c.changeBot(func(s *conv.BotState) { s.Summary = maskRanges(s.Summary, conv.TextRange_TEXT, r) })

@@ -6,14 +6,17 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 )
 
-// This file has the way of a customer's message from a merged conversation to the end of its chain.
-// Each conversation awaits the next one, so the first one answers a repetition by its key.
+// A merged conversation offers a customer's message to the end of its chain before it stores it.
+// A closed end leads to a follow-up, one that the customer reads takes a copy, and any other asks
+// for a reference (reference.go). Before ReferencesSince only the end stores the message. Each
+// conversation awaits the next one, so the first one answers a repetition by its key.
 
 // maxRelayedBy bounds the conversations that an erasure finds by the field relayedBy.
 const maxRelayedBy = 200
@@ -34,7 +37,7 @@ func (c *core) shares(other *conv.Audience) bool {
 	return !c.internal() && proto.Equal(c.audience(), other)
 }
 
-// relay sends a message of this conversation's customer to the target.
+// relay offers a message of this conversation's customer to the target.
 //
 // Errors: what CheckPost returns.
 func (d *draft) relay(p *conv.Post, key id.ID) error {
@@ -42,6 +45,7 @@ func (d *draft) relay(p *conv.Post, key id.ID) error {
 		return err
 	}
 	from := &conv.MergedFrom{Number: d.number, Path: [][]byte{d.env.Self.ID.Bytes()}}
+	from.Kept = d.env.ClusterVersion >= ReferencesSince
 	if p.From != nil {
 		from.Contact = d.contact.Bytes()
 	}
@@ -52,6 +56,7 @@ func (d *draft) relay(p *conv.Post, key id.ID) error {
 }
 
 func (d *draft) passOn(to id.ID, r *conv.Relay) {
+	r.Apart = r.Apart || r.From.Kept && !d.merging.GetShared()
 	d.out.Await = d.send(id.Conversation, to, &conv.Command{Body: &conv.Command_Relay{Relay: r}})
 }
 
@@ -61,7 +66,12 @@ func (d *draft) passOn(to id.ID, r *conv.Relay) {
 func (d *draft) takeRelayed(c *conv.Relay) error {
 	c = event.Clone(c)
 	d.in.Key = idOf(c.Key)
-	if d.status != conv.Status_CLOSED {
+	switch {
+	case d.status == conv.Status_CLOSED:
+	case c.From.Kept && !d.takesCopy(c):
+		d.out.Reply = &conv.Reply{WantsReference: true}
+		return nil
+	default:
 		return d.postRelayed(c)
 	}
 	c.From.Path = append(c.From.Path, d.env.Self.ID.Bytes())
@@ -74,16 +84,28 @@ func (d *draft) takeRelayed(c *conv.Relay) error {
 	return d.relayedAfterEnd(c)
 }
 
+// takesCopy reports whether the sender of a message reads this conversation, and gets its replies.
+func (d *draft) takesCopy(c *conv.Relay) bool {
+	sender := idOf(c.From.Path[len(c.From.Path)-1])
+	if c.Apart || c.Message.Note || !d.shares(c.Audience) || d.source(sender) == nil {
+		return false
+	}
+	forBot := d.withBot() || d.endedWithBot() // it answers no e-mails
+	return channel.Of(c.Message.Via).Live || d.reachesCustomer() && !forBot
+}
+
 // relayedAfterEnd begins a follow-up for the customer who has sent the message.
 //
 // Errors: ErrEnded for a note, and in a messaging channel, where the contact begins the follow-up.
 func (d *draft) relayedAfterEnd(c *conv.Relay) error {
 	first := idOf(c.From.Path[0])
+	// An e-mail continues its own ticket, which has its subject and its address.
+	ownThread := c.From.Kept && (c.Apart || c.Message.Via != "")
 	switch {
 	case c.Message.BeginsNothing():
 	case c.Message.Note || c.Message.From != nil:
 		return ErrEnded
-	case first == d.env.Self.ID || d.shares(c.Audience) && d.deletedAt == 0:
+	case first == d.env.Self.ID || d.shares(c.Audience) && d.deletedAt == 0 && !ownThread:
 		c.Message.MergedFrom = &conv.MergedFrom{Path: c.From.Path}
 		d.moveOn(c.Message)
 	default:
@@ -119,7 +141,6 @@ func (d *draft) postRelayed(c *conv.Relay) error {
 }
 
 // relayVerdict passes the answer back. A customer who cannot read the target learns nothing of it.
-// Their chat keeps a copy of the message, which would otherwise vanish from their screen.
 func (d *draft) relayVerdict(a *entity.Answered, c *conv.Relay) {
 	r := &conv.Reply{}
 	if r.UnmarshalVT(a.Reply) != nil {
@@ -129,10 +150,15 @@ func (d *draft) relayVerdict(a *entity.Answered, c *conv.Relay) {
 	if a.Code != "" || len(c.From.Path) > 1 {
 		return
 	}
+	if c.From.Kept && (r.Shared || r.WantsReference) {
+		d.keepMessage(c, r)
+		return
+	}
 	d.recordRelayed(c.Message, r)
 	if r.Moved || r.Shared {
 		return
 	}
+	// The chat keeps a copy of the note, which would otherwise vanish from the customer's screen.
 	d.out.Reply = &conv.Reply{At: r.At}
 	if c.Message.Via != "" || d.erasedAt != 0 {
 		return
@@ -142,6 +168,47 @@ func (d *draft) relayVerdict(a *entity.Answered, c *conv.Relay) {
 	e.GetPosted().CopyOf = &conv.MessageCopy{Conversation: r.Conversation, Seq: r.Seq}
 	d.emitAs(e, event.Customer(d.contact), idOf(c.Key))
 	d.answer()
+}
+
+// keepMessage stores a message that the end of the chain has copied or will show.
+func (d *draft) keepMessage(c *conv.Relay, end *conv.Reply) {
+	p := c.Message
+	var copied *conv.MessageCopy
+	if end.Shared {
+		copied = &conv.MessageCopy{Conversation: end.Conversation, Seq: end.Seq}
+	}
+	customer := event.Customer(d.contact)
+	d.in.By, d.in.Key, d.sender, d.actor = customer, idOf(c.Key), customer, customer
+	d.out.Reply = &conv.Reply{At: d.now()}
+	var original uint64
+	switch {
+	case d.erasedAt != 0:
+	case d.isMerged():
+		e := d.fromCustomer(p)
+		stored := e.GetPosted()
+		stored.WhileMerged, stored.CopyOf = true, copied
+		if p.BeginsNothing() {
+			stored.Notice, stored.Awaits = true, false
+		}
+		d.emitAs(e, customer, d.in.Key)
+		d.answer()
+		original = d.seq
+		d.showInTarget(stored, p)
+		d.noteForward(p)
+	case p.BeginsNothing(): // the merge was undone meanwhile
+		original = d.seq + 1
+		_ = d.postNotice(p) // relay has checked the message
+	default:
+		original = d.seq + 1
+		_ = d.customerPost(p)
+	}
+	if copied == nil {
+		return
+	}
+	d.keepRelayed(&conv.Relayed{Note: copied, At: end.At, Pub: end.Pub, Original: original})
+	if p.Via == "" { // the chat follows its message, while the parts of an e-mail stay together
+		d.out.Reply = end
+	}
 }
 
 // recordRelayed keeps what an undo, an erasure and an export need to know of a relayed message.
@@ -184,9 +251,10 @@ func (d *draft) keepRelayed(r *conv.Relayed) {
 	}
 }
 
-// EraseRelayed returns the command that erases a relayed message where it is stored as a note.
+// EraseRelayed returns the command that erases what a target has of a message.
 func EraseRelayed(r *conv.Relayed) *conv.Command {
-	whole := &conv.Redaction{Message: &conv.MessageRef{Seq: r.Note.Seq, At: r.At}, Whole: true}
+	message := &conv.MessageRef{Seq: r.Note.Seq, Pub: r.Pub, At: r.At}
+	whole := &conv.Redaction{Message: message, Whole: true}
 	return &conv.Command{Body: &conv.Command_RedactMessage{RedactMessage: whole}}
 }
 
@@ -201,8 +269,12 @@ func (c *core) renewWindow(wroteAt int64) {
 func (c *core) applyRelayed(p *conv.Posted, at int64) {
 	for _, other := range id.ListFromBytes(p.MergedFrom.Path) {
 		s := c.source(other)
-		if s != nil && s.RelayedSince == 0 && p.Awaits {
-			c.changeSource(s, func(s *conv.MergeSource) { s.RelayedSince = at })
+		if s != nil && p.Awaits {
+			c.changeSource(s, func(s *conv.MergeSource) {
+				s.RelayedSince = earlierTime(s.RelayedSince, at)
+				s.Unresolved = s.Unresolved || p.MergedFrom.Kept
+				s.OwesReply = s.OwesReply || p.MergedFrom.Kept && (p.Note || !channel.Of(p.Via).Live)
+			})
 		}
 		if !slices.Contains(c.relayedBy, other) {
 			kept := c.relayedBy[max(0, len(c.relayedBy)+1-maxRelayedBy):]

@@ -136,7 +136,7 @@ func (d *draft) supervisors() []id.ID {
 // endByRule resolves or closes the conversation. The attributes that the queue requires of agents are not required of rules.
 func (d *draft) endByRule(status conv.Status) {
 	if !d.ended() {
-		d.releaseSources(isUnanswered)
+		d.releaseSources(awaitsReaction)
 		d.finish(conv.CloseReason_BY_AGENT, event.Author{})
 	}
 	if status == conv.Status_CLOSED && d.status != conv.Status_CLOSED && !d.justResolvedByBot() {

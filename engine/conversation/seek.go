@@ -120,7 +120,8 @@ func (d *draft) ownerBack(agent id.ID) error {
 // comeBack reopens a conversation for its customer, or at the end of a snooze. It returns to its last agent, or, when another
 // queue serves it by now, to the head of that queue. One that has ended with a bot returns to the bot when its customer writes.
 func (d *draft) comeBack(why *conv.Reopened) {
-	home, message, toBot := d.home(), d.seq, why.ByCustomer && d.endedWithBot() && d.search.r.IsZero()
+	home, message := d.home(), d.seq
+	toBot := why.ByCustomer && !why.ForMerge && d.endedWithBot() && d.search.r.IsZero()
 	why.Resolved = d.status == conv.Status_RESOLVED && d.env.ClusterVersion >= 3
 	d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: why}})
 	if bot := d.inboxBot(); toBot && bot != nil {

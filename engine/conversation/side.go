@@ -101,7 +101,7 @@ func (d *draft) outgoingSide(c *conv.SidePost) (*conv.Side, error) {
 
 // sideReply adds the e-mail of a third party. Unless a program has written it, it tells the agent
 // and reopens a parked or resolved conversation. A closed one keeps it too: the sender of the
-// command decides whether it goes to a ticket instead.
+// command decides whether it goes to a ticket instead. A merged one has its target show it.
 //
 // Errors: entity.ErrInvalid, and those of checkSideIntake, CheckPost and incomingSide.
 func (d *draft) sideReply(c *conv.SideReply) error {
@@ -127,7 +127,7 @@ func (d *draft) sideReply(c *conv.SideReply) error {
 	answer := &conv.Posted{
 		Text: p.Text, Quoted: p.Quoted, Attachments: p.Attachments, Additions: p.Additions,
 		MailId: p.MailId, Doubt: p.Doubt, Via: channel.Email.Via, Note: true, People: people, Side: side,
-		Awaits: d.needsReply(c),
+		Awaits: d.needsReply(c), WhileMerged: d.isMerged() && d.env.ClusterVersion >= ReferencesSince,
 	}
 	if answer.Awaits && d.status == conv.Status_OPEN && d.unansweredSince == 0 {
 		answer.ReplyUntil = d.replyBy(d.queue)
@@ -135,6 +135,9 @@ func (d *draft) sideReply(c *conv.SideReply) error {
 	d.emitAs(&conv.Event{Body: &conv.Event_Posted{Posted: answer}}, event.System, d.in.Key)
 	d.out.Reply = &conv.Reply{Side: side.Id, Seq: d.seq, At: d.now()}
 	d.reportSideMessage(side)
+	if answer.WhileMerged {
+		d.showInTarget(answer, p)
+	}
 	if c.Automatic {
 		return nil
 	}
@@ -148,7 +151,7 @@ func (d *draft) sideReply(c *conv.SideReply) error {
 
 // needsReply reports whether an answer is from the customer, to whom an agent then owes a reply.
 func (d *draft) needsReply(c *conv.SideReply) bool {
-	if c.Automatic || d.muted || d.withBot() || d.status == conv.Status_CLOSED {
+	if c.Automatic || d.muted || d.withBot() || d.status == conv.Status_CLOSED && !d.isMerged() {
 		return false
 	}
 	return c.Message.Doubt != conv.DoubtForged && d.isCustomerOf(c, c.Message.People.From)

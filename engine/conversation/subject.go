@@ -50,7 +50,7 @@ func RemovesSubject(message *event.Event, v *conv.View, r *conv.Redaction, clust
 	p := body.GetPosted()
 	isSource := func(text string) bool { return text == v.Subject || SubjectFrom(text) == v.Subject }
 	switch {
-	case clusterVersion < subjectRemovalSince || channel.Of(p.GetVia()) != channel.Email || p.GetSide() != nil:
+	case clusterVersion < subjectRemovalSince || channel.Of(p.GetVia()) != channel.Email || p.Kind() == conv.SideMessage:
 		return false
 	case v.Subject == "", r == nil && slices.ContainsFunc(p.Attachments, func(a *conv.Attachment) bool { return a.Name == v.Subject }):
 		return true

@@ -132,7 +132,7 @@ func (c *core) dropToolExcerpt(seq uint64) {
 
 // isSummary reports whether a note is that of postSummary. p is no step of a call.
 func (c *core) isSummary(p *conv.Posted, by event.Author) bool {
-	if c.bot == nil || !by.IsBot() || !p.Note || p.Notice || p.Verification != nil {
+	if c.bot == nil || !by.IsBot() || p.Kind() != conv.ColleagueNote || p.Notice {
 		return false
 	}
 	return c.withBot() || len(c.bot.Calls) > 0 || c.hasSummary()

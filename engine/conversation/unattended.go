@@ -21,7 +21,7 @@ func (d *draft) fromCustomer(p *conv.Post) *conv.Event {
 	if d.env.ClusterVersion >= 4 {
 		e.GetPosted().People, e.GetPosted().Value = p.GetPeople(), p.GetValue()
 	}
-	if p.GetNote() && !p.People.GetInCopy() && p.MergedFrom == nil || d.muted || d.env.ClusterVersion < 3 {
+	if !e.GetPosted().Permits(conv.Notifying) || d.muted || d.env.ClusterVersion < 3 {
 		return e
 	}
 	e.GetPosted().Awaits = true

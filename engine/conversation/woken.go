@@ -44,6 +44,7 @@ func (d *draft) isInternalChange() bool {
 		return true
 	}
 	return d.hasEmitted(func(e *conv.Event) bool {
-		return e.GetPosted().GetSide() != nil || changesMerge(e)
+		kind := e.GetPosted().Kind()
+		return kind == conv.SideMessage || kind == conv.Reference || changesMerge(e)
 	})
 }

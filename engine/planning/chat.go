@@ -190,7 +190,7 @@ func (r *recorder) recordContent(e *event.Event, body *conv.Event) {
 		switch {
 		case e.Seq == 2 && b.Posted.Text != "":
 			r.start.Message = &conv.Post{Text: b.Posted.Text, Additions: b.Posted.Additions, Via: b.Posted.Via}
-		case b.Posted.CopyOf != nil: // the target of the merge has the work
+		case b.Posted.CopyOf != nil, b.Posted.WhileMerged: // the target of the merge has the work
 		case !b.Posted.Note && !r.withBot && (e.By.IsCustomer() || e.By.IsAgent()):
 			r.step(post, e.By.IsCustomer())
 			r.replied = r.replied || e.By.IsAgent()

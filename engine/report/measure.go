@@ -152,7 +152,7 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		}
 		m.assigned(b.Assigned)
 	case *conv.Event_Posted:
-		if b.Posted.Tool != nil {
+		if b.Posted.Kind() == conv.ToolNote {
 			return m.followToolCall(b.Posted.Tool, by)
 		}
 		if b.Posted.Note || !m.CountsMessage(by) {

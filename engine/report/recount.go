@@ -67,7 +67,7 @@ func (r *recount) measure(i int) {
 		r.add(i, Kind_RULE_SKIPPED, 0).Agent = r.history[i].By.ID.Bytes()
 	case b.GetTargetsSet() != nil && r.mergedSince(i) < 0:
 		measureTargets(b.GetTargetsSet(), func(k Kind, value int64) *Measurement { return r.add(i, k, value) })
-	case b.GetPosted().GetTool() != nil:
+	case b.GetPosted().Kind() == conv.ToolNote:
 		r.measureToolStep(i)
 	case r.programReplies(i):
 		r.add(i, Kind_PROGRAM_REPLIED, 0).Agent = r.history[i].By.ID.Bytes()

@@ -46,7 +46,7 @@ func TypeOf(e *event.Event) string {
 func conversationType(e *conv.Event) string {
 	switch b := e.GetBody().(type) {
 	case *conv.Event_Posted:
-		if len(b.Posted.To) == 0 { // a note to one agent is for nobody else
+		if b.Posted.Permits(conv.Hooking) {
 			return "message.created"
 		}
 	case *conv.Event_MessageDeleted:

@@ -9,6 +9,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/service/backend"
 	"parley/service/wire"
 )
 
@@ -98,6 +99,9 @@ func (f *Follow) Fill(ctx context.Context, write func(frame []byte) error) error
 		events, err := f.topic.feed.hub.Backend.History(ctx, actors.History{
 			Target: f.topic.feed.ref, Public: !f.agent, After: after, Limit: fillPage,
 		})
+		if h := f.topic.feed.hub; err == nil && f.agent && h.Access != nil {
+			events, err = backend.FillReferences(ctx, h.Backend, events, h.Access(f.sub.Author().ID))
+		}
 		if err != nil {
 			return err
 		}

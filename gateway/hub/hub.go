@@ -24,6 +24,9 @@ type Options struct {
 	Registerer prometheus.Registerer // nil: metrics are collected but not published
 	Workers    int                   // goroutines that encode and send frames; 0 = twice the number of processors
 	Faults     Faults
+
+	// Access decides which messages of merged conversations an agent or a program gets; nil: none.
+	Access func(who id.ID) backend.Access
 }
 
 // Faults are deliberate faults that tests must detect.

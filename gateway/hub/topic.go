@@ -161,11 +161,14 @@ func (t *topic) events(events []event.Event) {
 func (t *topic) broadcast(e *event.Event, before *conv.View) {
 	var frames, withoutNote [centre.Readers][]byte
 	s := t.scope(centre.CustomerReader, t.mu.view)
+	isReference := e.Pub == 0 && conversation.Referenced(e) != nil
 	for _, f := range t.mu.follows {
 		s.Reader, s.Viewer = f.reader(s.Config)
 		encoded := &frames[s.Reader]
 		switch {
 		case f.agent && f.skipsLive(e):
+		case f.agent && isReference: // its content depends on the reader, and reading it may block
+			f.sub.Behind(f)
 		case f.agent:
 			if !conversation.ReadsNote(e, t.mu.view, s.Viewer, s.Config) {
 				encoded = &withoutNote[s.Reader]

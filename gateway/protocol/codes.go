@@ -208,6 +208,7 @@ var Codes = []Code{
 	{"conversation_muted", http.StatusConflict, Fix, "A muted conversation cannot be merged. Unmute it first."},
 	{"too_many_merged", http.StatusConflict, Stop, "At most 50 conversations can be merged into one."},
 	{"not_merged", http.StatusConflict, Stop, "The conversation is not merged into another one."},
+	{"target_unreachable", http.StatusConflict, Fix, "The customer has left that chat, and would get no reply. Merge in the other direction."},
 	{"target_closed", http.StatusConflict, Stop, "The target of the merge is closed."},
 
 	// E-mail.

@@ -127,7 +127,7 @@ type MessageBody struct {
 
 	OriginalText string `json:"original_text,omitempty" class:"text" doc:"what the agent has written, if text is its translation"`
 
-	MergedFrom uint64 `json:"merged_from,omitempty" doc:"number of the merged conversation to which the customer has sent it. It is a note if that has another contact, inbox or messaging channel"`
+	MergedFrom uint64 `json:"merged_from,omitempty" doc:"number of the merged conversation to which the customer has sent it. It is a note unless the customer reads this conversation too, and has no content for those who may not read that one"`
 
 	MergedFromConv string `json:"merged_from_conv,omitempty" class:"plain" doc:"its id. An imported message has only this"`
 

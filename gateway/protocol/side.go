@@ -51,6 +51,7 @@ type Side struct {
 	Messages       []uint64 `json:"messages,omitempty" doc:"seqs of the messages that the e-mail quotes"`
 
 	MergedMessages []MessageLink `json:"merged_messages,omitempty" doc:"the messages of merged conversations that the e-mail quotes"`
+	MergedID       uint32        `json:"merged_id,omitempty" doc:"with the id 0: its id in merged_from_conv, where it continues"`
 	Question       *MessageLink  `json:"question,omitempty" doc:"the e-mail that it answers, if that was sent from a conversation which is now closed or merged"`
 }
 

@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"mime/multipart"
@@ -179,6 +180,13 @@ func (a *API) get(w http.ResponseWriter, r *http.Request) *protocol.Error {
 		return protocol.NewError(protocol.Invalid).With("field", "hash")
 	}
 	f, kind, err := a.Files.Open(r.Context(), caller.Author(), v, hash)
+	if err != nil && err.Code == protocol.NotFound && caller.Role != service.Customer {
+		source, failed := a.Env.SourceWithFile(r.Context(), &caller, v, hash[:])
+		if source == nil {
+			return cmp.Or(failed, err)
+		}
+		f, kind, err = a.Files.Open(r.Context(), caller.Author(), source, hash)
+	}
 	if err != nil {
 		return err
 	}

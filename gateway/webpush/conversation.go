@@ -159,12 +159,12 @@ func (c *heldConversation) readBefore() bool {
 	return true
 }
 
-// posted processes a public message, or one that a merged conversation has passed on.
+// posted processes a message that waits for the agent, or a reply.
 // If an agent has written it, all messages before it count as read. The lock must be held.
 func (c *heldConversation) posted(e *event.Event) {
 	m, _ := e.Body.(*conv.Event)
 	switch p := m.GetPosted(); {
-	case p == nil || p.Note && p.MergedFrom == nil || p.Notice:
+	case !p.Permits(conv.Notifying):
 	case e.By.IsCustomer():
 		c.mu.unread = append(c.mu.unread, message{seq: e.Seq, at: e.At, note: p.Note})
 		c.mu.unread = c.mu.unread[max(0, len(c.mu.unread)-maxUnread):]

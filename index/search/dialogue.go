@@ -88,10 +88,7 @@ func (d *dialogue) replay(events []journal.Event, config *centre.Config) {
 		d.agents = add(d.agents, conversation.Participant(&e))
 		body, _ := e.Body.(*conv.Event)
 		p := body.GetPosted()
-		if p == nil || e.IsTombstone() || slices.Contains(d.view.Deleted, e.Seq) || len(p.To) > 0 { // a note to one agent is for fewer people than the conversation
-			continue
-		}
-		if p.AsksRating || p.Verification != nil { // its words would find every conversation that has one
+		if !p.Permits(conv.Searching) || e.IsTombstone() || slices.Contains(d.view.Deleted, e.Seq) {
 			continue
 		}
 		if p.Article != nil && e.By.IsAgent() {
@@ -104,17 +101,17 @@ func (d *dialogue) replay(events []journal.Event, config *centre.Config) {
 			p.Quoted = contactmask.Text(p.Quoted)
 		}
 		text := p.Text
-		if p.Tool != nil { // a search for "running" must not find every call
+		if p.Kind() == conv.ToolNote { // a search for "running" must not find every call
 			text, p.Quoted = p.Tool.Name, jsonBreaks.Replace(p.Quoted)
 		}
 		if p.Quoted != "" { // agents can unfold what an e-mail repeats, and a forwarded one has nothing else
 			text += "\n" + p.Quoted
 		}
-		if p.Side != nil {
+		if p.Kind() == conv.SideMessage {
 			text += d.sideHeaders(p)
 		}
 		m := message{seq: e.Seq, at: e.At.UnixMilli(), text: text, words: text, note: p.Note}
-		if p.Note && p.Side == nil && p.MergedFrom == nil { // only colleagues can mention an agent
+		if p.Permits(conv.Mentioning) {
 			m.text, m.words = named(text, config), mention.ReplaceAllString(text, " ")
 			d.mentions = add(d.mentions, conversation.Mentions(p)...)
 		}

@@ -22,6 +22,7 @@ func TestMessagesToAMergedConversationReachItsTarget(t *testing.T) {
 		later.Files = []protocol.InlineFile{file("a receipt")}
 		r.receive(later)
 		r.receive(later)
+		r.expect(time.Second)
 		r.expectMessages(target, "from another phone", "two")
 		hash := r.events(target, "message")[1].Body.Files[0].Hash
 		if w := r.get(r.admin, "/api/v1/files/"+target+"/"+hash); w.Body.String() != "a receipt" {
@@ -34,9 +35,10 @@ func TestMessagesToAMergedConversationReachItsTarget(t *testing.T) {
 
 		done[any](r, "unmerge_conversation", protocol.OfConv{Conv: source})
 		r.receive(message("three"))
-		r.expectMessages(source, "one", "three")
+		r.expectMessages(source, "one", "two", "three")
 
 		done[any](r, "merge_conversations", merge)
+		r.reply(target, "Done")
 		r.close(target)
 		r.expectMessages(r.receive(message("four")), "four")
 	})

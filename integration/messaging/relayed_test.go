@@ -30,6 +30,7 @@ func TestARelayedMessageQuotesTheTargetAndRenewsTheWindow(t *testing.T) {
 		later.ReplyTo = r.expect(time.Second, "Hello")[0].Data.ID
 		r.expect(2 * time.Minute)
 		r.receive(later)
+		r.expect(time.Second)
 		if got := r.events(target, "message")[2].Body.Additions; got[0].Excerpt != "Hello" {
 			t.Errorf("the quotation: %+v", got)
 		}
@@ -44,6 +45,7 @@ func TestARelayedMessageIsExportedAndErasedWithItsSender(t *testing.T) {
 		later := message("my diagnosis")
 		later.Files = []protocol.InlineFile{file("a letter"), file("a logo")}
 		r.receive(later)
+		r.expect(time.Second)
 		files := r.events(target, "message")[1].Body.Files
 		done[any](r, "unmerge_conversation", protocol.OfConv{Conv: source})
 		done[any](r, "separate_contacts", protocol.SeparateContacts{Contact: records.Contact, From: records.With})

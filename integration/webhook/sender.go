@@ -88,6 +88,10 @@ func (s *Sender) read(ctx context.Context, to *centre.Integration, source id.Ref
 	if w := to.GetWebhook(); w != nil && !hooks.Wants(w, &events[0]) { // it was changed while the event waited
 		return nil, time.Time{}, nil
 	}
+	events, err = backend.FillReferences(ctx, s.Backend, events, backend.FullAccess)
+	if err != nil {
+		return nil, time.Time{}, err
+	}
 	var view event.Message
 	if source.Kind != id.Agent { // after the event, so that it tells of every erasure that has begun since
 		if view, err = s.Backend.View(ctx, source); err != nil {

@@ -71,12 +71,7 @@ func (c *collector) addEvent(out *protocol.DataConversation, scope *wire.Scope, 
 			out.Messages = append(out.Messages, protocol.DataMessage{At: at, From: "system", Text: b.Proactive})
 		}
 	case protocol.MessageBody:
-		// A note of the customer is a message that they have sent to a merged conversation.
-		p := e.Body.(*conv.Event).GetPosted()
-		own := c.isRelayedFromOwn(p)
-		ofAnother := !relayedFrom(p).IsZero() && !own
-		byCustomer := own && p.Side == nil && !p.People.GetInCopy()
-		if !b.Note || c.Notes && !ofAnother || byCustomer {
+		if c.includes(e.Body.(*conv.Event).GetPosted(), scope.View) {
 			out.Messages = append(out.Messages, c.message(&b, at))
 		}
 	case protocol.PublicRated:
@@ -84,6 +79,33 @@ func (c *collector) addEvent(out *protocol.DataConversation, scope *wire.Scope, 
 	case protocol.AttributesSetBody:
 		out.EarlierAttributes = withReplaced(out.EarlierAttributes, out.Attributes, c.values(e.Body.(*conv.Event).GetAttributesSet().GetValues()))
 	}
+}
+
+// includes reports whether the export has a message of a conversation. It has what the customer has
+// written even if that is a note.
+func (c *collector) includes(p *conv.Posted, in *conv.View) bool {
+	ofAnother := !relayedFrom(p).IsZero() && !c.isRelayedFromOwn(p)
+	switch kind := p.Kind(); {
+	case !kind.Permits(conv.Exporting), p.MergedFrom.GetKept(): // the source has the original
+		return false
+	case !p.Note:
+		return true
+	case ofAnother:
+		return false
+	case kind == conv.RelayedNote && c.isRelayedFromOwn(p) && !p.People.GetInCopy():
+		return true
+	case kind == conv.SideMessage && p.Side.Incoming && c.isSender(p, in):
+		return true
+	}
+	return c.Notes
+}
+
+// isSender reports whether an e-mail is from an address of the customer. Anybody can type an address
+// into a form, so it counts only if the conversation has taken the e-mail for its customer's.
+func (c *collector) isSender(p *conv.Posted, in *conv.View) bool {
+	from := p.People.GetFrom()
+	_, own := c.own("", from)
+	return p.Side.CustomerInCopy && p.Doubt != conv.DoubtForged && (own != "" || from == in.Email)
 }
 
 // own returns a name and an address, each only if a collected record has or had it. A conversation begins with the values of the card, which

@@ -29,7 +29,8 @@ func (c *collector) isRelayedFromOwn(p *conv.Posted) bool { return c.begun[relay
 func (c *collector) noteTarget(e *event.Event) {
 	body, _ := e.Body.(*conv.Event)
 	target := id.FromBytes(body.GetRelayed().GetNote().GetConversation())
-	if !target.IsZero() && !c.begun[target] && !slices.Contains(c.targets, target) {
+	hasOriginal := body.GetRelayed().GetOriginal() != 0
+	if !target.IsZero() && !hasOriginal && !c.begun[target] && !slices.Contains(c.targets, target) {
 		c.targets = append(c.targets, target)
 	}
 }

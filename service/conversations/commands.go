@@ -113,7 +113,7 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewWrite[protocol.MergeConversations, protocol.Empty](service.Command{
 			Name: "merge_conversations", Needs: service.ConversationResolve, Scope: service.OnConversation,
 			Since:   conversation.MergeSince,
-			Summary: "End a conversation as a duplicate of another one of the same customer, which gets its later messages.",
+			Summary: "End a conversation as a duplicate of another one of the same customer, which shows its later messages.",
 		}, mergeConversations),
 		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{
 			Name: "unmerge_conversation", Needs: service.ConversationResolve, Scope: service.OnConversation,

@@ -32,13 +32,16 @@ func deleteMessage(ctx context.Context, x *service.Exec, b *protocol.OfMessage) 
 	if ref == nil || b.Seq != x.Position(&conv.Reply{Seq: ref.Seq, Pub: ref.Pub}) {
 		return service.Plan{}, service.Invalid("seq")
 	}
+	if _, err := withContent(ctx, x, &events[0]); err != nil && !slices.Contains(v.Deleted, ref.Seq) {
+		return service.Plan{}, err
+	}
 	ref.WithSubject = conversation.RemovesSubject(&events[0], v, nil, x.Backend.ClusterVersion())
 	if ref.Files, err = filesOnlyOf(ctx, x.Env, &events[0], v); err != nil {
 		return service.Plan{}, service.Fault(err)
 	}
 	return service.Plan{
 		Target: target, Body: &conv.Command{Body: &conv.Command_DeleteMessage{DeleteMessage: ref}},
-		Then: changeOtherCopy(x, &events[0], deleteCopy(x)),
+		Then: changeCounterpart(x, &events[0], deleteCounterpart(x)),
 	}, nil
 }
 

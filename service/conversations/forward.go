@@ -3,6 +3,7 @@ package conversations
 import (
 	"cmp"
 	"context"
+	"encoding/hex"
 	"slices"
 	"strings"
 
@@ -100,13 +101,22 @@ func checkSideRecipients(x *service.Exec, c *conv.SidePost) (int, *protocol.Erro
 	)
 }
 
-// checkQuoted refuses an e-mail that quotes anything but messages which the caller may read.
+// checkQuoted refuses an e-mail that quotes anything but messages which the caller may read. It
+// replaces a reference by its original.
 func checkQuoted(ctx context.Context, x *service.Exec, c *conv.SidePost) *protocol.Error {
+	var own []uint64
 	for _, seq := range c.Messages {
-		if err := checkQuotable(ctx, x, "messages", x.Conv, seq); err != nil {
+		message, err := quotable(ctx, x, "messages", x.Conv, seq)
+		if err != nil {
 			return err
 		}
+		if original := conversation.Referenced(message); original != nil {
+			c.MergedMessages = append(c.MergedMessages, original)
+		} else {
+			own = append(own, seq)
+		}
 	}
+	c.Messages = own
 	sources := map[id.ID]*conv.View{}
 	for _, m := range c.MergedMessages {
 		source := id.FromBytes(m.Conversation)
@@ -117,7 +127,7 @@ func checkQuoted(ctx context.Context, x *service.Exec, c *conv.SidePost) *protoc
 			}
 			sources[source] = v
 		}
-		if err := checkQuotable(ctx, x, "merged_messages", sources[source], m.Seq); err != nil {
+		if _, err := quotable(ctx, x, "merged_messages", sources[source], m.Seq); err != nil {
 			return err
 		}
 	}
@@ -143,24 +153,24 @@ func mergedSource(ctx context.Context, x *service.Exec, c id.ID) (*conv.View, *p
 	return v, nil
 }
 
-func checkQuotable(
+func quotable(
 	ctx context.Context, x *service.Exec, field string, v *conv.View, seq uint64,
-) *protocol.Error {
+) (*event.Event, *protocol.Error) {
 	refusal := service.Invalid(field).With("seq", seq).
 		Say("There is no message with the seq %d that can be forwarded.", seq)
 	if seq == 0 || seq > v.Seq || slices.Contains(v.Deleted, seq) {
-		return refusal
+		return nil, refusal
 	}
 	target := id.Ref{Kind: id.Conversation, ID: id.FromBytes(v.Id)}
 	events, err := x.Backend.History(ctx, actors.History{Target: target, After: seq - 1, Limit: 1})
 	if err != nil {
-		return service.Fault(err)
+		return nil, service.Fault(err)
 	}
 	if len(events) == 0 || conversation.RefOf(&events[0], nil) == nil ||
 		!conversation.ReadsNote(&events[0], v, x.Caller.ID, x.Backend.Config()) {
-		return refusal
+		return nil, refusal
 	}
-	return nil
+	return &events[0], nil
 }
 
 // forwardedFiles checks that the caller may read the files, and that they fit into an e-mail.
@@ -170,7 +180,7 @@ func (svc *Service) forwardedFiles(
 	if len(named) == 0 {
 		return nil, nil
 	}
-	files, err := svc.Files.Named(ctx, x.Caller.Author(), x.Conv, named)
+	files, err := svc.shownFiles(ctx, x, named)
 	var size int64
 	for _, f := range files {
 		size += f.Size
@@ -180,4 +190,31 @@ func (svc *Service) forwardedFiles(
 			Say("The files of an e-mail can have %d MiB together.", maxForwardedBytes>>20)
 	}
 	return files, err
+}
+
+// shownFiles is Files.Named that also takes the files which the conversation shows of its sources.
+func (svc *Service) shownFiles(
+	ctx context.Context, x *service.Exec, named []protocol.File,
+) ([]*conv.Attachment, *protocol.Error) {
+	who := x.Caller.Author()
+	files, err := svc.Files.Named(ctx, who, x.Conv, named)
+	if err == nil || err.Code != protocol.FileGone || len(x.Conv.Merged) == 0 {
+		return files, err
+	}
+	for _, f := range named {
+		hash, _ := hex.DecodeString(f.Hash) // Named refuses one that is not valid
+		source, err := x.SourceWithFile(ctx, x.Caller, x.Conv, hash)
+		if err != nil {
+			return nil, err
+		}
+		one, err := svc.Files.Named(ctx, who, cmp.Or(source, x.Conv), []protocol.File{f})
+		if err == nil && source != nil {
+			err = svc.Files.Carry(id.FromBytes(source.Id), x.Target.ID, one)
+		}
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, one...)
+	}
+	return files, nil
 }

@@ -288,26 +288,6 @@ func TestSideConversationsAreMaskedExportedImportedAndErased(t *testing.T) {
 	})
 }
 
-func TestSideAnswersFollowAMergeUntilItIsUndone(t *testing.T) {
-	withSides(t, func(t *testing.T, r *sideRig) {
-		again := protocol.Ticket{Email: "cy@example.org", Subject: "Boots again", Text: "Hello?"}
-		target := Do[protocol.StartOK](r.customer, "ticket", again).Conv
-		Do[any](r.ana, "forward", r.body(nil))
-		Do[any](r.admin, "forward", r.body(map[string]any{"conv": target, "subject": "Other"}))
-		Do[any](r.admin, "merge_conversations", map[string]any{"conv": r.conv, "into": target})
-		r.answer("One", false)
-		r.answer("Two", false)
-		sides := r.admin.Row(target).Sides
-		if len(sides) != 2 || sides[0].State != "waiting" || sides[1].Subject != "Parcel 7" {
-			t.Errorf("the target has %+v", sides)
-		}
-		Do[any](r.admin, "unmerge_conversation", protocol.OfConv{Conv: r.conv})
-		if r.answer("Three", false) != r.conv {
-			t.Error("the answer still goes to the target")
-		}
-	})
-}
-
 func TestForwardQuotesMergedConversations(t *testing.T) {
 	withSides(t, func(t *testing.T, r *sideRig) {
 		ticket := func() string {

@@ -140,6 +140,7 @@ func TestMergedRecordsDoNotReadEachOther(t *testing.T) {
 
 		text := "secret for @" + id.Format(id.Agent, demo.People[0].ID)
 		sent := Do[protocol.SendOK](first, "send", protocol.Send{Conv: source, Text: text})
+		r.Pass(time.Second)
 		seq := lead.Row(target).Seq
 		if sent.Moved != nil || timesInHistory(first, source, target) != 0 || timesInHistory(second, target, "secret") != 0 {
 			t.Errorf("one customer learns of the other: %+v", sent)
@@ -151,7 +152,7 @@ func TestMergedRecordsDoNotReadEachOther(t *testing.T) {
 			t.Error("the customer mentions an agent")
 		}
 
-		if data := lead.Call("export_contact", protocol.ExportContact{Contact: records.Contact}); strings.Count(data.String(), "secret") != 2 {
+		if data := lead.Call("export_contact", protocol.ExportContact{Contact: records.Contact}); strings.Count(data.String(), "secret") != 1 {
 			t.Errorf("the customer's export: %s", data)
 		}
 		Do[any](lead, "redact_message", map[string]any{
@@ -162,6 +163,10 @@ func TestMergedRecordsDoNotReadEachOther(t *testing.T) {
 			t.Error("the other copy has not changed")
 		}
 
+		agent := r.Agent(0)
+		Do[any](agent, "pick", protocol.OfConv{Conv: target})
+		Do[any](agent, "send", protocol.Send{Conv: target, Text: "Noted"})
+		Do[any](lead, "resolve", protocol.Resolve{Conv: target})
 		Do[any](lead, "delete", protocol.OfConv{Conv: target})
 		if a := lead.Call("unmerge_conversation", protocol.OfConv{Conv: source}); a.Code() != "target_closed" {
 			t.Error(a)

@@ -14,6 +14,7 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/backend"
 	"parley/service/wire"
 )
 
@@ -36,6 +37,9 @@ func history(ctx context.Context, x *service.Exec, b *protocol.History) (*protoc
 		h.Before = 1 << 62 // the newest events
 	}
 	events, err := x.Backend.History(ctx, h)
+	if err == nil {
+		events, err = backend.FillReferences(ctx, x.Backend, events, x.AccessOf(x.Caller))
+	}
 	if err != nil {
 		return nil, service.Fault(err)
 	}

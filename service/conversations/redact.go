@@ -44,11 +44,15 @@ func redactMessage(ctx context.Context, x *service.Exec, b *protocol.RedactMessa
 	case slices.Contains(v.Deleted, b.Seq) && !conversation.LedBy(v, x.Backend.Config(), x.Caller.ID):
 		return service.Plan{}, service.Invalid("seq").Say("Only supervisors can mask a deleted message.")
 	}
+	message, refusal := withContent(ctx, x, &events[0])
+	if refusal != nil {
+		return service.Plan{}, refusal
+	}
 	parts.Message.WithSubject = conversation.RemovesSubject(&events[0], v, parts, x.Backend.ClusterVersion())
 	return service.Plan{
 		Target: target, Body: &conv.Command{Body: &conv.Command_RedactMessage{RedactMessage: parts}},
-		Then: changeOtherCopy(x, &events[0], redactCopy(x, parts.Ranges)),
-	}, checkRedaction(&events[0], parts)
+		Then: changeCounterpart(x, message, redactCounterpart(x, parts.Ranges)),
+	}, checkRedaction(message, parts)
 }
 
 func checkRedaction(message *event.Event, parts *conv.Redaction) *protocol.Error {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
@@ -14,9 +15,11 @@ import (
 	. "parley/service/internal/servicetest"
 )
 
+// Before cluster version 7, a side conversation continues in the target of a merge.
+
 // The target belongs to another customer, once the mistaken merge is undone.
 func TestASideConversationInATargetIsExportedAndErasedWithItsSource(t *testing.T) {
-	withSides(t, func(t *testing.T, r *sideRig) {
+	withSidesAt(t, conversation.MergeSince, func(t *testing.T, r *sideRig) {
 		other := protocol.Ticket{Email: "di@example.org", Subject: "Tent", Text: "Hello?"}
 		target := Do[protocol.StartOK](r.Visitor(2), "ticket", other).Conv
 		cy, di := r.admin.Row(r.conv).Contact, r.admin.Row(target).Contact
@@ -63,7 +66,7 @@ func TestASideConversationInATargetIsExportedAndErasedWithItsSource(t *testing.T
 }
 
 func TestASideConversationInALinkedTicketIsErasedWithItsSource(t *testing.T) {
-	withSides(t, func(t *testing.T, r *sideRig) {
+	withSidesAt(t, conversation.MergeSince, func(t *testing.T, r *sideRig) {
 		other := protocol.Ticket{Email: "di@example.org", Subject: "Tent", Text: "Hello?"}
 		target := Do[protocol.StartOK](r.Visitor(2), "ticket", other).Conv
 		cy, di := r.admin.Row(r.conv).Contact, r.admin.Row(target).Contact

@@ -186,6 +186,11 @@ func (r *eventReader) page(ctx context.Context) (*protocol.EventsOK, *protocol.E
 		taken := 0
 		for ; taken < len(page.Events); taken++ {
 			e := &page.Events[taken]
+			filled, err := backend.FillReferences(ctx, r.Backend, []event.Event{e.Event}, r.AccessOf(r.Caller))
+			if err != nil {
+				return nil, service.Fault(err)
+			}
+			e.Event = filled[0]
 			h := sources[e.Source].hook(e, r.Backend.Config())
 			if h == nil {
 				continue

@@ -38,7 +38,7 @@ func (svc *Service) findQuoted(ctx context.Context, channel *centre.Integration,
 	if refused != nil {
 		return refused
 	}
-	v = chain[len(chain)-1] // it will store the message
+	v = chain[len(chain)-1] // the replies are there
 	open = id.FromBytes(v.Id)
 	target.ID = open
 	events, err := svc.Backend.History(ctx, actors.History{Target: target, Before: v.Seq + 1, Limit: quotedWithin})

@@ -70,8 +70,8 @@ func (t *SideTarget) originOf(sender string) *conv.SideOrigin {
 	return &conv.SideOrigin{Conversation: t.origin.Conversation, BlindCopy: uint32(i + 1)}
 }
 
-// LocateSide returns the conversation that takes an answer to a side conversation. That of a merged
-// conversation goes to its target, and that of a closed one to its linked ticket. It creates the
+// LocateSide returns the conversation that takes an answer to a side conversation. That of a closed
+// conversation goes to its linked ticket, unless the target of its merge goes on. It creates the
 // ticket unless the answer is automatic. side may be conversation.BlindCopySide.
 //
 // Errors: not_found, also for a deleted conversation, and those of the backend.
@@ -100,6 +100,10 @@ func (svc *Service) LocateSide(
 	target.addPeople(first)
 	target.addPeople(v)
 	for hops := 0; target.View.Status == conv.Status_CLOSED && hops < maxSideHops; hops++ {
+		shown, err := svc.isShownInTarget(ctx, target.View)
+		if shown || err != nil {
+			return target, err
+		}
 		next, err := svc.sideSuccessor(ctx, target.View)
 		switch {
 		case err != nil:
@@ -117,11 +121,22 @@ func (svc *Service) LocateSide(
 	return target, nil
 }
 
+// isShownInTarget reports whether a closed conversation keeps answers for an open target to show.
+func (svc *Service) isShownInTarget(ctx context.Context, v *conv.View) (bool, *protocol.Error) {
+	if svc.Backend.ClusterVersion() < conversation.ReferencesSince {
+		return false, nil
+	}
+	chain, err := svc.MergeChain(ctx, v)
+	return chain[len(chain)-1].Status != conv.Status_CLOSED, err
+}
+
 // sideSuccessor returns where the side conversations of a closed conversation continue, or nil.
 func (svc *Service) sideSuccessor(ctx context.Context, v *conv.View) (*conv.View, *protocol.Error) {
-	next, err := svc.undeleted(ctx, v.MergedInto)
-	if next != nil || err != nil {
-		return next, err
+	if svc.Backend.ClusterVersion() < conversation.ReferencesSince {
+		next, err := svc.undeleted(ctx, v.MergedInto)
+		if next != nil || err != nil {
+			return next, err
+		}
 	}
 	return svc.undeleted(ctx, v.SideTicket)
 }

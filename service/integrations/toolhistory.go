@@ -40,7 +40,7 @@ func withToolSteps(
 	}
 	events := withoutToolMessages(public, all)
 	for _, x := range all {
-		if postedOf(&x).GetTool() != nil {
+		if postedOf(&x).Kind() == conv.ToolNote {
 			events = append(events, x)
 		}
 	}
@@ -77,7 +77,7 @@ func withoutRefusalBefore(events []event.Event, verified uint64) []event.Event {
 	for _, x := range slices.Backward(events) {
 		p := postedOf(&x)
 		switch {
-		case x.Seq > verified || p == nil || p.Tool == nil && x.By.IsBot():
+		case x.Seq > verified || p == nil || p.Kind() != conv.ToolNote && x.By.IsBot():
 		case isRefusedLookup(p.Tool):
 			return slices.DeleteFunc(events, func(e event.Event) bool {
 				return e.Seq >= x.Seq && e.Seq < verified && postedOf(&e) != nil
@@ -123,7 +123,7 @@ func withoutToolMessages(public, all []event.Event) []event.Event {
 // endedCall returns the call that ends with an event, or nil. It keeps what first steps have in the map.
 func endedCall(v *conv.View, e *event.Event, begun map[uint64]assistant.Call) *assistant.Call {
 	p := postedOf(e)
-	if p.GetTool() == nil {
+	if p.Kind() != conv.ToolNote {
 		return nil
 	}
 	data := p.Quoted

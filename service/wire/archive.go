@@ -90,7 +90,8 @@ func AddArchived(to *protocol.ArchivedConversation, e *event.Event, v *conv.View
 	if s := body.GetStarted(); s != nil {
 		to.Queue, to.Kind, to.Style, to.Consent = c.Queue(id.FromBytes(s.Queue)).GetName(), kinds.at(s.Kind), archivedStyles.at(s.Style), s.Consent
 	}
-	if body.GetPosted().GetCopyOf() != nil { // the target of its merge has the message
+	p := body.GetPosted()
+	if p.GetCopyOf() != nil && !p.WhileMerged || p.Kind() == conv.Reference { // another one has the message
 		return
 	}
 	a := archivedEvent(body, c)
@@ -98,7 +99,7 @@ func AddArchived(to *protocol.ArchivedConversation, e *event.Event, v *conv.View
 		return
 	}
 	a.At, a.Failed = e.At.UnixMilli(), a.Failed || conversation.DeliveryOf(v.Messaging, e.Seq).GetState() == conv.DeliveryState_DELIVERY_FAILED
-	a.MergedFrom = mergedFrom(e, body.GetPosted())
+	a.MergedFrom = cmp.Or(mergedFrom(e, p), conversationID(p.GetSide().GetMergedFrom()))
 	a.Additions = additions(body.GetPosted(), v)
 	for i := range a.Additions {
 		a.Additions[i].MessageSeq = 0 // it means nothing in another centre
@@ -124,7 +125,7 @@ func archivedEvent(body *conv.Event, c *centre.Config) (a protocol.ArchivedEvent
 	case *conv.Event_Posted:
 		a.Type, a.Text, a.Quoted, a.Files, agent = "message", withNames(b.Posted, c), b.Posted.Quoted, files(b.Posted.Attachments), b.Posted.To
 		a.OriginalText, a.Doubt, a.Failed = b.Posted.OriginalText, b.Posted.Doubt, b.Posted.Failed
-		if !b.Posted.People.Forwarded() || b.Posted.Side != nil { // the other centre must not take it as a proof of the customer's address
+		if !b.Posted.People.Forwarded() || b.Posted.Kind() == conv.SideMessage { // the other centre must not take it as a proof of the customer's address
 			a.Via = b.Posted.Via
 		}
 		if b.Posted.Note {

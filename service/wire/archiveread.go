@@ -348,6 +348,9 @@ func (r *archiveReader) posted(e *protocol.ArchivedEvent) *conv.Posted {
 		p.People = &conv.MailPeople{From: r.clip("author", e.Author, 254), InCopy: true}
 	}
 	r.readSide(p, e)
+	if p.Side != nil && len(p.MergedFrom.GetPath()) > 0 {
+		p.Side.MergedFrom = p.MergedFrom.Path[0]
+	}
 	return p
 }
 

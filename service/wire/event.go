@@ -172,8 +172,9 @@ func body(s *Scope, e *event.Event) (string, any) {
 
 // messageBody returns a message for agents. Of a deleted one, those who do not read its text any more learn only who has written it and how.
 func messageBody(s *Scope, e *event.Event, p *conv.Posted) protocol.MessageBody {
-	m := protocol.MessageBody{PublicMessage: message(s, e, p), Note: p.Note, To: s.agentOrNone(p.To), Via: p.Via, Doubt: p.Doubt, SentAt: p.SentAt, Notice: p.Notice}
+	m := protocol.MessageBody{PublicMessage: message(s, e, p), Note: p.Note, To: s.agentOrNone(p.To), Via: p.Via, Doubt: p.Doubt, SentAt: p.SentAt}
 	m.SentBy, m.Failed = s.agentOrNone(p.SentBy), p.Failed
+	m.Notice = p.Notice || p.WhileMerged && !p.Note // the answer is due in the target
 	m.Tool = toolNote(s, e, p.Tool)
 	m.MergedFrom = p.MergedFrom.GetNumber()
 	m.MergedFromConv = mergedFrom(e, p)

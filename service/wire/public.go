@@ -117,7 +117,7 @@ func started(s *Scope, b *conv.Started) protocol.PublicStarted {
 
 func message(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
 	m := protocol.PublicMessage{From: Author(s, e.By), Key: protocol.FormatKey(e.Key), Deleted: slices.Contains(s.View.GetDeleted(), e.Seq)}
-	if e.By == event.System && b.Side == nil {
+	if e.By == event.System && b.Kind() != conv.SideMessage && b.Kind() != conv.Reference {
 		m.From.Name = s.publicName()
 	}
 	if !m.Deleted {

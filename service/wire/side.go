@@ -36,6 +36,9 @@ func side(s *conv.Side) *protocol.Side {
 		ID: s.Id, Subject: s.Subject, Incoming: s.Incoming, Automatic: s.Automatic,
 		CustomerInCopy: s.CustomerInCopy, Messages: s.Messages,
 	}
+	if s.Id == 0 {
+		out.MergedID = s.Origin.GetId()
+	}
 	for _, m := range s.MergedMessages {
 		out.MergedMessages = append(out.MergedMessages, messageLink(m))
 	}
@@ -105,7 +108,7 @@ func ForBot(body any) any {
 
 // archiveSide adds the side conversation of a note to its event in an export.
 func archiveSide(a *protocol.ArchivedEvent, p *conv.Posted) {
-	if p.Side != nil {
+	if p.Kind() == conv.SideMessage {
 		a.Side, a.People = SideWithoutSeqs(*side(p.Side)), mailPeople(p.People)
 	}
 }

@@ -133,15 +133,17 @@ func (s *loadRound) checkMerges() {
 	s.checkRelayed()
 }
 
-// checkRelayed checks that each acknowledged message is in exactly one of the duplicates (I1, I2),
+// checkRelayed checks that each acknowledged message has exactly one original in the duplicates (I1, I2),
 // and that the other record cannot read it.
 func (s *loadRound) checkRelayed() {
 	times, readBy := map[string]int{}, map[string]id.ID{}
 	for _, d := range s.duplicates {
 		for _, e := range s.history(s.Nodes[0], d.where) {
 			body := e.Body.(*conv.Event)
-			if p := body.GetPosted(); p != nil && p.CopyOf == nil {
-				times[p.Text]++
+			if p := body.GetPosted(); p != nil {
+				if !p.MergedFrom.GetKept() { // otherwise it is a copy or a reference
+					times[p.Text]++
+				}
 				if e.Pub > 0 {
 					readBy[p.Text] = d.who.ID
 				}

@@ -25,7 +25,7 @@ func (x *Command) EarlierAttachments() (previous []byte, hashes [][]byte) {
 	if p.GetFrom() != nil {
 		previous = p.StoredWith
 	}
-	if r := x.GetRelay(); len(r.GetFrom().GetPath()) > 0 && !r.Returned {
+	if r := x.GetRelay(); len(r.GetFrom().GetPath()) > 0 && !r.Returned && !r.Apart {
 		p, previous = r.Message, r.From.Path[len(r.From.Path)-1]
 	}
 	if len(previous) == 0 {

@@ -1254,7 +1254,7 @@ func (x Addition_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Addition_Kind.Descriptor instead.
 func (Addition_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32, 0}
 }
 
 type SideThread_State int32
@@ -1303,7 +1303,7 @@ func (x SideThread_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SideThread_State.Descriptor instead.
 func (SideThread_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44, 0}
 }
 
 type Verify_Code int32
@@ -1352,7 +1352,7 @@ func (x Verify_Code) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Verify_Code.Descriptor instead.
 func (Verify_Code) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96, 0}
 }
 
 type VerificationStep_Kind int32
@@ -1407,7 +1407,7 @@ func (x VerificationStep_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VerificationStep_Kind.Descriptor instead.
 func (VerificationStep_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97, 0}
 }
 
 type RatingRequest_State int32
@@ -1468,7 +1468,7 @@ func (x RatingRequest_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RatingRequest_State.Descriptor instead.
 func (RatingRequest_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126, 0}
 }
 
 type TextRange_Field int32
@@ -1517,7 +1517,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138, 0}
 }
 
 type Attachment struct {
@@ -1967,6 +1967,7 @@ type Command struct {
 	//	*Command_ReleaseSource
 	//	*Command_Relay
 	//	*Command_Relayed
+	//	*Command_Show
 	//	*Command_Erase
 	//	*Command_CustomerAttributes
 	Body          isCommand_Body `protobuf_oneof:"body"`
@@ -2579,6 +2580,15 @@ func (x *Command) GetRelayed() *Relayed {
 	return nil
 }
 
+func (x *Command) GetShow() *Show {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Show); ok {
+			return x.Show
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetErase() *Erase {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Erase); ok {
@@ -2860,6 +2870,10 @@ type Command_Relayed struct {
 	Relayed *Relayed `protobuf:"bytes,2507,opt,name=relayed,proto3,oneof"` // from a target, which has a message of this conversation's side conversation
 }
 
+type Command_Show struct {
+	Show *Show `protobuf:"bytes,2800,opt,name=show,proto3,oneof"` // from a merged conversation, which has stored a later message
+}
+
 type Command_Erase struct {
 	Erase *Erase `protobuf:"bytes,380,opt,name=erase,proto3,oneof"` // supervisor, contact or the cluster
 }
@@ -2993,6 +3007,8 @@ func (*Command_ReleaseSource) isCommand_Body() {}
 func (*Command_Relay) isCommand_Body() {}
 
 func (*Command_Relayed) isCommand_Body() {}
+
+func (*Command_Show) isCommand_Body() {}
 
 func (*Command_Erase) isCommand_Body() {}
 
@@ -4027,10 +4043,13 @@ func (*Unmerge) Descriptor() ([]byte, []int) {
 type Merging struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Into          []byte                 `protobuf:"bytes,1,opt,name=into,proto3" json:"into,omitempty"`
-	By            []byte                 `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`                // the agent or the program
-	Attempt       uint64                 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`     // seq of the event merging
-	Parked        *StatusSet             `protobuf:"bytes,5,opt,name=parked,proto3" json:"parked,omitempty"`        // of the state: the status that an undo restores; none = it was not parked
-	Resolved      *Resolved              `protobuf:"bytes,2510,opt,name=resolved,proto3" json:"resolved,omitempty"` // of the state: the resolution that an undo restores; none = it was not resolved
+	By            []byte                 `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`                                             // the agent or the program
+	Attempt       uint64                 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`                                  // seq of the event merging
+	Parked        *StatusSet             `protobuf:"bytes,5,opt,name=parked,proto3" json:"parked,omitempty"`                                     // of the state: the status that an undo restores; none = it was not parked
+	Resolved      *Resolved              `protobuf:"bytes,2510,opt,name=resolved,proto3" json:"resolved,omitempty"`                              // of the state: the resolution that an undo restores; none = it was not resolved
+	Shared        bool                   `protobuf:"varint,2800,opt,name=shared,proto3" json:"shared,omitempty"`                                 // of the state: as in Merged
+	WroteAt       int64                  `protobuf:"varint,2801,opt,name=wrote_at,json=wroteAt,proto3" json:"wrote_at,omitempty"`                // of the state: the first message since the merge that needs an answer
+	SideAnswered  bool                   `protobuf:"varint,2802,opt,name=side_answered,json=sideAnswered,proto3" json:"side_answered,omitempty"` // of the state: a third party has answered since the merge
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4098,6 +4117,27 @@ func (x *Merging) GetResolved() *Resolved {
 		return x.Resolved
 	}
 	return nil
+}
+
+func (x *Merging) GetShared() bool {
+	if x != nil {
+		return x.Shared
+	}
+	return false
+}
+
+func (x *Merging) GetWroteAt() int64 {
+	if x != nil {
+		return x.WroteAt
+	}
+	return 0
+}
+
+func (x *Merging) GetSideAnswered() bool {
+	if x != nil {
+		return x.SideAnswered
+	}
+	return false
 }
 
 // Audience is who reads a conversation as its customer.
@@ -4229,7 +4269,13 @@ type MergeSource struct {
 	OwnUnansweredSince int64                  `protobuf:"varint,11,opt,name=own_unanswered_since,json=ownUnansweredSince,proto3" json:"own_unanswered_since,omitempty"`
 	Unresolved         bool                   `protobuf:"varint,12,opt,name=unresolved,proto3" json:"unresolved,omitempty"`                         // until the target is resolved
 	RelayedSince       int64                  `protobuf:"varint,13,opt,name=relayed_since,json=relayedSince,proto3" json:"relayed_since,omitempty"` // of the state: its first later message that the target has not answered
-	SideAnswered       bool                   `protobuf:"varint,14,opt,name=side_answered,json=sideAnswered,proto3" json:"side_answered,omitempty"` // of the state, until the target is resolved: a third party has answered it there
+	SideAnswered       bool                   `protobuf:"varint,14,opt,name=side_answered,json=sideAnswered,proto3" json:"side_answered,omitempty"` // of the state, until the target is resolved: a third party has answered it
+	Contact            []byte                 `protobuf:"bytes,2800,opt,name=contact,proto3" json:"contact,omitempty"`                              // this and the next five since cluster version 7
+	OwesReply          bool                   `protobuf:"varint,2801,opt,name=owes_reply,json=owesReply,proto3" json:"owes_reply,omitempty"`        // its customer waits outside the target, where no agent or program has replied since
+	OnlyShown          bool                   `protobuf:"varint,2802,opt,name=only_shown,json=onlyShown,proto3" json:"only_shown,omitempty"`        // with owes_reply: the customer has written since the merge, and the target has only a reference
+	Deleted            bool                   `protobuf:"varint,2803,opt,name=deleted,proto3" json:"deleted,omitempty"`                             // of a command: it is deleted, and has to give up its own sources if they have work
+	Separated          bool                   `protobuf:"varint,2804,opt,name=separated,proto3" json:"separated,omitempty"`                         // of a command: its customer's record has left the one into which it was merged
+	Silenced           bool                   `protobuf:"varint,2805,opt,name=silenced,proto3" json:"silenced,omitempty"`                           // of a release: its customer is banned or muted, so it stays merged and gives back its own sources
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -4362,6 +4408,48 @@ func (x *MergeSource) GetSideAnswered() bool {
 	return false
 }
 
+func (x *MergeSource) GetContact() []byte {
+	if x != nil {
+		return x.Contact
+	}
+	return nil
+}
+
+func (x *MergeSource) GetOwesReply() bool {
+	if x != nil {
+		return x.OwesReply
+	}
+	return false
+}
+
+func (x *MergeSource) GetOnlyShown() bool {
+	if x != nil {
+		return x.OnlyShown
+	}
+	return false
+}
+
+func (x *MergeSource) GetDeleted() bool {
+	if x != nil {
+		return x.Deleted
+	}
+	return false
+}
+
+func (x *MergeSource) GetSeparated() bool {
+	if x != nil {
+		return x.Separated
+	}
+	return false
+}
+
+func (x *MergeSource) GetSilenced() bool {
+	if x != nil {
+		return x.Silenced
+	}
+	return false
+}
+
 // Merged is a merge or its undoing, in the logs of both conversations.
 type Merged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4369,7 +4457,8 @@ type Merged struct {
 	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`
 	Into          []byte                 `protobuf:"bytes,3,opt,name=into,proto3" json:"into,omitempty"`
 	IntoNumber    uint64                 `protobuf:"varint,4,opt,name=into_number,json=intoNumber,proto3" json:"into_number,omitempty"`
-	Source        *MergeSource           `protobuf:"bytes,5,opt,name=source,proto3" json:"source,omitempty"` // set in the log of the target, and only there
+	Source        *MergeSource           `protobuf:"bytes,5,opt,name=source,proto3" json:"source,omitempty"`     // set in the log of the target, and only there
+	Shared        bool                   `protobuf:"varint,2800,opt,name=shared,proto3" json:"shared,omitempty"` // in the log of the source: its customer reads the target. Since cluster version 7
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4439,7 +4528,14 @@ func (x *Merged) GetSource() *MergeSource {
 	return nil
 }
 
-// Relay takes a customer's message from a merged conversation to the end of its chain.
+func (x *Merged) GetShared() bool {
+	if x != nil {
+		return x.Shared
+	}
+	return false
+}
+
+// Relay offers a customer's message from a merged conversation to the end of its chain.
 type Relay struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Message       *Post                  `protobuf:"bytes,1,opt,name=message,proto3" json:"message,omitempty"`
@@ -4447,6 +4543,7 @@ type Relay struct {
 	From          *MergedFrom            `protobuf:"bytes,3,opt,name=from,proto3" json:"from,omitempty"`
 	Audience      *Audience              `protobuf:"bytes,4,opt,name=audience,proto3" json:"audience,omitempty"`  // of that conversation
 	Returned      bool                   `protobuf:"varint,5,opt,name=returned,proto3" json:"returned,omitempty"` // the chain ends in a closed conversation, so the first one begins a follow-up
+	Apart         bool                   `protobuf:"varint,2800,opt,name=apart,proto3" json:"apart,omitempty"`    // the customer does not read each conversation on its way, so none of them may copy it or its files
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4516,19 +4613,99 @@ func (x *Relay) GetReturned() bool {
 	return false
 }
 
+func (x *Relay) GetApart() bool {
+	if x != nil {
+		return x.Apart
+	}
+	return false
+}
+
+// Show has each conversation of a chain store a reference to a message of a merged conversation.
+type Show struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Reference     *Posted                `protobuf:"bytes,1,opt,name=reference,proto3" json:"reference,omitempty"`
+	CopiedTo      []byte                 `protobuf:"bytes,2,opt,name=copied_to,json=copiedTo,proto3" json:"copied_to,omitempty"` // the end of the chain, if it has a copy and so needs no reference
+	Quotation     *Addition              `protobuf:"bytes,3,opt,name=quotation,proto3" json:"quotation,omitempty"`               // of an earlier message in quoted_in, whose reference keeps it
+	QuotedIn      []byte                 `protobuf:"bytes,4,opt,name=quoted_in,json=quotedIn,proto3" json:"quoted_in,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Show) Reset() {
+	*x = Show{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Show) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Show) ProtoMessage() {}
+
+func (x *Show) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Show.ProtoReflect.Descriptor instead.
+func (*Show) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+}
+
+func (x *Show) GetReference() *Posted {
+	if x != nil {
+		return x.Reference
+	}
+	return nil
+}
+
+func (x *Show) GetCopiedTo() []byte {
+	if x != nil {
+		return x.CopiedTo
+	}
+	return nil
+}
+
+func (x *Show) GetQuotation() *Addition {
+	if x != nil {
+		return x.Quotation
+	}
+	return nil
+}
+
+func (x *Show) GetQuotedIn() []byte {
+	if x != nil {
+		return x.QuotedIn
+	}
+	return nil
+}
+
 // MergedFrom is the way that a message has taken.
 type MergedFrom struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint64                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`  // of the conversation to which the customer has sent it; 0 = it begins a follow-up, or is imported
 	Path          [][]byte               `protobuf:"bytes,2,rep,name=path,proto3" json:"path,omitempty"`       // that conversation, and those that have passed it on
 	Contact       []byte                 `protobuf:"bytes,3,opt,name=contact,proto3" json:"contact,omitempty"` // of that conversation, if its effect has contained the message
+	Kept          bool                   `protobuf:"varint,2800,opt,name=kept,proto3" json:"kept,omitempty"`   // that conversation has the original. This and the next three since cluster version 7
+	Seq           uint64                 `protobuf:"varint,2801,opt,name=seq,proto3" json:"seq,omitempty"`     // of the original, in a reference: a note without content, which readers take from there
+	At            int64                  `protobuf:"varint,2802,opt,name=at,proto3" json:"at,omitempty"`       // with seq. It tells the original from the message that had its seq before a backup was restored
+	Side          bool                   `protobuf:"varint,2803,opt,name=side,proto3" json:"side,omitempty"`   // with seq: the original is an answer in a side conversation
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MergedFrom) Reset() {
 	*x = MergedFrom{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4540,7 +4717,7 @@ func (x *MergedFrom) String() string {
 func (*MergedFrom) ProtoMessage() {}
 
 func (x *MergedFrom) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4553,7 +4730,7 @@ func (x *MergedFrom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergedFrom.ProtoReflect.Descriptor instead.
 func (*MergedFrom) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *MergedFrom) GetNumber() uint64 {
@@ -4577,19 +4754,49 @@ func (x *MergedFrom) GetContact() []byte {
 	return nil
 }
 
+func (x *MergedFrom) GetKept() bool {
+	if x != nil {
+		return x.Kept
+	}
+	return false
+}
+
+func (x *MergedFrom) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *MergedFrom) GetAt() int64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
+func (x *MergedFrom) GetSide() bool {
+	if x != nil {
+		return x.Side
+	}
+	return false
+}
+
 // Relayed records in a merged conversation where a message of its customer or of a side conversation has gone.
 type Relayed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Note          *MessageCopy           `protobuf:"bytes,1,opt,name=note,proto3" json:"note,omitempty"`                       // none = the customer can read it there. An imported one has no seq
+	Note          *MessageCopy           `protobuf:"bytes,1,opt,name=note,proto3" json:"note,omitempty"`                       // its note, reference or copy. None = it has moved there. An imported one has no seq
 	At            int64                  `protobuf:"varint,2,opt,name=at,proto3" json:"at,omitempty"`                          // when it was stored there
 	WroteAt       int64                  `protobuf:"varint,3,opt,name=wrote_at,json=wroteAt,proto3" json:"wrote_at,omitempty"` // when it has opened the reply window of a messaging channel
+	Original      uint64                 `protobuf:"varint,2800,opt,name=original,proto3" json:"original,omitempty"`           // its seq in this conversation; 0 = only the target has it. Since cluster version 7
+	Pub           uint64                 `protobuf:"varint,2801,opt,name=pub,proto3" json:"pub,omitempty"`                     // public number of a copy
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Relayed) Reset() {
 	*x = Relayed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4601,7 +4808,7 @@ func (x *Relayed) String() string {
 func (*Relayed) ProtoMessage() {}
 
 func (x *Relayed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4614,7 +4821,7 @@ func (x *Relayed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Relayed.ProtoReflect.Descriptor instead.
 func (*Relayed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Relayed) GetNote() *MessageCopy {
@@ -4638,6 +4845,20 @@ func (x *Relayed) GetWroteAt() int64 {
 	return 0
 }
 
+func (x *Relayed) GetOriginal() uint64 {
+	if x != nil {
+		return x.Original
+	}
+	return 0
+}
+
+func (x *Relayed) GetPub() uint64 {
+	if x != nil {
+		return x.Pub
+	}
+	return 0
+}
+
 // MessageCopy names a message of another conversation.
 type MessageCopy struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4649,7 +4870,7 @@ type MessageCopy struct {
 
 func (x *MessageCopy) Reset() {
 	*x = MessageCopy{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4661,7 +4882,7 @@ func (x *MessageCopy) String() string {
 func (*MessageCopy) ProtoMessage() {}
 
 func (x *MessageCopy) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4674,7 +4895,7 @@ func (x *MessageCopy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageCopy.ProtoReflect.Descriptor instead.
 func (*MessageCopy) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *MessageCopy) GetConversation() []byte {
@@ -4707,7 +4928,7 @@ type Ticket struct {
 
 func (x *Ticket) Reset() {
 	*x = Ticket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4719,7 +4940,7 @@ func (x *Ticket) String() string {
 func (*Ticket) ProtoMessage() {}
 
 func (x *Ticket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4732,7 +4953,7 @@ func (x *Ticket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ticket.ProtoReflect.Descriptor instead.
 func (*Ticket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Ticket) GetSubject() string {
@@ -4794,7 +5015,7 @@ type Live struct {
 
 func (x *Live) Reset() {
 	*x = Live{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4806,7 +5027,7 @@ func (x *Live) String() string {
 func (*Live) ProtoMessage() {}
 
 func (x *Live) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4819,7 +5040,7 @@ func (x *Live) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Live.ProtoReflect.Descriptor instead.
 func (*Live) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Live) GetSession() []byte {
@@ -4842,7 +5063,7 @@ type SetContact struct {
 
 func (x *SetContact) Reset() {
 	*x = SetContact{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4854,7 +5075,7 @@ func (x *SetContact) String() string {
 func (*SetContact) ProtoMessage() {}
 
 func (x *SetContact) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4867,7 +5088,7 @@ func (x *SetContact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetContact.ProtoReflect.Descriptor instead.
 func (*SetContact) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *SetContact) GetContact() []byte {
@@ -4917,7 +5138,7 @@ type Record struct {
 
 func (x *Record) Reset() {
 	*x = Record{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4929,7 +5150,7 @@ func (x *Record) String() string {
 func (*Record) ProtoMessage() {}
 
 func (x *Record) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4942,7 +5163,7 @@ func (x *Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Record.ProtoReflect.Descriptor instead.
 func (*Record) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Record) GetContact() []byte {
@@ -5003,7 +5224,7 @@ type Post struct {
 
 func (x *Post) Reset() {
 	*x = Post{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5015,7 +5236,7 @@ func (x *Post) String() string {
 func (*Post) ProtoMessage() {}
 
 func (x *Post) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5028,7 +5249,7 @@ func (x *Post) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Post.ProtoReflect.Descriptor instead.
 func (*Post) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Post) GetText() string {
@@ -5250,7 +5471,7 @@ type Addition struct {
 
 func (x *Addition) Reset() {
 	*x = Addition{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5262,7 +5483,7 @@ func (x *Addition) String() string {
 func (*Addition) ProtoMessage() {}
 
 func (x *Addition) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5275,7 +5496,7 @@ func (x *Addition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Addition.ProtoReflect.Descriptor instead.
 func (*Addition) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Addition) GetKind() Addition_Kind {
@@ -5331,7 +5552,7 @@ type Choice struct {
 
 func (x *Choice) Reset() {
 	*x = Choice{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5343,7 +5564,7 @@ func (x *Choice) String() string {
 func (*Choice) ProtoMessage() {}
 
 func (x *Choice) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5356,7 +5577,7 @@ func (x *Choice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Choice.ProtoReflect.Descriptor instead.
 func (*Choice) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Choice) GetLabel() string {
@@ -5385,7 +5606,7 @@ type ArticleCard struct {
 
 func (x *ArticleCard) Reset() {
 	*x = ArticleCard{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5397,7 +5618,7 @@ func (x *ArticleCard) String() string {
 func (*ArticleCard) ProtoMessage() {}
 
 func (x *ArticleCard) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5410,7 +5631,7 @@ func (x *ArticleCard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArticleCard.ProtoReflect.Descriptor instead.
 func (*ArticleCard) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *ArticleCard) GetId() []byte {
@@ -5446,7 +5667,7 @@ type ExternalAddress struct {
 
 func (x *ExternalAddress) Reset() {
 	*x = ExternalAddress{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5458,7 +5679,7 @@ func (x *ExternalAddress) String() string {
 func (*ExternalAddress) ProtoMessage() {}
 
 func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5471,7 +5692,7 @@ func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExternalAddress.ProtoReflect.Descriptor instead.
 func (*ExternalAddress) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *ExternalAddress) GetChannel() []byte {
@@ -5507,7 +5728,7 @@ type Receive struct {
 
 func (x *Receive) Reset() {
 	*x = Receive{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5519,7 +5740,7 @@ func (x *Receive) String() string {
 func (*Receive) ProtoMessage() {}
 
 func (x *Receive) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5532,7 +5753,7 @@ func (x *Receive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receive.ProtoReflect.Descriptor instead.
 func (*Receive) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Receive) GetMessage() *Post {
@@ -5580,7 +5801,7 @@ type Delivery struct {
 
 func (x *Delivery) Reset() {
 	*x = Delivery{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5592,7 +5813,7 @@ func (x *Delivery) String() string {
 func (*Delivery) ProtoMessage() {}
 
 func (x *Delivery) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5605,7 +5826,7 @@ func (x *Delivery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delivery.ProtoReflect.Descriptor instead.
 func (*Delivery) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Delivery) GetSeq() uint64 {
@@ -5717,7 +5938,7 @@ type DeliveryReport struct {
 
 func (x *DeliveryReport) Reset() {
 	*x = DeliveryReport{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5729,7 +5950,7 @@ func (x *DeliveryReport) String() string {
 func (*DeliveryReport) ProtoMessage() {}
 
 func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5742,7 +5963,7 @@ func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveryReport.ProtoReflect.Descriptor instead.
 func (*DeliveryReport) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *DeliveryReport) GetChannel() []byte {
@@ -5775,7 +5996,7 @@ type Resend struct {
 
 func (x *Resend) Reset() {
 	*x = Resend{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5787,7 +6008,7 @@ func (x *Resend) String() string {
 func (*Resend) ProtoMessage() {}
 
 func (x *Resend) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5800,7 +6021,7 @@ func (x *Resend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resend.ProtoReflect.Descriptor instead.
 func (*Resend) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Resend) GetSeq() uint64 {
@@ -5822,7 +6043,7 @@ type Messaging struct {
 
 func (x *Messaging) Reset() {
 	*x = Messaging{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5834,7 +6055,7 @@ func (x *Messaging) String() string {
 func (*Messaging) ProtoMessage() {}
 
 func (x *Messaging) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5847,7 +6068,7 @@ func (x *Messaging) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Messaging.ProtoReflect.Descriptor instead.
 func (*Messaging) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Messaging) GetCustomer() *ExternalAddress {
@@ -5888,7 +6109,7 @@ type MailPeople struct {
 
 func (x *MailPeople) Reset() {
 	*x = MailPeople{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5900,7 +6121,7 @@ func (x *MailPeople) String() string {
 func (*MailPeople) ProtoMessage() {}
 
 func (x *MailPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5913,7 +6134,7 @@ func (x *MailPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPeople.ProtoReflect.Descriptor instead.
 func (*MailPeople) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *MailPeople) GetFrom() string {
@@ -5992,7 +6213,7 @@ type Side struct {
 
 func (x *Side) Reset() {
 	*x = Side{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6004,7 +6225,7 @@ func (x *Side) String() string {
 func (*Side) ProtoMessage() {}
 
 func (x *Side) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6017,7 +6238,7 @@ func (x *Side) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Side.ProtoReflect.Descriptor instead.
 func (*Side) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Side) GetId() uint32 {
@@ -6109,7 +6330,7 @@ type SideOrigin struct {
 
 func (x *SideOrigin) Reset() {
 	*x = SideOrigin{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6121,7 +6342,7 @@ func (x *SideOrigin) String() string {
 func (*SideOrigin) ProtoMessage() {}
 
 func (x *SideOrigin) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6134,7 +6355,7 @@ func (x *SideOrigin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideOrigin.ProtoReflect.Descriptor instead.
 func (*SideOrigin) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *SideOrigin) GetConversation() []byte {
@@ -6177,7 +6398,7 @@ type SideThread struct {
 
 func (x *SideThread) Reset() {
 	*x = SideThread{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6189,7 +6410,7 @@ func (x *SideThread) String() string {
 func (*SideThread) ProtoMessage() {}
 
 func (x *SideThread) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6202,7 +6423,7 @@ func (x *SideThread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideThread.ProtoReflect.Descriptor instead.
 func (*SideThread) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *SideThread) GetId() uint32 {
@@ -6289,7 +6510,7 @@ type SidePost struct {
 
 func (x *SidePost) Reset() {
 	*x = SidePost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6301,7 +6522,7 @@ func (x *SidePost) String() string {
 func (*SidePost) ProtoMessage() {}
 
 func (x *SidePost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6314,7 +6535,7 @@ func (x *SidePost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SidePost.ProtoReflect.Descriptor instead.
 func (*SidePost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *SidePost) GetSide() uint32 {
@@ -6372,7 +6593,7 @@ type SideReply struct {
 
 func (x *SideReply) Reset() {
 	*x = SideReply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6384,7 +6605,7 @@ func (x *SideReply) String() string {
 func (*SideReply) ProtoMessage() {}
 
 func (x *SideReply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6397,7 +6618,7 @@ func (x *SideReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideReply.ProtoReflect.Descriptor instead.
 func (*SideReply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *SideReply) GetOrigin() *SideOrigin {
@@ -6487,7 +6708,7 @@ type SideTicket struct {
 
 func (x *SideTicket) Reset() {
 	*x = SideTicket{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6499,7 +6720,7 @@ func (x *SideTicket) String() string {
 func (*SideTicket) ProtoMessage() {}
 
 func (x *SideTicket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6512,7 +6733,7 @@ func (x *SideTicket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SideTicket.ProtoReflect.Descriptor instead.
 func (*SideTicket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *SideTicket) GetDeleted() []byte {
@@ -6533,7 +6754,7 @@ type Forward struct {
 
 func (x *Forward) Reset() {
 	*x = Forward{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6545,7 +6766,7 @@ func (x *Forward) String() string {
 func (*Forward) ProtoMessage() {}
 
 func (x *Forward) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6558,7 +6779,7 @@ func (x *Forward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forward.ProtoReflect.Descriptor instead.
 func (*Forward) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Forward) GetAgent() []byte {
@@ -6589,7 +6810,7 @@ type PostWithActions struct {
 
 func (x *PostWithActions) Reset() {
 	*x = PostWithActions{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6601,7 +6822,7 @@ func (x *PostWithActions) String() string {
 func (*PostWithActions) ProtoMessage() {}
 
 func (x *PostWithActions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6614,7 +6835,7 @@ func (x *PostWithActions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PostWithActions.ProtoReflect.Descriptor instead.
 func (*PostWithActions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *PostWithActions) GetPost() *Post {
@@ -6657,7 +6878,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6669,7 +6890,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6682,7 +6903,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Offer) GetR() []byte {
@@ -6722,7 +6943,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6734,7 +6955,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6747,7 +6968,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Accept) GetR() []byte {
@@ -6767,7 +6988,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6779,7 +7000,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6792,7 +7013,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Decline) GetR() []byte {
@@ -6819,7 +7040,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6831,7 +7052,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6844,7 +7065,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Holds) GetR() []byte {
@@ -6871,7 +7092,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6883,7 +7104,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6896,7 +7117,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -6925,7 +7146,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6937,7 +7158,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6950,7 +7171,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -6990,7 +7211,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7002,7 +7223,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7015,7 +7236,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -7033,7 +7254,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7045,7 +7266,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7058,7 +7279,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 type Resolve struct {
@@ -7071,7 +7292,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7083,7 +7304,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7096,7 +7317,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -7121,7 +7342,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7133,7 +7354,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7146,7 +7367,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 type End struct {
@@ -7157,7 +7378,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7169,7 +7390,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7182,7 +7403,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -7194,7 +7415,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7206,7 +7427,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7219,7 +7440,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 type Restore struct {
@@ -7230,7 +7451,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7242,7 +7463,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7255,7 +7476,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 // Erase is both the command and its event.
@@ -7268,7 +7489,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7280,7 +7501,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7293,7 +7514,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -7313,7 +7534,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7325,7 +7546,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7338,7 +7559,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -7363,7 +7584,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7375,7 +7596,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7388,7 +7609,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 type Transfer struct {
@@ -7403,7 +7624,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7415,7 +7636,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7428,7 +7649,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -7471,7 +7692,7 @@ type HandOver struct {
 
 func (x *HandOver) Reset() {
 	*x = HandOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7483,7 +7704,7 @@ func (x *HandOver) String() string {
 func (*HandOver) ProtoMessage() {}
 
 func (x *HandOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7496,7 +7717,7 @@ func (x *HandOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandOver.ProtoReflect.Descriptor instead.
 func (*HandOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *HandOver) GetSummary() string {
@@ -7530,7 +7751,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7542,7 +7763,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7555,7 +7776,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -7581,7 +7802,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7593,7 +7814,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7606,7 +7827,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -7626,7 +7847,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7638,7 +7859,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7651,7 +7872,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -7677,7 +7898,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7689,7 +7910,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7702,7 +7923,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -7722,7 +7943,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7734,7 +7955,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7747,7 +7968,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -7766,7 +7987,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7778,7 +7999,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7791,7 +8012,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Mute) GetOff() bool {
@@ -7810,7 +8031,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7822,7 +8043,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7835,7 +8056,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Transcript) GetTo() string {
@@ -7853,7 +8074,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7865,7 +8086,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7878,7 +8099,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 type Announce struct {
@@ -7892,7 +8113,7 @@ type Announce struct {
 
 func (x *Announce) Reset() {
 	*x = Announce{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7904,7 +8125,7 @@ func (x *Announce) String() string {
 func (*Announce) ProtoMessage() {}
 
 func (x *Announce) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7917,7 +8138,7 @@ func (x *Announce) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announce.ProtoReflect.Descriptor instead.
 func (*Announce) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Announce) GetText() string {
@@ -7955,7 +8176,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7967,7 +8188,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7980,7 +8201,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -8048,7 +8269,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8060,7 +8281,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8073,7 +8294,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -8187,7 +8408,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8199,7 +8420,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8212,7 +8433,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -8255,7 +8476,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8267,7 +8488,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8280,7 +8501,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -8320,7 +8541,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8332,7 +8553,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8345,7 +8566,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -8365,7 +8586,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8377,7 +8598,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8390,7 +8611,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -8409,29 +8630,31 @@ func (x *Disconnected) GetGoneMs() int64 {
 
 // Reply is what a command tells whoever asked. Fields that do not apply are left out.
 type Reply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"` // of the event the command led to
-	Pub           uint64                 `protobuf:"varint,2,opt,name=pub,proto3" json:"pub,omitempty"` // its public number
-	At            int64                  `protobuf:"varint,3,opt,name=at,proto3" json:"at,omitempty"`
-	Conversation  []byte                 `protobuf:"bytes,4,opt,name=conversation,proto3" json:"conversation,omitempty"` // Start, moved
-	Number        uint64                 `protobuf:"varint,5,opt,name=number,proto3" json:"number,omitempty"`
-	Moved         bool                   `protobuf:"varint,6,opt,name=moved,proto3" json:"moved,omitempty"`                           // the message began a new conversation (T18)
-	Agent         []byte                 `protobuf:"bytes,7,opt,name=agent,proto3" json:"agent,omitempty"`                            // who holds it (refusals: taken by)
-	Held          bool                   `protobuf:"varint,8,opt,name=held,proto3" json:"held,omitempty"`                             // Holds
-	Void          bool                   `protobuf:"varint,9,opt,name=void,proto3" json:"void,omitempty"`                             // refused Offer: this attempt waits no longer
-	Attributes    []string               `protobuf:"bytes,10,rep,name=attributes,proto3" json:"attributes,omitempty"`                 // refused Resolve: keys of those that the queue requires
-	ResolveAt     int64                  `protobuf:"varint,11,opt,name=resolve_at,json=resolveAt,proto3" json:"resolve_at,omitempty"` // Resolve that takes effect later
-	Action        *act.Action            `protobuf:"bytes,12,opt,name=action,proto3" json:"action,omitempty"`                         // refused PostWithActions: the action that is the reason
-	Side          uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"`                          // SidePost, SideReply: the id of the side conversation
-	ByEmail       bool                   `protobuf:"varint,2500,opt,name=by_email,json=byEmail,proto3" json:"by_email,omitempty"`     // AddSource: the target is a ticket
-	Shared        bool                   `protobuf:"varint,2501,opt,name=shared,proto3" json:"shared,omitempty"`                      // AddSource, Relay: the customer of the source can read the target
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Seq            uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"` // of the event the command led to
+	Pub            uint64                 `protobuf:"varint,2,opt,name=pub,proto3" json:"pub,omitempty"` // its public number
+	At             int64                  `protobuf:"varint,3,opt,name=at,proto3" json:"at,omitempty"`
+	Conversation   []byte                 `protobuf:"bytes,4,opt,name=conversation,proto3" json:"conversation,omitempty"` // Start, moved
+	Number         uint64                 `protobuf:"varint,5,opt,name=number,proto3" json:"number,omitempty"`
+	Moved          bool                   `protobuf:"varint,6,opt,name=moved,proto3" json:"moved,omitempty"`                                            // the message began a new conversation (T18)
+	Agent          []byte                 `protobuf:"bytes,7,opt,name=agent,proto3" json:"agent,omitempty"`                                             // who holds it (refusals: taken by)
+	Held           bool                   `protobuf:"varint,8,opt,name=held,proto3" json:"held,omitempty"`                                              // Holds
+	Void           bool                   `protobuf:"varint,9,opt,name=void,proto3" json:"void,omitempty"`                                              // refused Offer: this attempt waits no longer
+	Attributes     []string               `protobuf:"bytes,10,rep,name=attributes,proto3" json:"attributes,omitempty"`                                  // refused Resolve: keys of those that the queue requires
+	ResolveAt      int64                  `protobuf:"varint,11,opt,name=resolve_at,json=resolveAt,proto3" json:"resolve_at,omitempty"`                  // Resolve that takes effect later
+	Action         *act.Action            `protobuf:"bytes,12,opt,name=action,proto3" json:"action,omitempty"`                                          // refused PostWithActions: the action that is the reason
+	Side           uint32                 `protobuf:"varint,2400,opt,name=side,proto3" json:"side,omitempty"`                                           // SidePost, SideReply: the id of the side conversation
+	ByEmail        bool                   `protobuf:"varint,2500,opt,name=by_email,json=byEmail,proto3" json:"by_email,omitempty"`                      // AddSource: the target is a ticket
+	Shared         bool                   `protobuf:"varint,2501,opt,name=shared,proto3" json:"shared,omitempty"`                                       // AddSource, Relay: the customer of the source can read the target
+	WantsReference bool                   `protobuf:"varint,2800,opt,name=wants_reference,json=wantsReference,proto3" json:"wants_reference,omitempty"` // Relay: nothing was stored, and Show has to follow
+	Left           *MergeSource           `protobuf:"bytes,2801,opt,name=left,proto3" json:"left,omitempty"`                                            // RemoveSource: what has come for the source since the merge, and is not done
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8443,7 +8666,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8456,7 +8679,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -8564,6 +8787,20 @@ func (x *Reply) GetShared() bool {
 	return false
 }
 
+func (x *Reply) GetWantsReference() bool {
+	if x != nil {
+		return x.WantsReference
+	}
+	return false
+}
+
+func (x *Reply) GetLeft() *MergeSource {
+	if x != nil {
+		return x.Left
+	}
+	return nil
+}
+
 type Event struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Body:
@@ -8637,7 +8874,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8649,7 +8886,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8662,7 +8899,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -9620,7 +9857,7 @@ type BotAssigned struct {
 
 func (x *BotAssigned) Reset() {
 	*x = BotAssigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9632,7 +9869,7 @@ func (x *BotAssigned) String() string {
 func (*BotAssigned) ProtoMessage() {}
 
 func (x *BotAssigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9645,7 +9882,7 @@ func (x *BotAssigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotAssigned.ProtoReflect.Descriptor instead.
 func (*BotAssigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *BotAssigned) GetBot() []byte {
@@ -9694,7 +9931,7 @@ type HandedOver struct {
 
 func (x *HandedOver) Reset() {
 	*x = HandedOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9706,7 +9943,7 @@ func (x *HandedOver) String() string {
 func (*HandedOver) ProtoMessage() {}
 
 func (x *HandedOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9719,7 +9956,7 @@ func (x *HandedOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandedOver.ProtoReflect.Descriptor instead.
 func (*HandedOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *HandedOver) GetBot() []byte {
@@ -9762,7 +9999,7 @@ type BotState struct {
 
 func (x *BotState) Reset() {
 	*x = BotState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9774,7 +10011,7 @@ func (x *BotState) String() string {
 func (*BotState) ProtoMessage() {}
 
 func (x *BotState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9787,7 +10024,7 @@ func (x *BotState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotState.ProtoReflect.Descriptor instead.
 func (*BotState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *BotState) GetId() []byte {
@@ -9922,7 +10159,7 @@ type ToolExcerpt struct {
 
 func (x *ToolExcerpt) Reset() {
 	*x = ToolExcerpt{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9934,7 +10171,7 @@ func (x *ToolExcerpt) String() string {
 func (*ToolExcerpt) ProtoMessage() {}
 
 func (x *ToolExcerpt) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9947,7 +10184,7 @@ func (x *ToolExcerpt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolExcerpt.ProtoReflect.Descriptor instead.
 func (*ToolExcerpt) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *ToolExcerpt) GetStep() *ToolStep {
@@ -9999,7 +10236,7 @@ type ToolStep struct {
 
 func (x *ToolStep) Reset() {
 	*x = ToolStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10011,7 +10248,7 @@ func (x *ToolStep) String() string {
 func (*ToolStep) ProtoMessage() {}
 
 func (x *ToolStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10024,7 +10261,7 @@ func (x *ToolStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolStep.ProtoReflect.Descriptor instead.
 func (*ToolStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *ToolStep) GetCall() uint64 {
@@ -10108,7 +10345,7 @@ type SentChange struct {
 
 func (x *SentChange) Reset() {
 	*x = SentChange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10120,7 +10357,7 @@ func (x *SentChange) String() string {
 func (*SentChange) ProtoMessage() {}
 
 func (x *SentChange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10133,7 +10370,7 @@ func (x *SentChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SentChange.ProtoReflect.Descriptor instead.
 func (*SentChange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *SentChange) GetFingerprint() []byte {
@@ -10161,7 +10398,7 @@ type ModelReasoning struct {
 
 func (x *ModelReasoning) Reset() {
 	*x = ModelReasoning{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10173,7 +10410,7 @@ func (x *ModelReasoning) String() string {
 func (*ModelReasoning) ProtoMessage() {}
 
 func (x *ModelReasoning) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10186,7 +10423,7 @@ func (x *ModelReasoning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ModelReasoning.ProtoReflect.Descriptor instead.
 func (*ModelReasoning) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *ModelReasoning) GetText() string {
@@ -10222,7 +10459,7 @@ type ToolCall struct {
 
 func (x *ToolCall) Reset() {
 	*x = ToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10234,7 +10471,7 @@ func (x *ToolCall) String() string {
 func (*ToolCall) ProtoMessage() {}
 
 func (x *ToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10247,7 +10484,7 @@ func (x *ToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolCall.ProtoReflect.Descriptor instead.
 func (*ToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *ToolCall) GetId() uint64 {
@@ -10335,7 +10572,7 @@ type CallTool struct {
 
 func (x *CallTool) Reset() {
 	*x = CallTool{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10347,7 +10584,7 @@ func (x *CallTool) String() string {
 func (*CallTool) ProtoMessage() {}
 
 func (x *CallTool) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10360,7 +10597,7 @@ func (x *CallTool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallTool.ProtoReflect.Descriptor instead.
 func (*CallTool) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *CallTool) GetReplyToSeq() uint64 {
@@ -10419,7 +10656,7 @@ type ToolResult struct {
 
 func (x *ToolResult) Reset() {
 	*x = ToolResult{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10431,7 +10668,7 @@ func (x *ToolResult) String() string {
 func (*ToolResult) ProtoMessage() {}
 
 func (x *ToolResult) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10444,7 +10681,7 @@ func (x *ToolResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolResult.ProtoReflect.Descriptor instead.
 func (*ToolResult) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ToolResult) GetState() ToolState {
@@ -10493,7 +10730,7 @@ type ReviewToolCall struct {
 
 func (x *ReviewToolCall) Reset() {
 	*x = ReviewToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10505,7 +10742,7 @@ func (x *ReviewToolCall) String() string {
 func (*ReviewToolCall) ProtoMessage() {}
 
 func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10518,7 +10755,7 @@ func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReviewToolCall.ProtoReflect.Descriptor instead.
 func (*ReviewToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *ReviewToolCall) GetCall() uint64 {
@@ -10548,7 +10785,7 @@ type Verify struct {
 
 func (x *Verify) Reset() {
 	*x = Verify{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10560,7 +10797,7 @@ func (x *Verify) String() string {
 func (*Verify) ProtoMessage() {}
 
 func (x *Verify) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10573,7 +10810,7 @@ func (x *Verify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verify.ProtoReflect.Descriptor instead.
 func (*Verify) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *Verify) GetReplyToSeq() uint64 {
@@ -10615,7 +10852,7 @@ type VerificationStep struct {
 
 func (x *VerificationStep) Reset() {
 	*x = VerificationStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10627,7 +10864,7 @@ func (x *VerificationStep) String() string {
 func (*VerificationStep) ProtoMessage() {}
 
 func (x *VerificationStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10640,7 +10877,7 @@ func (x *VerificationStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerificationStep.ProtoReflect.Descriptor instead.
 func (*VerificationStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *VerificationStep) GetKind() VerificationStep_Kind {
@@ -10672,7 +10909,7 @@ type Verification struct {
 
 func (x *Verification) Reset() {
 	*x = Verification{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10684,7 +10921,7 @@ func (x *Verification) String() string {
 func (*Verification) ProtoMessage() {}
 
 func (x *Verification) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10697,7 +10934,7 @@ func (x *Verification) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verification.ProtoReflect.Descriptor instead.
 func (*Verification) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Verification) GetEmail() string {
@@ -10754,7 +10991,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10766,7 +11003,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10779,7 +11016,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -10812,7 +11049,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10824,7 +11061,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10837,7 +11074,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -10861,7 +11098,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10873,7 +11110,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10886,7 +11123,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -10938,7 +11175,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10950,7 +11187,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10963,7 +11200,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -11014,7 +11251,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11026,7 +11263,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11039,7 +11276,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -11080,7 +11317,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11092,7 +11329,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11105,7 +11342,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -11157,7 +11394,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11169,7 +11406,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11182,7 +11419,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *Started) GetContact() []byte {
@@ -11389,7 +11626,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11401,7 +11638,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11414,7 +11651,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -11463,7 +11700,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11475,7 +11712,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11488,7 +11725,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -11515,7 +11752,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11527,7 +11764,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11540,7 +11777,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -11560,7 +11797,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11572,7 +11809,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11585,7 +11822,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -11615,7 +11852,8 @@ type Posted struct {
 	Failed           bool                   `protobuf:"varint,1550,opt,name=failed,proto3" json:"failed,omitempty"`                                            // of an imported reply: it did not reach the customer. Since cluster version 5
 	Mailed           bool                   `protobuf:"varint,120,opt,name=mailed,proto3" json:"mailed,omitempty"`                                             // sent by e-mail if a customer who has left does not read it
 	MergedFrom       *MergedFrom            `protobuf:"bytes,2500,opt,name=merged_from,json=mergedFrom,proto3" json:"merged_from,omitempty"`                   // the customer has sent it to a merged conversation. Since cluster version 6
-	CopyOf           *MessageCopy           `protobuf:"bytes,2501,opt,name=copy_of,json=copyOf,proto3" json:"copy_of,omitempty"`                               // of a notice in a merged chat: its customer cannot read the target, which has the message too
+	CopyOf           *MessageCopy           `protobuf:"bytes,2501,opt,name=copy_of,json=copyOf,proto3" json:"copy_of,omitempty"`                               // in a merged conversation: the target has the message too
+	WhileMerged      bool                   `protobuf:"varint,2800,opt,name=while_merged,json=whileMerged,proto3" json:"while_merged,omitempty"`               // it has come while the conversation was merged. Since cluster version 7
 	AsksRating       bool                   `protobuf:"varint,2300,opt,name=asks_rating,json=asksRating,proto3" json:"asks_rating,omitempty"`                  // its choices are the scores of a rating. Since cluster version 6
 	DetectedLanguage string                 `protobuf:"bytes,2301,opt,name=detected_language,json=detectedLanguage,proto3" json:"detected_language,omitempty"` // as in Post, if it is the first. Since cluster version 6
 	ReplyUntil       int64                  `protobuf:"varint,180,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`                   // of a customer: when the time for the agent's reply is over (T20); 0 = unchanged
@@ -11640,7 +11878,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11652,7 +11890,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11665,7 +11903,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *Posted) GetText() string {
@@ -11799,6 +12037,13 @@ func (x *Posted) GetCopyOf() *MessageCopy {
 		return x.CopyOf
 	}
 	return nil
+}
+
+func (x *Posted) GetWhileMerged() bool {
+	if x != nil {
+		return x.WhileMerged
+	}
+	return false
 }
 
 func (x *Posted) GetAsksRating() bool {
@@ -11943,7 +12188,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11955,7 +12200,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11968,7 +12213,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -12037,7 +12282,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12049,7 +12294,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12062,7 +12307,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -12091,7 +12336,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12103,7 +12348,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12116,7 +12361,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Offered) GetR() []byte {
@@ -12158,7 +12403,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12170,7 +12415,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12183,7 +12428,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -12223,7 +12468,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12235,7 +12480,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12248,7 +12493,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -12323,7 +12568,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12335,7 +12580,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12348,7 +12593,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -12417,7 +12662,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12429,7 +12674,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12442,7 +12687,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -12473,7 +12718,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12485,7 +12730,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12498,7 +12743,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -12559,7 +12804,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12571,7 +12816,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12584,7 +12829,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -12656,7 +12901,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12668,7 +12913,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12681,7 +12926,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -12730,7 +12975,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12742,7 +12987,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12755,7 +13000,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -12788,7 +13033,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12800,7 +13045,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12813,7 +13058,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -12834,7 +13079,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12846,7 +13091,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12859,7 +13104,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -12891,7 +13136,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12903,7 +13148,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12916,7 +13161,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
 }
 
 type Rated struct {
@@ -12929,7 +13174,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12941,7 +13186,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12954,7 +13199,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -12984,7 +13229,7 @@ type RatingRequest struct {
 
 func (x *RatingRequest) Reset() {
 	*x = RatingRequest{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12996,7 +13241,7 @@ func (x *RatingRequest) String() string {
 func (*RatingRequest) ProtoMessage() {}
 
 func (x *RatingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13009,7 +13254,7 @@ func (x *RatingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingRequest.ProtoReflect.Descriptor instead.
 func (*RatingRequest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *RatingRequest) GetState() RatingRequest_State {
@@ -13057,7 +13302,7 @@ type RatingState struct {
 
 func (x *RatingState) Reset() {
 	*x = RatingState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13069,7 +13314,7 @@ func (x *RatingState) String() string {
 func (*RatingState) ProtoMessage() {}
 
 func (x *RatingState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13082,7 +13327,7 @@ func (x *RatingState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingState.ProtoReflect.Descriptor instead.
 func (*RatingState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *RatingState) GetPending() *RatingRequest {
@@ -13150,7 +13395,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13162,7 +13407,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13175,7 +13420,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -13194,7 +13439,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13206,7 +13451,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13219,7 +13464,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -13238,7 +13483,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13250,7 +13495,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13263,7 +13508,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -13281,7 +13526,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13293,7 +13538,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13306,7 +13551,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
 }
 
 type StatusSet struct {
@@ -13321,7 +13566,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13333,7 +13578,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13346,7 +13591,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -13386,7 +13631,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13398,7 +13643,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13411,7 +13656,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -13432,7 +13677,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13444,7 +13689,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13457,7 +13702,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -13485,7 +13730,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13497,7 +13742,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13510,7 +13755,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *Muted) GetOff() bool {
@@ -13544,7 +13789,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13556,7 +13801,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13569,7 +13814,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -13623,18 +13868,19 @@ func (x *MessageRef) GetSide() uint32 {
 
 // Redaction masks parts of a stored message. It is both the command and its event, and contains no text.
 type Redaction struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Message       *MessageRef            `protobuf:"bytes,1,opt,name=message,proto3" json:"message,omitempty"`
-	Ranges        []*TextRange           `protobuf:"bytes,2,rep,name=ranges,proto3" json:"ranges,omitempty"`
-	AskedBy       []byte                 `protobuf:"bytes,2500,opt,name=asked_by,json=askedBy,proto3" json:"asked_by,omitempty"` // of the cluster: who has masked the same message in a merged conversation or its target
-	Whole         bool                   `protobuf:"varint,2501,opt,name=whole,proto3" json:"whole,omitempty"`                   // instead of ranges: the merged conversation to which it was sent is erased
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Message        *MessageRef            `protobuf:"bytes,1,opt,name=message,proto3" json:"message,omitempty"`
+	Ranges         []*TextRange           `protobuf:"bytes,2,rep,name=ranges,proto3" json:"ranges,omitempty"`
+	AskedBy        []byte                 `protobuf:"bytes,2500,opt,name=asked_by,json=askedBy,proto3" json:"asked_by,omitempty"`                       // of the cluster: who has masked the same message in a merged conversation or its target
+	Whole          bool                   `protobuf:"varint,2501,opt,name=whole,proto3" json:"whole,omitempty"`                                         // instead of ranges: the merged conversation to which it was sent is erased
+	WithRecipients bool                   `protobuf:"varint,2800,opt,name=with_recipients,json=withRecipients,proto3" json:"with_recipients,omitempty"` // with whole: its side conversation forgets its addresses. Since cluster version 7
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13646,7 +13892,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13659,7 +13905,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -13690,6 +13936,13 @@ func (x *Redaction) GetWhole() bool {
 	return false
 }
 
+func (x *Redaction) GetWithRecipients() bool {
+	if x != nil {
+		return x.WithRecipients
+	}
+	return false
+}
+
 // TextRange is a part of a text of Posted, in code points.
 type TextRange struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -13702,7 +13955,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13714,7 +13967,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13727,7 +13980,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -13761,7 +14014,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13773,7 +14026,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13786,7 +14039,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -13821,7 +14074,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13833,7 +14086,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13846,7 +14099,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -13925,7 +14178,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13937,7 +14190,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13950,7 +14203,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -13998,7 +14251,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14010,7 +14263,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14023,7 +14276,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -14043,7 +14296,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14055,7 +14308,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14068,7 +14321,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Joined) GetR() []byte {
@@ -14096,7 +14349,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14108,7 +14361,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14121,7 +14374,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Left) GetR() []byte {
@@ -14154,7 +14407,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14166,7 +14419,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14179,7 +14432,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -14198,7 +14451,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14210,7 +14463,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14223,7 +14476,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -14243,7 +14496,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14255,7 +14508,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14268,7 +14521,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -14378,7 +14631,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14390,7 +14643,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14403,7 +14656,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *View) GetId() []byte {
@@ -15103,7 +15356,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15115,7 +15368,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15128,7 +15381,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -15838,7 +16091,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15850,7 +16103,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15863,7 +16116,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{149}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -15961,7 +16214,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15973,7 +16226,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15986,7 +16239,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{150}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -16045,7 +16298,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"last_agent\x18\x05 \x01(\fR\tlastAgent\x12(\n" +
 	"\x10last_agent_until\x18\x06 \x01(\x03R\x0elastAgentUntil\x12\x1d\n" +
 	"\n" +
-	"rank_until\x18\a \x01(\x03R\trankUntil\"\xa2\x1c\n" +
+	"rank_until\x18\a \x01(\x03R\trankUntil\"\xcc\x1c\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12.\n" +
 	"\x06import\x18\x8e\f \x01(\v2\x13.parley.conv.ImportH\x00R\x06import\x12'\n" +
@@ -16121,7 +16374,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rremove_source\x18\xc8\x13 \x01(\v2\x18.parley.conv.MergeSourceH\x00R\fremoveSource\x12B\n" +
 	"\x0erelease_source\x18\xc9\x13 \x01(\v2\x18.parley.conv.MergeSourceH\x00R\rreleaseSource\x12+\n" +
 	"\x05relay\x18\xca\x13 \x01(\v2\x12.parley.conv.RelayH\x00R\x05relay\x121\n" +
-	"\arelayed\x18\xcb\x13 \x01(\v2\x14.parley.conv.RelayedH\x00R\arelayed\x12+\n" +
+	"\arelayed\x18\xcb\x13 \x01(\v2\x14.parley.conv.RelayedH\x00R\arelayed\x12(\n" +
+	"\x04show\x18\xf0\x15 \x01(\v2\x11.parley.conv.ShowH\x00R\x04show\x12+\n" +
 	"\x05erase\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x05erase\x12S\n" +
 	"\x13customer_attributes\x18\xf0\x06 \x01(\v2\x1f.parley.conv.CustomerAttributesH\x00R\x12customerAttributes\x12<\n" +
 	"\fexpect_owner\x18\xd8\x04 \x01(\v2\x18.parley.conv.ExpectOwnerR\vexpectOwnerB\x06\n" +
@@ -16221,20 +16475,23 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"mergedInto\"\x1b\n" +
 	"\x05Merge\x12\x12\n" +
 	"\x04into\x18\x01 \x01(\fR\x04into\"\t\n" +
-	"\aUnmerge\"\xab\x01\n" +
+	"\aUnmerge\"\x86\x02\n" +
 	"\aMerging\x12\x12\n" +
 	"\x04into\x18\x01 \x01(\fR\x04into\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
 	"\aattempt\x18\x03 \x01(\x04R\aattempt\x12.\n" +
 	"\x06parked\x18\x05 \x01(\v2\x16.parley.conv.StatusSetR\x06parked\x122\n" +
-	"\bresolved\x18\xce\x13 \x01(\v2\x15.parley.conv.ResolvedR\bresolved\"T\n" +
+	"\bresolved\x18\xce\x13 \x01(\v2\x15.parley.conv.ResolvedR\bresolved\x12\x17\n" +
+	"\x06shared\x18\xf0\x15 \x01(\bR\x06shared\x12\x1a\n" +
+	"\bwrote_at\x18\xf1\x15 \x01(\x03R\awroteAt\x12$\n" +
+	"\rside_answered\x18\xf2\x15 \x01(\bR\fsideAnswered\"T\n" +
 	"\bAudience\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x18\n" +
 	"\achannel\x18\x03 \x01(\fR\achannel\"p\n" +
 	"\tAddSource\x120\n" +
 	"\x06source\x18\x01 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\x121\n" +
-	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\"\xe7\x03\n" +
+	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\"\x99\x05\n" +
 	"\vMergeSource\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -16254,29 +16511,50 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"unresolved\x18\f \x01(\bR\n" +
 	"unresolved\x12#\n" +
 	"\rrelayed_since\x18\r \x01(\x03R\frelayedSince\x12#\n" +
-	"\rside_answered\x18\x0e \x01(\bR\fsideAnswered\"\xab\x01\n" +
+	"\rside_answered\x18\x0e \x01(\bR\fsideAnswered\x12\x19\n" +
+	"\acontact\x18\xf0\x15 \x01(\fR\acontact\x12\x1e\n" +
+	"\n" +
+	"owes_reply\x18\xf1\x15 \x01(\bR\towesReply\x12\x1e\n" +
+	"\n" +
+	"only_shown\x18\xf2\x15 \x01(\bR\tonlyShown\x12\x19\n" +
+	"\adeleted\x18\xf3\x15 \x01(\bR\adeleted\x12\x1d\n" +
+	"\tseparated\x18\xf4\x15 \x01(\bR\tseparated\x12\x1b\n" +
+	"\bsilenced\x18\xf5\x15 \x01(\bR\bsilenced\"\xc4\x01\n" +
 	"\x06Merged\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x12\n" +
 	"\x04into\x18\x03 \x01(\fR\x04into\x12\x1f\n" +
 	"\vinto_number\x18\x04 \x01(\x04R\n" +
 	"intoNumber\x120\n" +
-	"\x06source\x18\x05 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\"\xc2\x01\n" +
+	"\x06source\x18\x05 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\x12\x17\n" +
+	"\x06shared\x18\xf0\x15 \x01(\bR\x06shared\"\xd9\x01\n" +
 	"\x05Relay\x12+\n" +
 	"\amessage\x18\x01 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\fR\x03key\x12+\n" +
 	"\x04from\x18\x03 \x01(\v2\x17.parley.conv.MergedFromR\x04from\x121\n" +
 	"\baudience\x18\x04 \x01(\v2\x15.parley.conv.AudienceR\baudience\x12\x1a\n" +
-	"\breturned\x18\x05 \x01(\bR\breturned\"R\n" +
+	"\breturned\x18\x05 \x01(\bR\breturned\x12\x15\n" +
+	"\x05apart\x18\xf0\x15 \x01(\bR\x05apart\"\xa8\x01\n" +
+	"\x04Show\x121\n" +
+	"\treference\x18\x01 \x01(\v2\x13.parley.conv.PostedR\treference\x12\x1b\n" +
+	"\tcopied_to\x18\x02 \x01(\fR\bcopiedTo\x123\n" +
+	"\tquotation\x18\x03 \x01(\v2\x15.parley.conv.AdditionR\tquotation\x12\x1b\n" +
+	"\tquoted_in\x18\x04 \x01(\fR\bquotedIn\"\xa0\x01\n" +
 	"\n" +
 	"MergedFrom\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x04R\x06number\x12\x12\n" +
 	"\x04path\x18\x02 \x03(\fR\x04path\x12\x18\n" +
-	"\acontact\x18\x03 \x01(\fR\acontact\"b\n" +
+	"\acontact\x18\x03 \x01(\fR\acontact\x12\x13\n" +
+	"\x04kept\x18\xf0\x15 \x01(\bR\x04kept\x12\x11\n" +
+	"\x03seq\x18\xf1\x15 \x01(\x04R\x03seq\x12\x0f\n" +
+	"\x02at\x18\xf2\x15 \x01(\x03R\x02at\x12\x13\n" +
+	"\x04side\x18\xf3\x15 \x01(\bR\x04side\"\x92\x01\n" +
 	"\aRelayed\x12,\n" +
 	"\x04note\x18\x01 \x01(\v2\x18.parley.conv.MessageCopyR\x04note\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x19\n" +
-	"\bwrote_at\x18\x03 \x01(\x03R\awroteAt\"C\n" +
+	"\bwrote_at\x18\x03 \x01(\x03R\awroteAt\x12\x1b\n" +
+	"\boriginal\x18\xf0\x15 \x01(\x04R\boriginal\x12\x11\n" +
+	"\x03pub\x18\xf1\x15 \x01(\x04R\x03pub\"C\n" +
 	"\vMessageCopy\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x10\n" +
 	"\x03seq\x18\x02 \x01(\x04R\x03seq\"\xfe\x01\n" +
@@ -16594,7 +16872,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\asession\x18\x01 \x01(\fR\asession\"A\n" +
 	"\fDisconnected\x12\x18\n" +
 	"\asession\x18\x01 \x01(\fR\asession\x12\x17\n" +
-	"\agone_ms\x18\x02 \x01(\x03R\x06goneMs\"\x86\x03\n" +
+	"\agone_ms\x18\x02 \x01(\x03R\x06goneMs\"\xdf\x03\n" +
 	"\x05Reply\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x0e\n" +
@@ -16614,7 +16892,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\x12\x13\n" +
 	"\x04side\x18\xe0\x12 \x01(\rR\x04side\x12\x1a\n" +
 	"\bby_email\x18\xc4\x13 \x01(\bR\abyEmail\x12\x17\n" +
-	"\x06shared\x18\xc5\x13 \x01(\bR\x06shared\"\xc4\x1c\n" +
+	"\x06shared\x18\xc5\x13 \x01(\bR\x06shared\x12(\n" +
+	"\x0fwants_reference\x18\xf0\x15 \x01(\bR\x0ewantsReference\x12-\n" +
+	"\x04left\x18\xf1\x15 \x01(\v2\x18.parley.conv.MergeSourceR\x04left\"\xc4\x1c\n" +
 	"\x05Event\x120\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedH\x00R\astarted\x12-\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedH\x00R\x06posted\x12-\n" +
@@ -16883,8 +17163,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xdd\n" +
-	"\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\x81\v\n" +
 	"\x06Posted\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -16905,7 +17184,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06mailed\x18x \x01(\bR\x06mailed\x129\n" +
 	"\vmerged_from\x18\xc4\x13 \x01(\v2\x17.parley.conv.MergedFromR\n" +
 	"mergedFrom\x122\n" +
-	"\acopy_of\x18\xc5\x13 \x01(\v2\x18.parley.conv.MessageCopyR\x06copyOf\x12 \n" +
+	"\acopy_of\x18\xc5\x13 \x01(\v2\x18.parley.conv.MessageCopyR\x06copyOf\x12\"\n" +
+	"\fwhile_merged\x18\xf0\x15 \x01(\bR\vwhileMerged\x12 \n" +
 	"\vasks_rating\x18\xfc\x11 \x01(\bR\n" +
 	"asksRating\x122\n" +
 	"\x11detected_language\x18\xfd\x11 \x01(\tB\x04\x80\xb5\x18\x01R\x10detectedLanguage\x12 \n" +
@@ -17066,12 +17346,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x1a\n" +
 	"\x05files\x18\x05 \x03(\fB\x04\x80\xb5\x18\x04R\x05files\x12!\n" +
 	"\fwith_subject\x18\x06 \x01(\bR\vwithSubject\x12\x13\n" +
-	"\x04side\x18\xe0\x12 \x01(\rR\x04side\"\xa1\x01\n" +
+	"\x04side\x18\xe0\x12 \x01(\rR\x04side\"\xcb\x01\n" +
 	"\tRedaction\x121\n" +
 	"\amessage\x18\x01 \x01(\v2\x17.parley.conv.MessageRefR\amessage\x12.\n" +
 	"\x06ranges\x18\x02 \x03(\v2\x16.parley.conv.TextRangeR\x06ranges\x12\x1a\n" +
 	"\basked_by\x18\xc4\x13 \x01(\fR\aaskedBy\x12\x15\n" +
-	"\x05whole\x18\xc5\x13 \x01(\bR\x05whole\"\x99\x01\n" +
+	"\x05whole\x18\xc5\x13 \x01(\bR\x05whole\x12(\n" +
+	"\x0fwith_recipients\x18\xf0\x15 \x01(\bR\x0ewithRecipients\"\x99\x01\n" +
 	"\tTextRange\x122\n" +
 	"\x05field\x18\x01 \x01(\x0e2\x1c.parley.conv.TextRange.FieldR\x05field\x12\x14\n" +
 	"\x05start\x18\x02 \x01(\rR\x05start\x12\x10\n" +
@@ -17524,7 +17805,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 26)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 152)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 153)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -17575,201 +17856,202 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*MergeSource)(nil),          // 46: parley.conv.MergeSource
 	(*Merged)(nil),               // 47: parley.conv.Merged
 	(*Relay)(nil),                // 48: parley.conv.Relay
-	(*MergedFrom)(nil),           // 49: parley.conv.MergedFrom
-	(*Relayed)(nil),              // 50: parley.conv.Relayed
-	(*MessageCopy)(nil),          // 51: parley.conv.MessageCopy
-	(*Ticket)(nil),               // 52: parley.conv.Ticket
-	(*Live)(nil),                 // 53: parley.conv.Live
-	(*SetContact)(nil),           // 54: parley.conv.SetContact
-	(*Record)(nil),               // 55: parley.conv.Record
-	(*Post)(nil),                 // 56: parley.conv.Post
-	(*Addition)(nil),             // 57: parley.conv.Addition
-	(*Choice)(nil),               // 58: parley.conv.Choice
-	(*ArticleCard)(nil),          // 59: parley.conv.ArticleCard
-	(*ExternalAddress)(nil),      // 60: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 61: parley.conv.Receive
-	(*Delivery)(nil),             // 62: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 63: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 64: parley.conv.Resend
-	(*Messaging)(nil),            // 65: parley.conv.Messaging
-	(*MailPeople)(nil),           // 66: parley.conv.MailPeople
-	(*Side)(nil),                 // 67: parley.conv.Side
-	(*SideOrigin)(nil),           // 68: parley.conv.SideOrigin
-	(*SideThread)(nil),           // 69: parley.conv.SideThread
-	(*SidePost)(nil),             // 70: parley.conv.SidePost
-	(*SideReply)(nil),            // 71: parley.conv.SideReply
-	(*SideTicket)(nil),           // 72: parley.conv.SideTicket
-	(*Forward)(nil),              // 73: parley.conv.Forward
-	(*PostWithActions)(nil),      // 74: parley.conv.PostWithActions
-	(*Offer)(nil),                // 75: parley.conv.Offer
-	(*Accept)(nil),               // 76: parley.conv.Accept
-	(*Decline)(nil),              // 77: parley.conv.Decline
-	(*Holds)(nil),                // 78: parley.conv.Holds
-	(*Withdraw)(nil),             // 79: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 80: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 81: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 82: parley.conv.Reroute
-	(*Resolve)(nil),              // 83: parley.conv.Resolve
-	(*Reopen)(nil),               // 84: parley.conv.Reopen
-	(*End)(nil),                  // 85: parley.conv.End
-	(*Delete)(nil),               // 86: parley.conv.Delete
-	(*Restore)(nil),              // 87: parley.conv.Restore
-	(*Erase)(nil),                // 88: parley.conv.Erase
-	(*Assign)(nil),               // 89: parley.conv.Assign
-	(*Unassign)(nil),             // 90: parley.conv.Unassign
-	(*Transfer)(nil),             // 91: parley.conv.Transfer
-	(*HandOver)(nil),             // 92: parley.conv.HandOver
-	(*Invite)(nil),               // 93: parley.conv.Invite
-	(*Leave)(nil),                // 94: parley.conv.Leave
-	(*SetStatus)(nil),            // 95: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 96: parley.conv.SetPriority
-	(*Skills)(nil),               // 97: parley.conv.Skills
-	(*Mute)(nil),                 // 98: parley.conv.Mute
-	(*Transcript)(nil),           // 99: parley.conv.Transcript
-	(*SendMail)(nil),             // 100: parley.conv.SendMail
-	(*Announce)(nil),             // 101: parley.conv.Announce
-	(*MailFailed)(nil),           // 102: parley.conv.MailFailed
-	(*Mail)(nil),                 // 103: parley.conv.Mail
-	(*Banned)(nil),               // 104: parley.conv.Banned
-	(*Rate)(nil),                 // 105: parley.conv.Rate
-	(*Connected)(nil),            // 106: parley.conv.Connected
-	(*Disconnected)(nil),         // 107: parley.conv.Disconnected
-	(*Reply)(nil),                // 108: parley.conv.Reply
-	(*Event)(nil),                // 109: parley.conv.Event
-	(*BotAssigned)(nil),          // 110: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 111: parley.conv.HandedOver
-	(*BotState)(nil),             // 112: parley.conv.BotState
-	(*ToolExcerpt)(nil),          // 113: parley.conv.ToolExcerpt
-	(*ToolStep)(nil),             // 114: parley.conv.ToolStep
-	(*SentChange)(nil),           // 115: parley.conv.SentChange
-	(*ModelReasoning)(nil),       // 116: parley.conv.ModelReasoning
-	(*ToolCall)(nil),             // 117: parley.conv.ToolCall
-	(*CallTool)(nil),             // 118: parley.conv.CallTool
-	(*ToolResult)(nil),           // 119: parley.conv.ToolResult
-	(*ReviewToolCall)(nil),       // 120: parley.conv.ReviewToolCall
-	(*Verify)(nil),               // 121: parley.conv.Verify
-	(*VerificationStep)(nil),     // 122: parley.conv.VerificationStep
-	(*Verification)(nil),         // 123: parley.conv.Verification
-	(*RuleTimer)(nil),            // 124: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 125: parley.conv.RuleActed
-	(*RuleState)(nil),            // 126: parley.conv.RuleState
-	(*Clock)(nil),                // 127: parley.conv.Clock
-	(*Targets)(nil),              // 128: parley.conv.Targets
-	(*TargetsSet)(nil),           // 129: parley.conv.TargetsSet
-	(*Started)(nil),              // 130: parley.conv.Started
-	(*KindSet)(nil),              // 131: parley.conv.KindSet
-	(*Unattended)(nil),           // 132: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 133: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 134: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 135: parley.conv.Posted
-	(*Queued)(nil),               // 136: parley.conv.Queued
-	(*Overflow)(nil),             // 137: parley.conv.Overflow
-	(*Offered)(nil),              // 138: parley.conv.Offered
-	(*OfferEnded)(nil),           // 139: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 140: parley.conv.Assigned
-	(*Seeking)(nil),              // 141: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 142: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 143: parley.conv.Resolved
-	(*Reopened)(nil),             // 144: parley.conv.Reopened
-	(*Closed)(nil),               // 145: parley.conv.Closed
-	(*Unassigned)(nil),           // 146: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 147: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 148: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 149: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 150: parley.conv.Rated
-	(*RatingRequest)(nil),        // 151: parley.conv.RatingRequest
-	(*RatingState)(nil),          // 152: parley.conv.RatingState
-	(*NotHeld)(nil),              // 153: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 154: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 155: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 156: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 157: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 158: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 159: parley.conv.ActionRefused
-	(*Muted)(nil),                // 160: parley.conv.Muted
-	(*MessageRef)(nil),           // 161: parley.conv.MessageRef
-	(*Redaction)(nil),            // 162: parley.conv.Redaction
-	(*TextRange)(nil),            // 163: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 164: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 165: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 166: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 167: parley.conv.MailPlanned
-	(*Joined)(nil),               // 168: parley.conv.Joined
-	(*Left)(nil),                 // 169: parley.conv.Left
-	(*Transferred)(nil),          // 170: parley.conv.Transferred
-	(*Marks)(nil),                // 171: parley.conv.Marks
-	(*Mark)(nil),                 // 172: parley.conv.Mark
-	(*View)(nil),                 // 173: parley.conv.View
-	(*State)(nil),                // 174: parley.conv.State
-	(*MailLedger)(nil),           // 175: parley.conv.MailLedger
-	(*MailRange)(nil),            // 176: parley.conv.MailRange
-	nil,                          // 177: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 178: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 179: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 180: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 181: parley.event.Actor
-	(*centre.Value)(nil),         // 182: parley.centre.Value
-	(centre.Style)(0),            // 183: parley.centre.Style
-	(*act.Action)(nil),           // 184: parley.act.Action
+	(*Show)(nil),                 // 49: parley.conv.Show
+	(*MergedFrom)(nil),           // 50: parley.conv.MergedFrom
+	(*Relayed)(nil),              // 51: parley.conv.Relayed
+	(*MessageCopy)(nil),          // 52: parley.conv.MessageCopy
+	(*Ticket)(nil),               // 53: parley.conv.Ticket
+	(*Live)(nil),                 // 54: parley.conv.Live
+	(*SetContact)(nil),           // 55: parley.conv.SetContact
+	(*Record)(nil),               // 56: parley.conv.Record
+	(*Post)(nil),                 // 57: parley.conv.Post
+	(*Addition)(nil),             // 58: parley.conv.Addition
+	(*Choice)(nil),               // 59: parley.conv.Choice
+	(*ArticleCard)(nil),          // 60: parley.conv.ArticleCard
+	(*ExternalAddress)(nil),      // 61: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 62: parley.conv.Receive
+	(*Delivery)(nil),             // 63: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 64: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 65: parley.conv.Resend
+	(*Messaging)(nil),            // 66: parley.conv.Messaging
+	(*MailPeople)(nil),           // 67: parley.conv.MailPeople
+	(*Side)(nil),                 // 68: parley.conv.Side
+	(*SideOrigin)(nil),           // 69: parley.conv.SideOrigin
+	(*SideThread)(nil),           // 70: parley.conv.SideThread
+	(*SidePost)(nil),             // 71: parley.conv.SidePost
+	(*SideReply)(nil),            // 72: parley.conv.SideReply
+	(*SideTicket)(nil),           // 73: parley.conv.SideTicket
+	(*Forward)(nil),              // 74: parley.conv.Forward
+	(*PostWithActions)(nil),      // 75: parley.conv.PostWithActions
+	(*Offer)(nil),                // 76: parley.conv.Offer
+	(*Accept)(nil),               // 77: parley.conv.Accept
+	(*Decline)(nil),              // 78: parley.conv.Decline
+	(*Holds)(nil),                // 79: parley.conv.Holds
+	(*Withdraw)(nil),             // 80: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 81: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 82: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 83: parley.conv.Reroute
+	(*Resolve)(nil),              // 84: parley.conv.Resolve
+	(*Reopen)(nil),               // 85: parley.conv.Reopen
+	(*End)(nil),                  // 86: parley.conv.End
+	(*Delete)(nil),               // 87: parley.conv.Delete
+	(*Restore)(nil),              // 88: parley.conv.Restore
+	(*Erase)(nil),                // 89: parley.conv.Erase
+	(*Assign)(nil),               // 90: parley.conv.Assign
+	(*Unassign)(nil),             // 91: parley.conv.Unassign
+	(*Transfer)(nil),             // 92: parley.conv.Transfer
+	(*HandOver)(nil),             // 93: parley.conv.HandOver
+	(*Invite)(nil),               // 94: parley.conv.Invite
+	(*Leave)(nil),                // 95: parley.conv.Leave
+	(*SetStatus)(nil),            // 96: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 97: parley.conv.SetPriority
+	(*Skills)(nil),               // 98: parley.conv.Skills
+	(*Mute)(nil),                 // 99: parley.conv.Mute
+	(*Transcript)(nil),           // 100: parley.conv.Transcript
+	(*SendMail)(nil),             // 101: parley.conv.SendMail
+	(*Announce)(nil),             // 102: parley.conv.Announce
+	(*MailFailed)(nil),           // 103: parley.conv.MailFailed
+	(*Mail)(nil),                 // 104: parley.conv.Mail
+	(*Banned)(nil),               // 105: parley.conv.Banned
+	(*Rate)(nil),                 // 106: parley.conv.Rate
+	(*Connected)(nil),            // 107: parley.conv.Connected
+	(*Disconnected)(nil),         // 108: parley.conv.Disconnected
+	(*Reply)(nil),                // 109: parley.conv.Reply
+	(*Event)(nil),                // 110: parley.conv.Event
+	(*BotAssigned)(nil),          // 111: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 112: parley.conv.HandedOver
+	(*BotState)(nil),             // 113: parley.conv.BotState
+	(*ToolExcerpt)(nil),          // 114: parley.conv.ToolExcerpt
+	(*ToolStep)(nil),             // 115: parley.conv.ToolStep
+	(*SentChange)(nil),           // 116: parley.conv.SentChange
+	(*ModelReasoning)(nil),       // 117: parley.conv.ModelReasoning
+	(*ToolCall)(nil),             // 118: parley.conv.ToolCall
+	(*CallTool)(nil),             // 119: parley.conv.CallTool
+	(*ToolResult)(nil),           // 120: parley.conv.ToolResult
+	(*ReviewToolCall)(nil),       // 121: parley.conv.ReviewToolCall
+	(*Verify)(nil),               // 122: parley.conv.Verify
+	(*VerificationStep)(nil),     // 123: parley.conv.VerificationStep
+	(*Verification)(nil),         // 124: parley.conv.Verification
+	(*RuleTimer)(nil),            // 125: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 126: parley.conv.RuleActed
+	(*RuleState)(nil),            // 127: parley.conv.RuleState
+	(*Clock)(nil),                // 128: parley.conv.Clock
+	(*Targets)(nil),              // 129: parley.conv.Targets
+	(*TargetsSet)(nil),           // 130: parley.conv.TargetsSet
+	(*Started)(nil),              // 131: parley.conv.Started
+	(*KindSet)(nil),              // 132: parley.conv.KindSet
+	(*Unattended)(nil),           // 133: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 134: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 135: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 136: parley.conv.Posted
+	(*Queued)(nil),               // 137: parley.conv.Queued
+	(*Overflow)(nil),             // 138: parley.conv.Overflow
+	(*Offered)(nil),              // 139: parley.conv.Offered
+	(*OfferEnded)(nil),           // 140: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 141: parley.conv.Assigned
+	(*Seeking)(nil),              // 142: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 143: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 144: parley.conv.Resolved
+	(*Reopened)(nil),             // 145: parley.conv.Reopened
+	(*Closed)(nil),               // 146: parley.conv.Closed
+	(*Unassigned)(nil),           // 147: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 148: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 149: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 150: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 151: parley.conv.Rated
+	(*RatingRequest)(nil),        // 152: parley.conv.RatingRequest
+	(*RatingState)(nil),          // 153: parley.conv.RatingState
+	(*NotHeld)(nil),              // 154: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 155: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 156: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 157: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 158: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 159: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 160: parley.conv.ActionRefused
+	(*Muted)(nil),                // 161: parley.conv.Muted
+	(*MessageRef)(nil),           // 162: parley.conv.MessageRef
+	(*Redaction)(nil),            // 163: parley.conv.Redaction
+	(*TextRange)(nil),            // 164: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 165: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 166: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 167: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 168: parley.conv.MailPlanned
+	(*Joined)(nil),               // 169: parley.conv.Joined
+	(*Left)(nil),                 // 170: parley.conv.Left
+	(*Transferred)(nil),          // 171: parley.conv.Transferred
+	(*Marks)(nil),                // 172: parley.conv.Marks
+	(*Mark)(nil),                 // 173: parley.conv.Mark
+	(*View)(nil),                 // 174: parley.conv.View
+	(*State)(nil),                // 175: parley.conv.State
+	(*MailLedger)(nil),           // 176: parley.conv.MailLedger
+	(*MailRange)(nil),            // 177: parley.conv.MailRange
+	nil,                          // 178: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 179: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 180: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 181: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 182: parley.event.Actor
+	(*centre.Value)(nil),         // 183: parley.centre.Value
+	(centre.Style)(0),            // 184: parley.centre.Style
+	(*act.Action)(nil),           // 185: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	178, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	179, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
 	29,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
 	36,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
 	31,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
-	56,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	75,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	76,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	77,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	78,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	79,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	80,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	83,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	84,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	85,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	89,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	90,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	105, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	151, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
-	106, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	107, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	81,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	82,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	179, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	180, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	91,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	92,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	118, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
-	121, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
-	120, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
-	95,  // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	96,  // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	74,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	97,  // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	98,  // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	93,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	94,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	54,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	161, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	162, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	104, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	52,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	99,  // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	102, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	100, // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	70,  // 44: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
-	71,  // 45: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
-	72,  // 46: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
-	101, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
-	61,  // 48: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	63,  // 49: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	64,  // 50: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	57,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
+	76,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	77,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	78,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	79,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	80,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	81,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	84,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	85,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	86,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	90,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	91,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	106, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	152, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
+	107, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	108, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	82,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	83,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	180, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	181, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	92,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	93,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	119, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
+	122, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
+	121, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
+	96,  // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	97,  // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	75,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	98,  // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	99,  // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	94,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	95,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	55,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	162, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	163, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	105, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	53,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	100, // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	103, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	101, // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	71,  // 44: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
+	72,  // 45: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
+	73,  // 46: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
+	102, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	62,  // 48: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	64,  // 49: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	65,  // 50: parley.conv.Command.resend:type_name -> parley.conv.Resend
 	27,  // 51: parley.conv.Command.keep_original:type_name -> parley.conv.Original
 	40,  // 52: parley.conv.Command.link:type_name -> parley.conv.Link
 	38,  // 53: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	86,  // 54: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	87,  // 55: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	53,  // 56: parley.conv.Command.live:type_name -> parley.conv.Live
+	87,  // 54: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	88,  // 55: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	54,  // 56: parley.conv.Command.live:type_name -> parley.conv.Live
 	41,  // 57: parley.conv.Command.merge:type_name -> parley.conv.Merge
 	42,  // 58: parley.conv.Command.unmerge:type_name -> parley.conv.Unmerge
 	45,  // 59: parley.conv.Command.add_source:type_name -> parley.conv.AddSource
@@ -17777,259 +18059,263 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	46,  // 61: parley.conv.Command.remove_source:type_name -> parley.conv.MergeSource
 	46,  // 62: parley.conv.Command.release_source:type_name -> parley.conv.MergeSource
 	48,  // 63: parley.conv.Command.relay:type_name -> parley.conv.Relay
-	50,  // 64: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
-	88,  // 65: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	37,  // 66: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	35,  // 67: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	130, // 68: parley.conv.Import.started:type_name -> parley.conv.Started
-	32,  // 69: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	33,  // 70: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	47,  // 71: parley.conv.Import.merged:type_name -> parley.conv.Merged
-	181, // 72: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	109, // 73: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	182, // 74: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	150, // 75: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	178, // 76: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	183, // 77: parley.conv.Start.style:type_name -> parley.centre.Style
-	56,  // 78: parley.conv.Start.message:type_name -> parley.conv.Post
-	182, // 79: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 80: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	39,  // 81: parley.conv.Start.created:type_name -> parley.conv.Creation
-	182, // 82: parley.conv.Start.form:type_name -> parley.centre.Value
-	182, // 83: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	182, // 84: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
-	8,   // 85: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	40,  // 86: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	8,   // 87: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
-	4,   // 88: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 89: parley.conv.Link.status:type_name -> parley.conv.Status
-	157, // 90: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
-	143, // 91: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
-	46,  // 92: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
-	44,  // 93: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	127, // 94: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	127, // 95: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
-	46,  // 96: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
-	56,  // 97: parley.conv.Relay.message:type_name -> parley.conv.Post
-	49,  // 98: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
-	44,  // 99: parley.conv.Relay.audience:type_name -> parley.conv.Audience
-	51,  // 100: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
-	56,  // 101: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	182, // 102: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	182, // 103: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	55,  // 104: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	26,  // 105: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	58,  // 106: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	59,  // 107: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
-	49,  // 108: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
-	60,  // 109: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	66,  // 110: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	73,  // 111: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	57,  // 112: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	20,  // 113: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	56,  // 114: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 115: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	62,  // 116: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	60,  // 117: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	62,  // 118: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	68,  // 119: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
-	51,  // 120: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
-	51,  // 121: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
-	21,  // 122: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
-	68,  // 123: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
-	56,  // 124: parley.conv.SidePost.message:type_name -> parley.conv.Post
-	51,  // 125: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
-	68,  // 126: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
-	56,  // 127: parley.conv.SideReply.message:type_name -> parley.conv.Post
-	69,  // 128: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
-	56,  // 129: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	184, // 130: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	159, // 131: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 132: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 133: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	178, // 134: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 135: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 136: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	184, // 137: parley.conv.Reply.action:type_name -> parley.act.Action
-	130, // 138: parley.conv.Event.started:type_name -> parley.conv.Started
-	135, // 139: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	136, // 140: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	138, // 141: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	139, // 142: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	140, // 143: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	141, // 144: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	142, // 145: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	143, // 146: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	144, // 147: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	145, // 148: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	146, // 149: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	147, // 150: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	148, // 151: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	149, // 152: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	150, // 153: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	151, // 154: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	153, // 155: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	154, // 156: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	164, // 157: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	155, // 158: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	156, // 159: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	179, // 160: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	180, // 161: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	157, // 162: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	158, // 163: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	159, // 164: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	97,  // 165: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	160, // 166: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	165, // 167: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	166, // 168: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	168, // 169: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	169, // 170: parley.conv.Event.left:type_name -> parley.conv.Left
-	110, // 171: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	111, // 172: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	170, // 173: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	54,  // 174: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	161, // 175: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	162, // 176: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	104, // 177: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	131, // 178: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	167, // 179: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	103, // 180: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	62,  // 181: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	27,  // 182: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	40,  // 183: parley.conv.Event.linked:type_name -> parley.conv.Link
-	132, // 184: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	134, // 185: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	133, // 186: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	43,  // 187: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	43,  // 188: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	47,  // 189: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	47,  // 190: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	46,  // 191: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	50,  // 192: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	86,  // 193: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	87,  // 194: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	88,  // 195: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	37,  // 196: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	124, // 197: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	125, // 198: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	129, // 199: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 200: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 201: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	113, // 202: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
-	114, // 203: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
-	14,  // 204: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
-	15,  // 205: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
-	14,  // 206: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
-	116, // 207: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
-	14,  // 208: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
-	22,  // 209: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
-	23,  // 210: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
-	124, // 211: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	182, // 212: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	16,  // 213: parley.conv.Clock.target:type_name -> parley.conv.Target
-	17,  // 214: parley.conv.Clock.result:type_name -> parley.conv.Result
-	127, // 215: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	127, // 216: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	128, // 217: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	127, // 218: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	183, // 219: parley.conv.Started.style:type_name -> parley.centre.Style
-	152, // 220: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 221: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	40,  // 222: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 223: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	18,  // 224: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 225: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	183, // 226: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	26,  // 227: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	58,  // 228: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	59,  // 229: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	49,  // 230: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	51,  // 231: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	60,  // 232: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	66,  // 233: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	67,  // 234: parley.conv.Posted.side:type_name -> parley.conv.Side
-	114, // 235: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
-	116, // 236: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
-	122, // 237: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
-	57,  // 238: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	28,  // 239: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	137, // 240: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 241: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 242: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 243: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 244: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 245: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 246: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	24,  // 247: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	151, // 248: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 249: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	184, // 250: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	161, // 251: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	163, // 252: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	25,  // 253: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 254: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 255: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	177, // 256: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	183, // 257: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 258: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 259: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 260: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 261: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	46,  // 262: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	43,  // 263: parley.conv.View.merging:type_name -> parley.conv.Merging
-	34,  // 264: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	135, // 265: parley.conv.View.last:type_name -> parley.conv.Posted
-	152, // 266: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 267: parley.conv.View.kind:type_name -> parley.conv.Kind
-	40,  // 268: parley.conv.View.links:type_name -> parley.conv.Link
-	28,  // 269: parley.conv.View.rank:type_name -> parley.conv.Rank
-	171, // 270: parley.conv.View.marks:type_name -> parley.conv.Marks
-	182, // 271: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 272: parley.conv.View.channel:type_name -> parley.conv.Channel
-	65,  // 273: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	112, // 274: parley.conv.View.bot:type_name -> parley.conv.BotState
-	117, // 275: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
-	115, // 276: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
-	123, // 277: parley.conv.View.verification:type_name -> parley.conv.Verification
-	165, // 278: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	55,  // 279: parley.conv.View.record:type_name -> parley.conv.Record
-	69,  // 280: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	128, // 281: parley.conv.View.targets:type_name -> parley.conv.Targets
-	183, // 282: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 283: parley.conv.State.kind:type_name -> parley.conv.Kind
-	40,  // 284: parley.conv.State.links:type_name -> parley.conv.Link
-	46,  // 285: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	43,  // 286: parley.conv.State.merging:type_name -> parley.conv.Merging
-	34,  // 287: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 288: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 289: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 290: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 291: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	28,  // 292: parley.conv.State.rank:type_name -> parley.conv.Rank
-	141, // 293: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	152, // 294: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	135, // 295: parley.conv.State.last:type_name -> parley.conv.Posted
-	182, // 296: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 297: parley.conv.State.channel:type_name -> parley.conv.Channel
-	65,  // 298: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	112, // 299: parley.conv.State.bot:type_name -> parley.conv.BotState
-	117, // 300: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
-	115, // 301: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
-	123, // 302: parley.conv.State.verification:type_name -> parley.conv.Verification
-	165, // 303: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	55,  // 304: parley.conv.State.record:type_name -> parley.conv.Record
-	175, // 305: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	69,  // 306: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	19,  // 307: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	128, // 308: parley.conv.State.targets:type_name -> parley.conv.Targets
-	126, // 309: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	176, // 310: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	172, // 311: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	312, // [312:312] is the sub-list for method output_type
-	312, // [312:312] is the sub-list for method input_type
-	312, // [312:312] is the sub-list for extension type_name
-	312, // [312:312] is the sub-list for extension extendee
-	0,   // [0:312] is the sub-list for field type_name
+	51,  // 64: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
+	49,  // 65: parley.conv.Command.show:type_name -> parley.conv.Show
+	89,  // 66: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	37,  // 67: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	35,  // 68: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	131, // 69: parley.conv.Import.started:type_name -> parley.conv.Started
+	32,  // 70: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	33,  // 71: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	47,  // 72: parley.conv.Import.merged:type_name -> parley.conv.Merged
+	182, // 73: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	110, // 74: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	183, // 75: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	151, // 76: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	179, // 77: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	184, // 78: parley.conv.Start.style:type_name -> parley.centre.Style
+	57,  // 79: parley.conv.Start.message:type_name -> parley.conv.Post
+	183, // 80: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 81: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	39,  // 82: parley.conv.Start.created:type_name -> parley.conv.Creation
+	183, // 83: parley.conv.Start.form:type_name -> parley.centre.Value
+	183, // 84: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	183, // 85: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	8,   // 86: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
+	40,  // 87: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	8,   // 88: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
+	4,   // 89: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 90: parley.conv.Link.status:type_name -> parley.conv.Status
+	158, // 91: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
+	144, // 92: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
+	46,  // 93: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
+	44,  // 94: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
+	128, // 95: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	128, // 96: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	46,  // 97: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
+	57,  // 98: parley.conv.Relay.message:type_name -> parley.conv.Post
+	50,  // 99: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
+	44,  // 100: parley.conv.Relay.audience:type_name -> parley.conv.Audience
+	136, // 101: parley.conv.Show.reference:type_name -> parley.conv.Posted
+	58,  // 102: parley.conv.Show.quotation:type_name -> parley.conv.Addition
+	52,  // 103: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
+	57,  // 104: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	183, // 105: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	183, // 106: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	56,  // 107: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	26,  // 108: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	59,  // 109: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	60,  // 110: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	50,  // 111: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
+	61,  // 112: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	67,  // 113: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	74,  // 114: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	58,  // 115: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	20,  // 116: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	57,  // 117: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 118: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	63,  // 119: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	61,  // 120: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	63,  // 121: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	69,  // 122: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
+	52,  // 123: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
+	52,  // 124: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
+	21,  // 125: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	69,  // 126: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	57,  // 127: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	52,  // 128: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
+	69,  // 129: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	57,  // 130: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	70,  // 131: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
+	57,  // 132: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	185, // 133: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	160, // 134: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 135: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 136: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	179, // 137: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 138: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 139: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	185, // 140: parley.conv.Reply.action:type_name -> parley.act.Action
+	46,  // 141: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
+	131, // 142: parley.conv.Event.started:type_name -> parley.conv.Started
+	136, // 143: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	137, // 144: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	139, // 145: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	140, // 146: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	141, // 147: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	142, // 148: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	143, // 149: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	144, // 150: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	145, // 151: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	146, // 152: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	147, // 153: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	148, // 154: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	149, // 155: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	150, // 156: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	151, // 157: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	152, // 158: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	154, // 159: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	155, // 160: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	165, // 161: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	156, // 162: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	157, // 163: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	180, // 164: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	181, // 165: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	158, // 166: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	159, // 167: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	160, // 168: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	98,  // 169: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	161, // 170: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	166, // 171: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	167, // 172: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	169, // 173: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	170, // 174: parley.conv.Event.left:type_name -> parley.conv.Left
+	111, // 175: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	112, // 176: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	171, // 177: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	55,  // 178: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	162, // 179: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	163, // 180: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	105, // 181: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	132, // 182: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	168, // 183: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	104, // 184: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	63,  // 185: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	27,  // 186: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	40,  // 187: parley.conv.Event.linked:type_name -> parley.conv.Link
+	133, // 188: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	135, // 189: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	134, // 190: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	43,  // 191: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	43,  // 192: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	47,  // 193: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	47,  // 194: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	46,  // 195: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	51,  // 196: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	87,  // 197: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	88,  // 198: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	89,  // 199: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	37,  // 200: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	125, // 201: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	126, // 202: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	130, // 203: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 204: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 205: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	114, // 206: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
+	115, // 207: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
+	14,  // 208: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
+	15,  // 209: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
+	14,  // 210: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
+	117, // 211: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
+	14,  // 212: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
+	22,  // 213: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
+	23,  // 214: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
+	125, // 215: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	183, // 216: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	16,  // 217: parley.conv.Clock.target:type_name -> parley.conv.Target
+	17,  // 218: parley.conv.Clock.result:type_name -> parley.conv.Result
+	128, // 219: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	128, // 220: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	129, // 221: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	128, // 222: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	184, // 223: parley.conv.Started.style:type_name -> parley.centre.Style
+	153, // 224: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 225: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	40,  // 226: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 227: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	18,  // 228: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 229: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	184, // 230: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	26,  // 231: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	59,  // 232: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	60,  // 233: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	50,  // 234: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	52,  // 235: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	61,  // 236: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	67,  // 237: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	68,  // 238: parley.conv.Posted.side:type_name -> parley.conv.Side
+	115, // 239: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
+	117, // 240: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
+	123, // 241: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
+	58,  // 242: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	28,  // 243: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	138, // 244: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 245: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 246: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 247: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 248: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 249: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 250: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	24,  // 251: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	152, // 252: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 253: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	185, // 254: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	162, // 255: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	164, // 256: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	25,  // 257: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 258: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 259: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	178, // 260: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	184, // 261: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 262: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 263: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 264: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 265: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	46,  // 266: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	43,  // 267: parley.conv.View.merging:type_name -> parley.conv.Merging
+	34,  // 268: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	136, // 269: parley.conv.View.last:type_name -> parley.conv.Posted
+	153, // 270: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 271: parley.conv.View.kind:type_name -> parley.conv.Kind
+	40,  // 272: parley.conv.View.links:type_name -> parley.conv.Link
+	28,  // 273: parley.conv.View.rank:type_name -> parley.conv.Rank
+	172, // 274: parley.conv.View.marks:type_name -> parley.conv.Marks
+	183, // 275: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 276: parley.conv.View.channel:type_name -> parley.conv.Channel
+	66,  // 277: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	113, // 278: parley.conv.View.bot:type_name -> parley.conv.BotState
+	118, // 279: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
+	116, // 280: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
+	124, // 281: parley.conv.View.verification:type_name -> parley.conv.Verification
+	166, // 282: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	56,  // 283: parley.conv.View.record:type_name -> parley.conv.Record
+	70,  // 284: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	129, // 285: parley.conv.View.targets:type_name -> parley.conv.Targets
+	184, // 286: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 287: parley.conv.State.kind:type_name -> parley.conv.Kind
+	40,  // 288: parley.conv.State.links:type_name -> parley.conv.Link
+	46,  // 289: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	43,  // 290: parley.conv.State.merging:type_name -> parley.conv.Merging
+	34,  // 291: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 292: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 293: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 294: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 295: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	28,  // 296: parley.conv.State.rank:type_name -> parley.conv.Rank
+	142, // 297: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	153, // 298: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	136, // 299: parley.conv.State.last:type_name -> parley.conv.Posted
+	183, // 300: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 301: parley.conv.State.channel:type_name -> parley.conv.Channel
+	66,  // 302: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	113, // 303: parley.conv.State.bot:type_name -> parley.conv.BotState
+	118, // 304: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
+	116, // 305: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
+	124, // 306: parley.conv.State.verification:type_name -> parley.conv.Verification
+	166, // 307: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	56,  // 308: parley.conv.State.record:type_name -> parley.conv.Record
+	176, // 309: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	70,  // 310: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	19,  // 311: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	129, // 312: parley.conv.State.targets:type_name -> parley.conv.Targets
+	127, // 313: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	177, // 314: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	173, // 315: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	316, // [316:316] is the sub-list for method output_type
+	316, // [316:316] is the sub-list for method input_type
+	316, // [316:316] is the sub-list for extension type_name
+	316, // [316:316] is the sub-list for extension extendee
+	0,   // [0:316] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -18101,10 +18387,11 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_ReleaseSource)(nil),
 		(*Command_Relay)(nil),
 		(*Command_Relayed)(nil),
+		(*Command_Show)(nil),
 		(*Command_Erase)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[83].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[84].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -18174,7 +18461,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      26,
-			NumMessages:   152,
+			NumMessages:   153,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -747,6 +747,7 @@ type Forget struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
 	Contact       []byte                 `protobuf:"bytes,2,opt,name=contact,proto3" json:"contact,omitempty"`
+	OnRequest     bool                   `protobuf:"varint,2800,opt,name=on_request,json=onRequest,proto3" json:"on_request,omitempty"` // of a command with contact: the card gives up what it has taken from that record
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -793,6 +794,13 @@ func (x *Forget) GetContact() []byte {
 		return x.Contact
 	}
 	return nil
+}
+
+func (x *Forget) GetOnRequest() bool {
+	if x != nil {
+		return x.OnRequest
+	}
+	return false
 }
 
 // Receive takes a message of a messaging channel to the customer's open conversation, or begins one.
@@ -3803,10 +3811,12 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05Erase\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
-	"\aentered\x18\x03 \x03(\fR\aentered\"F\n" +
+	"\aentered\x18\x03 \x03(\fR\aentered\"f\n" +
 	"\x06Forget\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x18\n" +
-	"\acontact\x18\x02 \x01(\fR\acontact\"V\n" +
+	"\acontact\x18\x02 \x01(\fR\acontact\x12\x1e\n" +
+	"\n" +
+	"on_request\x18\xf0\x15 \x01(\bR\tonRequest\"V\n" +
 	"\aReceive\x12'\n" +
 	"\x05start\x18\x01 \x01(\v2\x11.parley.ctc.StartR\x05start\x12\"\n" +
 	"\fconversation\x18\x02 \x01(\fR\fconversation\"\x95\x01\n" +

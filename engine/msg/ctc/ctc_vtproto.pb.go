@@ -1018,6 +1018,20 @@ func (m *Forget) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.OnRequest {
+		i--
+		if m.OnRequest {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xaf
+		i--
+		dAtA[i] = 0x80
+	}
 	if len(m.Contact) > 0 {
 		i -= len(m.Contact)
 		copy(dAtA[i:], m.Contact)
@@ -4857,6 +4871,9 @@ func (m *Forget) SizeVT() (n int) {
 	if l > 0 {
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	if m.OnRequest {
+		n += 4
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -8197,6 +8214,26 @@ func (m *Forget) UnmarshalVT(dAtA []byte) error {
 				m.Contact = []byte{}
 			}
 			iNdEx = postIndex
+		case 2800:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field OnRequest", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.OnRequest = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

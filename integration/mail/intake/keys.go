@@ -94,8 +94,7 @@ func (t *taken) traceIn(ctx context.Context, v *conv.View) (found trace, _ error
 			found.formerTargets = append(found.formerTargets, id.FromBytes(body.GetUnmerged().Into))
 		case p == nil:
 		case e.Key == start, bytes.HasPrefix(e.Key[:], first[:len(first)-1]),
-			p.Note && p.Via != "" && p.Side == nil && !p.People.GetInCopy() &&
-				slices.Contains(found.messages, e.Seq-1): // what an agent has written above a forwarded e-mail
+			p.Kind() == conv.ForwardNote && slices.Contains(found.messages, e.Seq-1):
 			found.messages, found.keys = append(found.messages, e.Seq), append(found.keys, e.Key)
 			found.complete = found.complete || slices.Contains(v.Deleted, e.Seq)
 		case e.Key == firstByID, e.Key == startByID && letters(v.Subject) == letters(receive.Limit(t.mail.Subject, maxTitle)):

@@ -44,6 +44,7 @@ func TestAnAnswerToAMergedTicketReachesTheEndOfItsChain(t *testing.T) {
 				raw := r.mail(ann, address, answerWithFile, "Content-Type: multipart/mixed; boundary=b")
 				r.take(raw, "")
 				r.take(raw, "")
+				time.Sleep(time.Second)
 				r.node.Converse(lead, chain[1], &conv.Command{Body: &conv.Command_Unmerge{Unmerge: &conv.Unmerge{}}})
 				time.Sleep(26 * time.Hour) // entities have forgotten the keys of commands
 				r.take(raw, "")
@@ -52,15 +53,21 @@ func TestAnAnswerToAMergedTicketReachesTheEndOfItsChain(t *testing.T) {
 				if len(m) != 2 || m[1].Note != (last != ann) || m[1].MergedFrom.GetNumber() != source.Number {
 					t.Fatalf("the target has %v", m)
 				}
-				if len(r.messages(source))+len(r.messages(r.node.Conversation(chain[1]))) != 2 {
-					t.Error("the e-mail is stored twice")
+				own := r.messages(source)
+				if len(own) != 2 || own[1].Note {
+					t.Fatalf("the source has %v", own)
 				}
-				file, _, err := r.node.Files().Open(chain[2], [32]byte(m[1].Attachments[0].Hash))
-				if err != nil {
-					t.Fatal(err)
+				hash := [32]byte(own[1].Attachments[0].Hash)
+				for i, want := range map[int]bool{0: true, 2: last == ann} {
+					file, _, err := r.node.Files().Open(chain[i], hash)
+					if err == nil {
+						file.Close()
+					}
+					if (err == nil) != want {
+						t.Errorf("the file in conversation %d: %v", i, err)
+					}
 				}
-				defer file.Close()
-				ref := id.Ref{Kind: id.Conversation, ID: chain[2]}
+				ref := id.Ref{Kind: id.Conversation, ID: chain[0]}
 				events, err := r.node.History(t.Context(), actors.History{Target: ref, Limit: 100})
 				originals := slices.DeleteFunc(events, func(e event.Event) bool {
 					return e.Body.(*conv.Event).GetOriginalKept() == nil
@@ -71,4 +78,21 @@ func TestAnAnswerToAMergedTicketReachesTheEndOfItsChain(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAnAnswerToATicketThatIsMergedIntoAClosedChatBeginsItsOwnFollowUp(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		ticket, address := r.begin()
+		chat, lead := r.node.Begin(id.ID{1: 9}, "Ann", "Hello?"), event.Agent(gatewaytest.Sofia)
+		merge := &conv.Command_Merge{Merge: &conv.Merge{Into: chat.Bytes()}}
+		r.node.Converse(lead, id.FromBytes(ticket.Id), &conv.Command{Body: merge})
+		r.node.Converse(lead, chat, &conv.Command{Body: &conv.Command_Resolve{Resolve: &conv.Resolve{}}})
+		time.Sleep(10 * 24 * time.Hour)
+
+		r.take(r.mail(ann, address, "They are still too small."), "")
+		next := r.count(ann, 2)[1]
+		if next.Kind != conv.Kind_KIND_TICKET || next.Email != ann || next.Subject != ticket.Subject {
+			t.Errorf("the follow-up: %v", next)
+		}
+	})
 }

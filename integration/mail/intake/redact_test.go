@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
@@ -61,8 +62,9 @@ func TestKeysDoNotDependOnCardNumbers(t *testing.T) {
 	}
 }
 
+// Only before cluster version 7 does the target store the e-mail.
 func TestTheTargetOfAMergeKeepsNoOriginalThatItMasks(t *testing.T) {
-	in(t, func(t *testing.T, r *rig) {
+	with(t, gatewaytest.Options{ClusterVersion: conversation.MergeSince}, func(t *testing.T, r *rig) {
 		strict := proto.CloneOf(r.node.Config().Inbox(lamps))
 		strict.Redact, strict.MailOriginals = []string{"card"}, "unless_masked"
 		put := &cfg.Command_PutInbox{PutInbox: strict}

@@ -85,7 +85,7 @@ func (t *taken) eachSideMessage(ctx context.Context, v *conv.View, f func(*conv.
 	}
 	err := backend.EachEvent(ctx, t.Service.Backend, id.FromBytes(v.Id), false, func(e *event.Event) bool {
 		body, _ := e.Body.(*conv.Event)
-		if body.GetPosted().GetSide() != nil {
+		if body.GetPosted().Kind() == conv.SideMessage {
 			f(body.GetPosted())
 		}
 		return true

@@ -258,7 +258,7 @@ func TestASideAnswerToAnErasedConversation(t *testing.T) {
 	})
 }
 
-func TestASideAnswerFollowsAMerge(t *testing.T) {
+func TestTheTargetOfAMergeShowsASideAnswer(t *testing.T) {
 	in(t, func(t *testing.T, r *rig) {
 		c, _ := r.begin()
 		s := r.askCarrier(c)
@@ -270,8 +270,12 @@ func TestASideAnswerFollowsAMerge(t *testing.T) {
 		raw := r.mail(carrier, s.address, "Found.")
 		r.take(raw, "")
 		r.take(raw, "")
-		if got := r.sideAnswers(target); len(got) != 1 || r.reread(target).Pub != target.Pub {
-			t.Errorf("the target has %v", got)
+		pub, shown := r.reread(target).Pub, r.messages(target)
+		if len(shown) != 2 || shown[1].Kind() != conv.Reference || pub != target.Pub {
+			t.Errorf("the target has %v", shown)
+		}
+		if got := r.sideAnswers(c); len(got) != 1 {
+			t.Errorf("the source has %v", got)
 		}
 	})
 }

@@ -1930,7 +1930,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * End a conversation as a duplicate of another one of the same customer, which gets its later messages.
+         * End a conversation as a duplicate of another one of the same customer, which shows its later messages.
          * @description Who: agent (conversation.resolve).
          */
         post: operations["merge_conversations"];
@@ -9996,7 +9996,7 @@ export interface components {
             mentions?: components["schemas"]["Named"][];
             /**
              * Format: int64
-             * @description number of the merged conversation to which the customer has sent it. It is a note if that has another contact, inbox or messaging channel
+             * @description number of the merged conversation to which the customer has sent it. It is a note unless the customer reads this conversation too, and has no content for those who may not read that one
              */
             merged_from?: number;
             /** @description its id. An imported message has only this */
@@ -11469,7 +11469,7 @@ export interface components {
             mentions?: components["schemas"]["Named"][];
             /**
              * Format: int64
-             * @description number of the merged conversation to which the customer has sent it. It is a note if that has another contact, inbox or messaging channel
+             * @description number of the merged conversation to which the customer has sent it. It is a note unless the customer reads this conversation too, and has no content for those who may not read that one
              */
             merged_from?: number;
             /** @description its id. An imported message has only this */
@@ -14746,6 +14746,11 @@ export interface components {
             id: number;
             /** @description people.from has written it */
             incoming?: boolean;
+            /**
+             * Format: int32
+             * @description with the id 0: its id in merged_from_conv, where it continues
+             */
+            merged_id?: number;
             /** @description the messages of merged conversations that the e-mail quotes */
             merged_messages?: components["schemas"]["MessageLink"][];
             /** @description seqs of the messages that the e-mail quotes */

@@ -95,7 +95,7 @@ attributes: [{key: plan, name: Plan, type: text, subject: contact}, {key: order,
 			set[other] = true
 		}
 		set["Side.Messages"], set["MailPeople.InCopy"] = true, true // an export never has these
-		set["Side.MergedMessages"], set["Side.Question"] = true, true
+		set["Side.MergedMessages"], set["Side.Question"], set["Side.MergedID"] = true, true, true
 		noteFields(reflect.ValueOf(history{c, muted}), set)
 		for field, isSet := range set {
 			if !isSet {

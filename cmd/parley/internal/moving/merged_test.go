@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -35,7 +36,8 @@ func TestMergesHoldAfterTheMove(t *testing.T) {
 		}
 		move()
 		equal(t, []any{row(b, source).MergedInto, row(b, target).Merged[0].Conv}, []any{target, source})
-		has(t, b.exported(), `"merged_from":"`+source)
+		has(t, fmt.Sprint(ask[object](b, "history", object{"conv": source})), "The green one")
+		lacks(t, fmt.Sprint(ask[object](b, "history", object{"conv": target})), "The green one")
 
 		ask[any](a, "unmerge_conversation", object{"conv": source})
 		move()
@@ -48,10 +50,11 @@ func TestMergesHoldAfterTheMove(t *testing.T) {
 	})
 }
 
+// Cluster version 6 stores later messages in the target.
 // The merge is undone before the move, so only the messages connect the two conversations.
 func TestAMovedNoteIsErasedWithTheConversationThatHasPassedItOn(t *testing.T) {
 	bubble(t, func(t *testing.T) {
-		a, b := newRig(t), newOtherRig(t)
+		a, b := newRigWith(t, gatewaytest.Options{ClusterVersion: conversation.MergeSince}), newOtherRig(t)
 		customer := id.ID{1: 9}
 		chat := a.node.Begin(customer, "Cy", "Where is my tent?")
 		source, contact := id.Format(id.Conversation, chat), id.Format(id.Contact, customer)
@@ -70,7 +73,6 @@ func TestAMovedNoteIsErasedWithTheConversationThatHasPassedItOn(t *testing.T) {
 		b.imports(folder, "problems: 0")
 		history := fmt.Sprint(ask[object](b, "history", object{"conv": target.Conv}))
 		has(t, history, "merged_from_conv:"+source)
-		has(t, fmt.Sprint(ask[object](b, "history", object{"conv": source})), "unmerged:true")
 		has(t, b.exported(), "The green one", `"type":"relayed"`)
 
 		ask[any](b, "erase", protocol.Erase{Conv: source})

@@ -1,0 +1,107 @@
+package conversation
+
+import (
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+)
+
+// A target gives a source back when it cannot do that one's work any more. This file has the
+// occasions, so that no merge loses a customer (I16).
+
+// waitingSince returns since when the customer of a source waits for a reply of the target, or 0.
+func waitingSince(s *conv.MergeSource) int64 {
+	return earlierTime(s.GetUnansweredSince(), s.GetRelayedSince())
+}
+
+func isUnanswered(s *conv.MergeSource) bool { return waitingSince(s) != 0 }
+
+// awaitsReaction reports whether a customer or a third party has written, and nobody has reacted.
+func awaitsReaction(s *conv.MergeSource) bool {
+	return isUnanswered(s) || s.OwesReply || s.SideAnswered
+}
+
+func isUnfinished(s *conv.MergeSource) bool { return s.Unresolved || awaitsReaction(s) }
+
+// hasOwnMessage reports whether a later message without a reply is only in the source. An agent
+// who resolves the target has not decided on it, and may not even have access to it.
+func hasOwnMessage(s *conv.MergeSource) bool { return s.OnlyShown }
+
+// ofAnother reports whether a source has another contact than this conversation.
+func (c *core) ofAnother(s *conv.MergeSource) bool { return idOf(s.Contact) != c.contact }
+
+// releaseOthers gives back the unfinished sources that a ban or a muting does not concern, also
+// those behind a source that it does concern.
+func (d *draft) releaseOthers() {
+	for _, s := range d.merged {
+		if isUnfinished(s) {
+			d.releaseOther(s)
+		}
+	}
+}
+
+func (d *draft) releaseOther(s *conv.MergeSource) {
+	if d.ofAnother(s) {
+		d.releaseSource(s)
+		return
+	}
+	silenced := &conv.MergeSource{Attempt: s.Attempt, Silenced: true}
+	release := &conv.Command_ReleaseSource{ReleaseSource: silenced}
+	d.send(id.Conversation, idOf(s.Conversation), &conv.Command{Body: release})
+}
+
+// reachesCustomer reports whether a reply gets to a customer who does not open the chat again.
+func (d *draft) reachesCustomer() bool {
+	mails := d.email != "" && d.sendsMail() && !d.env.Config.Inbox(d.inbox).GetMailUnreadOff()
+	return d.hasThread() || d.activity != conv.Activity_CUSTOMER_GONE || mails
+}
+
+// hasThread reports whether replies go by e-mail or through a messaging channel.
+func (c *core) hasThread() bool { return c.ticket() || c.messaging != nil }
+
+// releaseStranded runs after each decision, because many things can take a conversation from its
+// agents or its customer.
+func (d *draft) releaseStranded() {
+	if len(d.merged) > 0 && !d.ended() && (d.withBot() || !d.reachesCustomer()) {
+		d.releaseSources(func(s *conv.MergeSource) bool { return s.OwesReply })
+	}
+}
+
+func (d *draft) releaseSources(hasWork func(*conv.MergeSource) bool) {
+	for _, s := range d.merged {
+		if hasWork(s) {
+			d.releaseSource(s)
+		}
+	}
+}
+
+// releaseSource undoes a merge, and tells the source what is left to do.
+func (d *draft) releaseSource(s *conv.MergeSource) {
+	d.emitAs(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: d.mergeOf(s)}}, event.System, id.ID{})
+	if d.status != conv.Status_CLOSED {
+		d.changePriority(d.priorityWithout(s))
+	}
+	release := &conv.Command_ReleaseSource{ReleaseSource: s}
+	d.send(id.Conversation, idOf(s.Conversation), &conv.Command{Body: release})
+}
+
+// separateMerges undoes the merges with other contacts when the customer's record has left the one
+// into which it was merged. Otherwise replies would go to another person.
+func (d *draft) separateMerges() {
+	if d.env.ClusterVersion < ReferencesSince {
+		return
+	}
+	if d.status != conv.Status_CLOSED || d.isMerged() {
+		d.releaseSources(d.ofAnother)
+	}
+	switch {
+	case d.isMerged():
+		remove := &conv.Command_RemoveSource{RemoveSource: &conv.MergeSource{
+			Conversation: d.env.Self.ID.Bytes(), Attempt: d.merging.GetAttempt(),
+			Contact: d.contact.Bytes(), Separated: true,
+		}}
+		d.send(id.Conversation, d.mergedInto, &conv.Command{Body: remove})
+	case d.merging != nil:
+		d.failMerge()
+	}
+}
