@@ -5,6 +5,7 @@ package stage
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
 	"maps"
@@ -59,7 +60,13 @@ func (s *Stage) Env() *entity.Env {
 		Self: s.Self, Now: s.Now, Config: s.Config, ClusterVersion: s.Version, Seq: uint64(len(s.Log)), NextEffect: s.effects + 1,
 		NewID:  func() id.ID { s.ids++; return ID(1<<32 + s.ids) },
 		Number: func() uint64 { s.ids++; return s.ids },
+		Derive: derive,
 	}
+}
+
+func derive(purpose string, value []byte) id.ID {
+	sum := sha256.Sum256(append([]byte(purpose), value...))
+	return id.FromBytes(sum[:len(id.ID{})])
 }
 
 // Do decides an input and applies what comes of it.
