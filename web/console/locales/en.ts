@@ -516,6 +516,7 @@ export const words = {
   cmdMerge: 'Merge conversations…',
   statusMerged: 'Merged',
   writtenIn: 'Written in #{number}',
+  writtenInHidden: 'A new message is in #{number}. You have no access to it, or it was deleted.',
   writtenInMerged: 'Written in a merged conversation',
   youMerged: 'You merged {number} into {into}.',
   nameMerged: '{name} merged {number} into {into}.',

@@ -17,4 +17,8 @@ test('a source shows only the messages that its present target lacks', () => {
   expect(shown(events)).toEqual([2, 3]);
   expect(shown(events.slice(1))).toEqual([2, 3]);
   expect(shown(events.slice(-2, -1))).toEqual([]);
+
+  const side = (seq: number, incoming: boolean) => ({ ev: 'message', seq, body: { from: {}, side: { incoming } } });
+  const later = [side(5, true), side(6, false), { ...message(7), imported: true }] as Event[];
+  expect(shown(later)).toEqual([6, 7]);
 });

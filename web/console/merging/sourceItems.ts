@@ -8,7 +8,11 @@ interface Reader {
   role: string;
 }
 
-/** Leaves out what the customer has written during any merge into the present target, which has it too. */
+/** Whether a target shows a message that has come during the merge. An import brings no references. */
+const isShown = ({ body, imported }: Extract<Event, { ev: 'message' }>): boolean =>
+  !imported && (body.from.kind === 'customer' || body.side?.incoming === true);
+
+/** Leaves out what has come during any merge into the present target, whose own timeline shows it. */
 export function withoutCopies(events: readonly Event[], row: Pick<Row, 'conv' | 'merged_into'>): Event[] {
   const isOwnMerge = (e: Event): e is Extract<Event, { ev: 'merged' | 'unmerged' }> =>
     (e.ev === 'merged' || e.ev === 'unmerged') && e.body.conv === row.conv;
@@ -19,7 +23,7 @@ export function withoutCopies(events: readonly Event[], row: Pick<Row, 'conv' | 
     if (isOwnMerge(e)) {
       copied = e.ev === 'merged' && e.body.into === row.merged_into;
     }
-    return !copied || e.ev !== 'message' || e.body.from.kind !== 'customer';
+    return !copied || e.ev !== 'message' || !isShown(e);
   });
 }
 

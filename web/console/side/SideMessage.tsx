@@ -1,4 +1,5 @@
 import type { HTMLAttributes, KeyboardEvent, ReactNode } from 'react';
+import { Link } from 'react-router';
 import { MailPeople } from '../conversation/timeline/MailPeople';
 import type { Line } from '../conversation/timeline/timelineItems';
 import { stroke } from '../keyboard/keymap';
@@ -21,8 +22,10 @@ interface Props extends HTMLAttributes<HTMLDivElement> {
 /** An e-mail to or from a third party in the timeline. Its children are its text and files. */
 export function SideMessage({ line, conv, corner, children, ...handlers }: Props) {
   const { store, keymap } = useLive();
-  const canForward = useCanForward(conv);
   const thread = line.thread!;
+  // The side conversation of a merged conversation continues there.
+  const source = thread.merged_id ? line.mergedFrom : undefined;
+  const canForward = useCanForward(conv) && source === undefined;
   const delivery = line.mailReports && deliveryOf(line.mailReports);
   const write = (again?: number) => store.set({ forwarding: { conv, side: thread.id, again } });
   // On this message, the key for replying must not lead to the customer's composer.
@@ -65,6 +68,11 @@ export function SideMessage({ line, conv, corner, children, ...handlers }: Props
             <Icon name="lock" className="sm" />
             {t('sideHidden')}
           </span>
+        )}
+        {source !== undefined && (
+          <Link className="btn sm" to={`/c/${source}?id=${line.mergedFromConv}`}>
+            {t('sideReplyIn', { number: source })}
+          </Link>
         )}
         {canForward &&
           (delivery?.state === 'failed' && !line.deleted ? (

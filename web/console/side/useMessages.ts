@@ -1,6 +1,7 @@
 import type { Event, EventOf, Row } from '@parley/client';
 import { useEffect, useMemo, useState } from 'react';
 import { messages } from '../../kit/files';
+import { isWithheld } from '../conversation/timeline/timelineItems';
 import { withoutCopies } from '../merging/sourceItems';
 import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
@@ -16,7 +17,7 @@ export type Message = EventOf<'message'>;
 export function forwardable(events: readonly Event[], source?: Row): Message[] {
   const undone = events.findLast((e) => e.ev === 'unmerged')?.seq ?? 0;
   return messages(source ? withoutCopies(events, source) : events)
-    .filter(({ body }) => !body.to && !body.tool)
+    .filter(({ body }) => !body.to && !body.tool && !isWithheld(body))
     .map((m) => (m.body.note && m.seq < undone ? { ...m, body: { ...m.body, merged_from_conv: undefined } } : m));
 }
 

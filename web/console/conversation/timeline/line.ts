@@ -60,6 +60,8 @@ export interface Line {
   writtenAt?: number;
   /** The number of the merged conversation to which the customer has sent it; 0 if it is unknown. */
   mergedFrom?: number;
+  /** The id of that conversation. */
+  mergedFromConv?: string;
   /** It is shown inside another conversation, where it cannot be changed. */
   readOnly?: boolean;
   /** Why it failed. */

@@ -242,6 +242,13 @@ test('a message that arrived late has the time at which it was written, and its 
   ]);
 });
 
+test('a message of a merged conversation that the reader does not get is named, not shown empty', () => {
+  const reference = { from: customer, text: '', note: true, merged_from: 7, merged_from_conv: 'source' };
+  const shown = timeline([event('message', reference)], look);
+  expect(lines(shown)).toEqual([]);
+  expect(shown.at(-1)).toMatchObject({ kind: 'act', parts: [expect.stringContaining('#7')] });
+});
+
 test('an imported message finds the number of its merged conversation', () => {
   const relayed = (conv: string) => event('message', { from: customer, text: 'a', note: true, merged_from_conv: conv });
   const row = { merged: [{ conv: 'direct', number: 7 }] } as Look['row'];

@@ -153,6 +153,10 @@ function itemOf(
     if (body.key) keys.add(body.key);
     // What a customer writes to a merged conversation may be stored as a note, but needs an answer.
     const mergedFrom = sourceNumber(body, look.row);
+    if (mergedFrom && isWithheld(body)) {
+      const parts = [t('writtenInHidden', { number: mergedFrom })];
+      return [{ kind: 'act', key: `e${seq}`, at, icon: 'lock', apart: true, parts }];
+    }
     const passedOn = mergedFrom !== undefined && from.kind === 'customer' && !people?.in_copy;
     const side = note && !passedOn ? 'note' : from.kind === 'customer' ? 'in' : 'out';
     const own = from.kind === 'agent' && from.id === look.self;
@@ -182,7 +186,7 @@ function itemOf(
         ...(body.side && { thread: body.side, mailReports: body.side.incoming || imported ? undefined : [] }),
         people: hidden && !people?.in_copy ? undefined : people,
         ...(!hidden && body.additions && { additions: body.additions }),
-        ...(mergedFrom !== undefined && { mergedFrom }),
+        ...(mergedFrom !== undefined && { mergedFrom, mergedFromConv: body.merged_from_conv }),
         ...(body.failed && { undelivered: true, state: 'undeliverable' as const }),
         ...(look.row?.messaging && !note && { inChannel: true }),
         ...(body.sent_at !== undefined && at - body.sent_at > LATE_MS && { writtenAt: body.sent_at }),
@@ -321,4 +325,9 @@ function fold(items: TimelineItem[]): TimelineItem[] {
 function sourceNumber(body: EventOf<'message'>['body'], row: Row | undefined): number | undefined {
   if (!body.merged_from_conv) return undefined;
   return body.merged_from ?? row?.merged?.find(({ conv }) => conv === body.merged_from_conv)?.number ?? 0;
+}
+
+/** Whether a message stands for one in a merged conversation that the reader does not get. */
+export function isWithheld({ merged_from_conv, deleted, text, files }: EventOf<'message'>['body']): boolean {
+  return merged_from_conv !== undefined && !deleted && !text && !files?.length;
 }

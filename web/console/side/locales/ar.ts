@@ -31,6 +31,7 @@ export const words = {
   sideKeptAsDraft: 'لم تُؤكَّد رسالتك إلى الطرف الثالث في #{number}. المسودة محفوظة.',
   sideConversation: 'محادثة جانبية',
   sideTo: 'محادثة جانبية · إلى طرف ثالث',
+  sideReplyIn: 'الرد في #{number}',
   sideFrom: 'محادثة جانبية · رد',
   sideHidden: 'لا تظهر للعميل',
   sideCustomerInCopy: 'استلم العميل نسخة من هذه الرسالة أو كتبها، ولديه كل ما تقتبسه. لن يصله ردك هنا.',

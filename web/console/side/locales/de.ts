@@ -31,6 +31,7 @@ export const words = {
   sideKeptAsDraft: 'Ihre E-Mail an Dritte in #{number} wurde nicht bestätigt. Der Entwurf bleibt erhalten.',
   sideConversation: 'Nebengespräch',
   sideTo: 'Nebengespräch · an Dritte',
+  sideReplyIn: 'In #{number} antworten',
   sideFrom: 'Nebengespräch · Antwort',
   sideHidden: 'Für den Kunden nicht sichtbar',
   sideCustomerInCopy:

@@ -32,6 +32,7 @@ export const words = {
   sideKeptAsDraft: 'Your e-mail to the third party in #{number} was not confirmed. Its draft is kept.',
   sideConversation: 'Side conversation',
   sideTo: 'Side conversation · to a third party',
+  sideReplyIn: 'Reply in #{number}',
   sideFrom: 'Side conversation · answer',
   sideHidden: 'Not shown to the customer',
   sideCustomerInCopy:

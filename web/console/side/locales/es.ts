@@ -31,6 +31,7 @@ export const words = {
   sideKeptAsDraft: 'No se confirmó tu correo al tercero en #{number}. Se conserva el borrador.',
   sideConversation: 'Conversación paralela',
   sideTo: 'Conversación paralela · a un tercero',
+  sideReplyIn: 'Responder en #{number}',
   sideFrom: 'Conversación paralela · respuesta',
   sideHidden: 'No visible para el cliente',
   sideCustomerInCopy:

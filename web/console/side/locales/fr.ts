@@ -31,6 +31,7 @@ export const words = {
   sideKeptAsDraft: 'Votre e-mail au tiers dans #{number} n’a pas été confirmé. Le brouillon est conservé.',
   sideConversation: 'Conversation annexe',
   sideTo: 'Conversation annexe · à un tiers',
+  sideReplyIn: 'Répondre dans #{number}',
   sideFrom: 'Conversation annexe · réponse',
   sideHidden: 'Non visible par le client',
   sideCustomerInCopy:

@@ -31,6 +31,7 @@ export const words = {
   sideKeptAsDraft: 'Nie potwierdzono e-maila do osoby trzeciej w #{number}. Szkic został zachowany.',
   sideConversation: 'Rozmowa poboczna',
   sideTo: 'Rozmowa poboczna · do osoby trzeciej',
+  sideReplyIn: 'Odpowiedz w #{number}',
   sideFrom: 'Rozmowa poboczna · odpowiedź',
   sideHidden: 'Niewidoczne dla klienta',
   sideCustomerInCopy:
