@@ -16,6 +16,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"testing/iotest"
 	"testing/synctest"
 	"time"
 
@@ -609,6 +610,15 @@ func TestPush(t *testing.T) {
 			}
 		}
 		r.count(ann, 1)
+
+		cut := httptest.NewRequest(http.MethodPost, "/mail/"+id.Format(id.Inbox, gatewaytest.Inbox), iotest.ErrReader(io.ErrUnexpectedEOF))
+		cut.Header.Set("Parley-Time", strconv.FormatInt(now, 10))
+		cut.Header.Set("Parley-Signature", intake.Sign(secret, now, raw))
+		answer := httptest.NewRecorder()
+		handler.ServeHTTP(answer, cut)
+		if answer.Code != http.StatusServiceUnavailable {
+			t.Errorf("a body that cannot be read: %d", answer.Code)
+		}
 
 		// Requests that somebody begins and does not end leave room for others.
 		slow, end := io.Pipe()

@@ -82,8 +82,9 @@ func (i *Intake) Push() http.Handler {
 		case errors.As(err, &large):
 			http.Error(w, "the message is too large", http.StatusRequestEntityTooLarge)
 			return
-		case err != nil:
-			return // the client is gone
+		case err != nil: // without a status, a sender that was only slow would take it as delivered
+			later(w)
+			return
 		case !hmac.Equal([]byte(r.Header.Get("Parley-Signature")), []byte(Sign(push.Secret, seconds, raw))):
 			http.Error(w, "the signature is wrong", http.StatusUnauthorized)
 			return
