@@ -53,6 +53,8 @@ func TestCostlyHTMLArrivesAsPlainText(t *testing.T) {
 	const start = "<style>p{}</style>Q&amp;A"
 	for name, page := range map[string]string{
 		"an open element": start + "<p><b" + attributes.String() + ">" + strings.Repeat("x<p>", 15_000),
+		// Searching to the end for each comment would take an hour.
+		"open comments": start + "<p>x<p>x" + strings.Repeat("<div>", 600) + strings.Repeat("<!--<style></style>", 50_000),
 		"a link around many lines": start + "<p><a href=https://a.example/" + strings.Repeat("a", 1900) +
 			">x<p>x<pre>" + strings.Repeat("\nx", 5000),
 	} {

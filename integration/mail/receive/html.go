@@ -32,7 +32,8 @@ func htmlLines(text string) []line {
 var (
 	tag       = regexp.MustCompile(`<[^>]*>`)
 	lineBreak = regexp.MustCompile(`(?i)<(br|div|h[1-6]|li|p|tr)\b`)
-	invisible = regexp.MustCompile(`(?is)<!--.*?-->|<(style|script|title)\b.*?</(style|script|title)>`)
+	// What is not closed lasts to the end. Otherwise each search would read up to there, and fail.
+	invisible = regexp.MustCompile(`(?is)<!--.*?(-->|$)|<(style|script|title)\b.*?(</(style|script|title)>|$)`)
 	// emptyElement is closed in XHTML. A parser of HTML takes the rest of the page for its content.
 	emptyElement = regexp.MustCompile(`(?i)<(title|style|script|textarea|iframe)(\s[^<>]*)?/>`)
 )
