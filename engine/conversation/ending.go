@@ -76,10 +76,7 @@ func (d *draft) end() error {
 
 // finish resolves the conversation, and closes it at once if its style requires that. who is zero for the sender of the input.
 func (d *draft) finish(by conv.CloseReason, who event.Author) {
-	if by != conv.CloseReason_BY_AGENT {
-		d.releaseSources(awaitsReaction)
-	}
-	d.releaseSources(hasOwnMessage)
+	d.endSources(by)
 	owner, r, queued := d.owner, d.r, d.queuedN
 	if d.route == conv.Route_OFFERED {
 		d.endOffer(conv.OfferEnd_CONVERSATION_ENDED)
@@ -111,7 +108,7 @@ func (d *draft) finish(by conv.CloseReason, who event.Author) {
 // shut closes the conversation from any status and releases its reservations.
 func (d *draft) shut(reason conv.CloseReason, survey bool) {
 	if reason == conv.CloseReason_BANNED {
-		d.releaseOthers()
+		d.releaseOthers(isUnfinished)
 	} else {
 		d.releaseSources(isUnfinished)
 	}

@@ -342,9 +342,9 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 		return
 	}
 	c.answered = true
-	c.applyReplyToSources()
 	if !e.By.IsProgram() { // its message may be automatic, so an agent still owes the reply
 		c.unansweredSince, c.snoozeEndedAt = 0, 0
+		c.applyReplyToSources()
 	}
 	if e.By.ID == c.owner {
 		c.lost = false

@@ -1,6 +1,8 @@
 package conversation
 
 import (
+	"slices"
+
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -23,31 +25,42 @@ func awaitsReaction(s *conv.MergeSource) bool {
 
 func isUnfinished(s *conv.MergeSource) bool { return s.Unresolved || awaitsReaction(s) }
 
-// hasOwnMessage reports whether a later message without a reply is only in the source. An agent
-// who resolves the target has not decided on it, and may not even have access to it.
-func hasOwnMessage(s *conv.MergeSource) bool { return s.OnlyShown }
+// isOnlyShown reports whether a later message without a reply is only in the source. An agent who
+// resolves the target has not decided on it, and may not even have access to it.
+func isOnlyShown(s *conv.MergeSource) bool { return s.OnlyShown }
 
-// ofAnother reports whether a source has another contact than this conversation.
-func (c *core) ofAnother(s *conv.MergeSource) bool { return idOf(s.Contact) != c.contact }
-
-// releaseOthers gives back the unfinished sources that a ban or a muting does not concern, also
-// those behind a source that it does concern.
-func (d *draft) releaseOthers() {
+// releaseOthers gives back the chosen sources that have another contact, also those behind a source
+// that has the same one.
+func (d *draft) releaseOthers(chosen func(*conv.MergeSource) bool) {
 	for _, s := range d.merged {
-		if isUnfinished(s) {
-			d.releaseOther(s)
+		if chosen(s) {
+			d.releaseUnlessOwn(s)
 		}
 	}
 }
 
-func (d *draft) releaseOther(s *conv.MergeSource) {
-	if d.ofAnother(s) {
-		d.releaseSource(s)
+// releaseUnlessOwn asks a source to leave unless it has the same contact, which only it knows.
+func (d *draft) releaseUnlessOwn(s *conv.MergeSource) {
+	if d.env.ClusterVersion < ReferencesSince {
 		return
 	}
-	silenced := &conv.MergeSource{Attempt: s.Attempt, Silenced: true}
-	release := &conv.Command_ReleaseSource{ReleaseSource: silenced}
+	s = event.Clone(s)
+	s.Contact = d.contact.Bytes()
+	release := &conv.Command_ReleaseSource{ReleaseSource: s}
 	d.send(id.Conversation, idOf(s.Conversation), &conv.Command{Body: release})
+}
+
+// endSources gives back the sources whose work a resolution would end unseen.
+func (d *draft) endSources(by conv.CloseReason) {
+	// As for its own customer, the message of a program is the reply if that program resolves.
+	programReplied := d.in.By.IsProgram() && d.last.by == d.in.By.ID &&
+		(len(d.awaiting) == 0 || d.lastAt >= slices.Max(d.awaiting))
+	switch {
+	case by != conv.CloseReason_BY_AGENT:
+		d.releaseSources(awaitsReaction)
+	case !d.muted && !programReplied:
+		d.releaseSources(isOnlyShown)
+	}
 }
 
 // reachesCustomer reports whether a reply gets to a customer who does not open the chat again.
@@ -92,13 +105,13 @@ func (d *draft) separateMerges() {
 		return
 	}
 	if d.status != conv.Status_CLOSED || d.isMerged() {
-		d.releaseSources(d.ofAnother)
+		d.releaseOthers(func(*conv.MergeSource) bool { return true })
 	}
 	switch {
 	case d.isMerged():
 		remove := &conv.Command_RemoveSource{RemoveSource: &conv.MergeSource{
 			Conversation: d.env.Self.ID.Bytes(), Attempt: d.merging.GetAttempt(),
-			Contact: d.contact.Bytes(), Separated: true,
+			Contact: d.contact.Bytes(),
 		}}
 		d.send(id.Conversation, d.mergedInto, &conv.Command{Body: remove})
 	case d.merging != nil:

@@ -60,11 +60,17 @@ func (w *duplicates) leave(i int) {
 
 func TestALaterMessageReturnsToWorkWithItsConversation(t *testing.T) {
 	lead := event.Agent(sue)
-	for name, then := range map[string]func(*duplicates){
+	for title, then := range map[string]func(*duplicates){
 		"undo": func(w *duplicates) { w.do(annas, lead, unmerge) },
 		"undo after a reply to Ben": func(w *duplicates) {
 			w.do(bens, event.Agent(ana), say("Hello, Ben"))
 			w.do(annas, lead, unmerge)
+		},
+		"his is resolved after an automatic reply": func(w *duplicates) {
+			key := name("robot")
+			w.all[bens].Config.APIKeys = map[id.ID]*centre.APIKey{key: {Id: key.Bytes(), Role: centre.Role_SUPERVISOR}}
+			w.do(bens, event.Author{Kind: event.Actor_PROGRAM, ID: key}, say("We have got it."))
+			w.do(bens, lead, resolve)
 		},
 		"Ben is erased":     func(w *duplicates) { w.do(bens, lead, erase) },
 		"his is deleted":    func(w *duplicates) { w.do(bens, lead, remove) },
@@ -76,7 +82,7 @@ func TestALaterMessageReturnsToWorkWithItsConversation(t *testing.T) {
 		"her record leaves": func(w *duplicates) { w.do(annas, annasRecord, shownAs(anna.ID, &conv.Record{})) },
 	} {
 		for _, status := range []conv.Status{conv.Status_RESOLVED, conv.Status_PENDING} {
-			t.Run(name+", "+status.String(), func(t *testing.T) {
+			t.Run(title+", "+status.String(), func(t *testing.T) {
 				w := mistake(t, status)
 				w.do(annas, anna, say("It broke again"))
 				w.expect(-1, bens)
@@ -142,5 +148,22 @@ func TestALaterMessageTakesTheTargetFromItsBot(t *testing.T) {
 	w.expect(-1, bens)
 	if v := w.view(bens); v.Route != conv.Route_QUEUED || v.UnansweredSince == 0 {
 		t.Error(v)
+	}
+}
+
+func TestABanKeepsTheCustomersOwnSourcesMerged(t *testing.T) {
+	for _, version := range []uint32{conversation.MergeSince, conversation.ReferencesSince} {
+		w := newDuplicates(t, 2)
+		w.all[0].Version, w.all[1].Version = version, version
+		w.merge(1, 0)
+		w.expect(-1, 0)
+		w.all[0].Version, w.all[1].Version = entity.Version, entity.Version
+		w.do(1, customer, say("Buy now"))
+		w.settle()
+		if last := w.view(0).Last.Text; last != "Buy now" {
+			t.Errorf("a merge of version %d gives no copy: %q", version, last)
+		}
+		w.do(0, fromContact, banned(sue, false))
+		w.expect(-1, 0)
 	}
 }

@@ -60,9 +60,6 @@ func (d *draft) asSource() *conv.MergeSource {
 		Conversation: d.env.Self.ID.Bytes(), Number: d.number, At: d.now(),
 		Attempt: d.merging.GetAttempt(), By: d.merging.GetBy(), Priority: d.rank.Priority,
 	}
-	if d.env.ClusterVersion >= ReferencesSince {
-		s.Contact = d.contact.Bytes()
-	}
 	if d.status == conv.Status_RESOLVED {
 		return s
 	}
@@ -119,7 +116,7 @@ func (d *draft) endAsMerged(asked *conv.MergeSource, target *conv.Reply) {
 	d.emit(&conv.Event{Body: &conv.Event_Merged{Merged: &conv.Merged{
 		Conversation: asked.Conversation, Number: d.number,
 		Into: d.merging.Into, IntoNumber: target.Number,
-		Shared: target.Shared && d.env.ClusterVersion >= ReferencesSince,
+		Apart: !target.Shared && d.env.ClusterVersion >= ReferencesSince,
 	}}})
 	closed := &conv.Closed{Reason: conv.CloseReason_MERGED, ByEmail: target.ByEmail}
 	if target.Shared {
@@ -160,8 +157,8 @@ func (d *draft) withdrawNeeds(expired bool) {
 	own := d.asSource()
 	d.updateTarget(&conv.MergeSource{
 		Conversation: own.Conversation, Number: own.Number, Attempt: own.Attempt,
-		Priority: own.Priority, Contact: own.Contact,
-		Deleted: !expired && slices.ContainsFunc(d.merged, isUnfinished),
+		Priority: own.Priority,
+		Deleted:  !expired && slices.ContainsFunc(d.merged, isUnfinished),
 	})
 }
 
@@ -210,8 +207,11 @@ func (d *draft) releasedByTarget(c *conv.MergeSource) {
 	d.actor = event.System
 	switch {
 	case idOf(d.merging.GetInto()) != d.in.By.ID || d.merging.GetAttempt() != c.Attempt:
-	case d.isMerged() && c.Silenced:
-		d.releaseOthers()
+	case d.isMerged() && idOf(c.Contact) == d.contact:
+		d.releaseOthers(isUnfinished)
+	case d.isMerged() && len(c.Contact) > 0: // the target has left the decision to this conversation
+		d.leaveTarget(d.mergedInto, c.Attempt, id.ID{})
+		d.resume(c)
 	case d.isMerged():
 		d.resume(c)
 	default:
@@ -306,7 +306,7 @@ func (c *core) applyMerge(body *conv.Event) {
 		c.mergedInto, c.mergedIntoNumber = idOf(b.Merged.Into), b.Merged.IntoNumber
 		c.merging = &conv.Merging{
 			Into: b.Merged.Into, By: c.merging.GetBy(), Attempt: c.merging.GetAttempt(),
-			Shared: b.Merged.Shared,
+			Apart: b.Merged.Apart,
 		}
 		if c.status == conv.Status_RESOLVED {
 			c.merging.Resolved = &conv.Resolved{By: c.reason, Survey: c.survey}

@@ -146,7 +146,7 @@ func (d *draft) updateSource(c *conv.MergeSource) {
 		switch {
 		case !isUnfinished(c):
 		case d.reason == conv.CloseReason_BANNED || d.muted:
-			d.releaseOther(known)
+			d.releaseUnlessOwn(known)
 		default:
 			d.releaseSource(known)
 		}
@@ -182,9 +182,9 @@ func (d *draft) removeSource(c *conv.MergeSource) error {
 	switch {
 	case known == nil || known.Attempt != c.Attempt:
 		return nil
-	case c.Separated && !d.ofAnother(c):
+	case idOf(c.Contact) == d.contact:
 		return ErrMerged
-	case c.Separated && d.status == conv.Status_CLOSED && !d.isMerged():
+	case len(c.Contact) > 0 && d.status == conv.Status_CLOSED && !d.isMerged():
 		return ErrTargetClosed
 	case len(c.By) == 0:
 		d.actor = event.System

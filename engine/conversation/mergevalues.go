@@ -162,8 +162,8 @@ func (c *core) settleSources(resolved bool) {
 	}
 }
 
-// applyReplyToSources applies the reply of an agent or a program. Nothing else but the resolution
-// settles what is owed: neither a bot's message nor a status does.
+// applyReplyToSources applies the reply of an agent. Nothing else but the resolution settles what
+// is owed: neither the message of a bot or a program nor a status does.
 func (c *core) applyReplyToSources() {
 	for _, s := range c.merged {
 		if s.OwesReply {

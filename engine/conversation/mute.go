@@ -34,7 +34,7 @@ func (d *draft) mute(who *centre.Agent, c *conv.Mute) error {
 		muted.CloseAt = d.after(after)
 	}
 	if !c.Off {
-		d.releaseOthers()
+		d.releaseOthers(isUnfinished)
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Muted{Muted: muted}})
 	d.answer()

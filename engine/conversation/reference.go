@@ -53,7 +53,9 @@ func (d *draft) show(c *conv.Show) {
 	switch {
 	case source == nil: // the merge is undone, and the source knows of its message
 	case p.Notice && ends:
-	case !p.Notice && (ends || d.muted || unreachable):
+	case !p.Notice && d.muted:
+		d.releaseUnlessOwn(source)
+	case !p.Notice && (ends || unreachable):
 		d.releaseSource(source)
 	case d.isMerged():
 		d.addReference(p)

@@ -56,7 +56,7 @@ func (d *draft) relay(p *conv.Post, key id.ID) error {
 }
 
 func (d *draft) passOn(to id.ID, r *conv.Relay) {
-	r.Apart = r.Apart || r.From.Kept && !d.merging.GetShared()
+	r.Apart = r.Apart || r.From.Kept && d.merging.GetApart()
 	d.out.Await = d.send(id.Conversation, to, &conv.Command{Body: &conv.Command_Relay{Relay: r}})
 }
 

@@ -198,10 +198,10 @@ func (d *draft) customerMessage() *conv.Posted {
 }
 
 // withdraws reports whether the customer takes back the change that awaits approval. A typed "no"
-// counts only right after the assistant's last message, because it may answer an agent later.
+// counts only until an agent has written, because it may answer that agent.
 func (d *draft) withdraws(before *core) bool {
-	p := d.customerMessage()
-	return p.Value == toolValue(d.toolCall, "no") || before.lastByBot() && typedAnswer(p, noWords)
+	p, toAssistant := d.customerMessage(), before.lastByBot() || !before.answered
+	return p.Value == toolValue(d.toolCall, "no") || toAssistant && typedAnswer(p, noWords)
 }
 
 // isOldButton reports whether a message, which is not yet applied, presses a button of a call that

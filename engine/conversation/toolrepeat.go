@@ -106,6 +106,13 @@ func UnsettledState(v *conv.View, fingerprint []byte, now int64) conv.ToolState 
 	return conv.ToolState_TOOL_UNSET
 }
 
+// IsDoneSince reports whether a conversation has made a change at or after a time in unix milliseconds.
+func IsDoneSince(v *conv.View, fingerprint []byte, since int64) bool {
+	return slices.ContainsFunc(v.GetSentChanges(), func(sent *conv.SentChange) bool {
+		return sent.DoneAt != 0 && sent.DoneAt >= since && bytes.Equal(sent.Fingerprint, fingerprint)
+	})
+}
+
 func (c *core) hasSent(fingerprint []byte) bool {
 	return slices.ContainsFunc(c.sentChanges, func(sent *conv.SentChange) bool {
 		return bytes.Equal(sent.Fingerprint, fingerprint)
@@ -120,7 +127,11 @@ func (c *core) keepSentChange(step *conv.ToolStep, at int64) {
 		return
 	case step.State == conv.ToolState_TOOL_UNKNOWN:
 		sent.UnknownAt = at
-	case step.State != conv.ToolState_TOOL_DONE:
+	case step.Reason == ToolEnded && c.toolCall.State == conv.ToolState_TOOL_AWAITING_APPROVAL:
+		sent.UnknownAt = at // the agent of its ticket may make it by hand
+	case step.State == conv.ToolState_TOOL_DONE:
+		sent.DoneAt = at
+	default:
 		return
 	}
 	kept := c.sentChanges[max(0, len(c.sentChanges)+1-maxSentChanges):]

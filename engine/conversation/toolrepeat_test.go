@@ -91,3 +91,31 @@ func TestOnlyAPlainYesKeepsTheQuestionOpen(t *testing.T) {
 		}
 	}
 }
+
+func TestAChangeThatIsLeftToATicketIsUnsettled(t *testing.T) {
+	k := withTools(atBot(t, centre.Style_MESSAGING))
+	k.do(robin, k.callTool("refund"))
+	fingerprint := k.s.View().ToolCall.Fingerprint
+	k.do(customer, pressChoice(k.shownChoices()[0]))
+	k.do(event.Agent(sue), resolve)
+	if got := conversation.UnsettledState(k.s.View(), fingerprint, k.now.UnixMilli()); got != conv.ToolState_TOOL_UNKNOWN {
+		t.Error(got)
+	}
+}
+
+func TestATypedNoWithdrawsAChangeUntilAnAgentHasWritten(t *testing.T) {
+	for _, agentWrites := range []bool{false, true} {
+		k := withTools(atBot(t, centre.Style_MESSAGING))
+		k.do(robin, k.callTool("refund"))
+		k.do(customer, pressChoice(k.shownChoices()[0]))
+		k.do(customer, say("Thanks"))
+		if agentWrites {
+			k.takes(ana)
+			k.do(event.Agent(ana), say("Anything else?"))
+		}
+		k.do(customer, say("No"))
+		if waits := k.s.View().ToolCall != nil; waits != agentWrites {
+			t.Errorf("an agent has written: %v, the change waits: %v", agentWrites, waits)
+		}
+	}
+}

@@ -118,6 +118,27 @@ func TestAChangeIsSentOnceFromSeveralBrowsersWithOneAddress(t *testing.T) {
 	})
 }
 
+func TestAChangeThatWasProposedInTwoChatsIsDoneOnce(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		r.withPayment(false)
+		r.shopAnswers(ot.JSON(200, "{}"))
+		var chats, customers []string
+		for browser := range byte(2) {
+			c := r.ask(browser+1, "Refund 20", pay("20"))
+			r.enterCode(c, pay("20"))
+			chats, customers = append(chats, c), append(customers, r.customer)
+		}
+		for i, c := range chats {
+			r.customer = customers[i]
+			r.press(c, 0)
+			done[any](r.rig, r.admin, "review_tool_call", protocol.ReviewToolCall{Conv: c, Call: r.firstStep(c).Seq, Approve: true})
+			r.after(10 * time.Second)
+		}
+		r.shopGot(1)
+		r.reads(r.admin, chats[1], `"state":"unknown","reason":"repeated"`)
+	})
+}
+
 func TestTheCustomerIsToldOfAConfirmedChangeThatIsCancelled(t *testing.T) {
 	const notMade = "This change was not made."
 	for _, tt := range []struct {

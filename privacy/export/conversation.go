@@ -10,6 +10,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/engine/spelling"
 	"parley/gateway/protocol"
 	"parley/service/backend"
 	"parley/service/wire"
@@ -100,12 +101,12 @@ func (c *collector) includes(p *conv.Posted, in *conv.View) bool {
 	return c.Notes
 }
 
-// isSender reports whether an e-mail is from an address of the customer. Anybody can type an address
-// into a form, so it counts only if the conversation has taken the e-mail for its customer's.
+// isSender reports whether an e-mail is from an address of the customer, and is not forged.
 func (c *collector) isSender(p *conv.Posted, in *conv.View) bool {
 	from := p.People.GetFrom()
 	_, own := c.own("", from)
-	return p.Side.CustomerInCopy && p.Doubt != conv.DoubtForged && (own != "" || from == in.Email)
+	isOwn := own != "" || c.begun[id.FromBytes(in.Id)] && spelling.SameMailbox(from, in.Email)
+	return isOwn && p.Doubt != conv.DoubtForged
 }
 
 // own returns a name and an address, each only if a collected record has or had it. A conversation begins with the values of the card, which

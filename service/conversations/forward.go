@@ -105,18 +105,22 @@ func checkSideRecipients(x *service.Exec, c *conv.SidePost) (int, *protocol.Erro
 // replaces a reference by its original.
 func checkQuoted(ctx context.Context, x *service.Exec, c *conv.SidePost) *protocol.Error {
 	var own []uint64
+	var originals []*conv.MessageCopy
 	for _, seq := range c.Messages {
 		message, err := quotable(ctx, x, "messages", x.Conv, seq)
 		if err != nil {
 			return err
 		}
-		if original := conversation.Referenced(message); original != nil {
-			c.MergedMessages = append(c.MergedMessages, original)
-		} else {
+		original := conversation.Referenced(message)
+		if original == nil {
 			own = append(own, seq)
+			continue
 		}
+		if _, err := withContent(ctx, x, message); err != nil {
+			return err
+		}
+		originals = append(originals, original)
 	}
-	c.Messages = own
 	sources := map[id.ID]*conv.View{}
 	for _, m := range c.MergedMessages {
 		source := id.FromBytes(m.Conversation)
@@ -131,6 +135,7 @@ func checkQuoted(ctx context.Context, x *service.Exec, c *conv.SidePost) *protoc
 			return err
 		}
 	}
+	c.Messages, c.MergedMessages = own, append(c.MergedMessages, originals...)
 	return nil
 }
 
@@ -198,7 +203,7 @@ func (svc *Service) shownFiles(
 ) ([]*conv.Attachment, *protocol.Error) {
 	who := x.Caller.Author()
 	files, err := svc.Files.Named(ctx, who, x.Conv, named)
-	if err == nil || err.Code != protocol.FileGone || len(x.Conv.Merged) == 0 {
+	if err == nil || err.Code != protocol.FileGone {
 		return files, err
 	}
 	for _, f := range named {

@@ -182,15 +182,11 @@ func (r *eventReader) page(ctx context.Context) (*protocol.EventsOK, *protocol.E
 			return nil, streamFault(err)
 		}
 		sources := readSources(ctx, r.Exec, page.Events)
+		r.fillReferences(ctx, page.Events, sources)
 		held := page.HoldBack(func(e *eventstream.Event) bool { return sources[e.Source].err != nil })
 		taken := 0
 		for ; taken < len(page.Events); taken++ {
 			e := &page.Events[taken]
-			filled, err := backend.FillReferences(ctx, r.Backend, []event.Event{e.Event}, r.AccessOf(r.Caller))
-			if err != nil {
-				return nil, service.Fault(err)
-			}
-			e.Event = filled[0]
 			h := sources[e.Source].hook(e, r.Backend.Config())
 			if h == nil {
 				continue
@@ -209,6 +205,24 @@ func (r *eventReader) page(ctx context.Context) (*protocol.EventsOK, *protocol.E
 		if len(held) == 0 || full || !page.More {
 			ok.Cursor, ok.More, ok.Partial = r.cursor.String(), page.More || full, page.Partial || len(held) > 0
 			return ok, nil
+		}
+	}
+}
+
+// fillReferences gives the messages of merged conversations their content. If one cannot be read,
+// the conversation that shows it counts as unreadable.
+func (r *eventReader) fillReferences(
+	ctx context.Context, events []eventstream.Event, sources map[id.Ref]*eventSource,
+) {
+	for i := range events {
+		e, s := &events[i], sources[events[i].Source]
+		if !s.seen || s.err != nil || conversation.Referenced(&e.Event) == nil {
+			continue
+		}
+		filled, err := backend.FillReferences(ctx, r.Backend, []event.Event{e.Event}, r.AccessOf(r.Caller))
+		s.err = service.Fault(err)
+		if err == nil {
+			e.Event = filled[0]
 		}
 	}
 }

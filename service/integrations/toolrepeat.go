@@ -19,13 +19,13 @@ import (
 // maxOtherConversations is in how many of a customer's newest conversations a change is looked for.
 const maxOtherConversations = 20
 
-// findUnsettled returns another conversation of the customer that has a change in one of some states,
-// or nil. email is the address that the customer has proven, or "". It reads the conversations, so
+// findTwin returns another conversation of the customer that has the same change according to
+// isTwin, or nil. email is the address that the customer has proven, or "". It reads the conversations, so
 // that nothing about a change is stored where an erasure of its conversation would miss it.
 //
 // Errors: those of the backend.
-func (svc *Service) findUnsettled(
-	ctx context.Context, v *conv.View, email string, fingerprint []byte, states ...conv.ToolState,
+func (svc *Service) findTwin(
+	ctx context.Context, v *conv.View, email string, isTwin func(*conv.View) bool,
 ) (*conv.View, *protocol.Error) {
 	lines, err := svc.otherConversations(ctx, v, email)
 	if err != nil {
@@ -37,7 +37,7 @@ func (svc *Service) findUnsettled(
 		if err != nil {
 			return nil, err
 		}
-		if slices.Contains(states, conversation.UnsettledState(other, fingerprint, svc.Now().UnixMilli())) {
+		if isTwin(other) {
 			return other, nil
 		}
 	}

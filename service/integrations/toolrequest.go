@@ -51,8 +51,11 @@ func (svc *Service) SendToolCall(ctx context.Context, bot *centre.Integration, v
 	var twin *conv.View // the customer has confirmed the same change there since this one was proposed
 	if len(call.Fingerprint) > 0 {
 		var bad *protocol.Error
-		twin, bad = svc.findUnsettled(ctx, v, customer.Email, call.Fingerprint,
-			conv.ToolState_TOOL_RUNNING, conv.ToolState_TOOL_UNKNOWN)
+		twin, bad = svc.findTwin(ctx, v, customer.Email, func(other *conv.View) bool {
+			state := conversation.UnsettledState(other, call.Fingerprint, svc.Now().UnixMilli())
+			return state == conv.ToolState_TOOL_RUNNING || state == conv.ToolState_TOOL_UNKNOWN ||
+				conversation.IsDoneSince(other, call.Fingerprint, call.At)
+		})
 		if bad != nil {
 			return nil, bad
 		}

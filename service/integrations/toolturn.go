@@ -48,8 +48,10 @@ func (t *turn) callTool(ctx context.Context, call *assistant.Call) *protocol.Err
 			return service.Fault(err)
 		}
 		fingerprint := conversation.ToolFingerprint(t.svc.Backend.Derive, c.Name, c.Arguments)
-		other, bad := t.svc.findUnsettled(ctx, t.view, customer.Email, fingerprint,
-			conv.ToolState_TOOL_AWAITING_APPROVAL, conv.ToolState_TOOL_RUNNING, conv.ToolState_TOOL_UNKNOWN)
+		other, bad := t.svc.findTwin(ctx, t.view, customer.Email, func(other *conv.View) bool {
+			state := conversation.UnsettledState(other, fingerprint, t.svc.Now().UnixMilli())
+			return state != conv.ToolState_TOOL_UNSET
+		})
 		if bad != nil {
 			return bad
 		}

@@ -91,7 +91,7 @@ func AddArchived(to *protocol.ArchivedConversation, e *event.Event, v *conv.View
 		to.Queue, to.Kind, to.Style, to.Consent = c.Queue(id.FromBytes(s.Queue)).GetName(), kinds.at(s.Kind), archivedStyles.at(s.Style), s.Consent
 	}
 	p := body.GetPosted()
-	if p.GetCopyOf() != nil && !p.WhileMerged || p.Kind() == conv.Reference { // another one has the message
+	if p.GetCopyOf() != nil && !p.WhileMerged || p.GetMergedFrom().GetKept() { // another one has the message
 		return
 	}
 	a := archivedEvent(body, c)
@@ -160,7 +160,7 @@ func archivedEvent(body *conv.Event, c *centre.Config) (a protocol.ArchivedEvent
 		a.Type, a.Value = "resolved", closeReasons.at(b.Resolved.By)
 		a.Survey = b.Resolved.Survey
 	case *conv.Event_Relayed:
-		if note := b.Relayed.Note; note != nil {
+		if note := b.Relayed.Note; note != nil && b.Relayed.Original == 0 {
 			a.Type, a.Value = "relayed", conversationID(note.Conversation)
 		}
 	case *conv.Event_RatingRequest:

@@ -4047,7 +4047,7 @@ type Merging struct {
 	Attempt       uint64                 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`                                  // seq of the event merging
 	Parked        *StatusSet             `protobuf:"bytes,5,opt,name=parked,proto3" json:"parked,omitempty"`                                     // of the state: the status that an undo restores; none = it was not parked
 	Resolved      *Resolved              `protobuf:"bytes,2510,opt,name=resolved,proto3" json:"resolved,omitempty"`                              // of the state: the resolution that an undo restores; none = it was not resolved
-	Shared        bool                   `protobuf:"varint,2800,opt,name=shared,proto3" json:"shared,omitempty"`                                 // of the state: as in Merged
+	Apart         bool                   `protobuf:"varint,2800,opt,name=apart,proto3" json:"apart,omitempty"`                                   // of the state: as in Merged
 	WroteAt       int64                  `protobuf:"varint,2801,opt,name=wrote_at,json=wroteAt,proto3" json:"wrote_at,omitempty"`                // of the state: the first message since the merge that needs an answer
 	SideAnswered  bool                   `protobuf:"varint,2802,opt,name=side_answered,json=sideAnswered,proto3" json:"side_answered,omitempty"` // of the state: a third party has answered since the merge
 	unknownFields protoimpl.UnknownFields
@@ -4119,9 +4119,9 @@ func (x *Merging) GetResolved() *Resolved {
 	return nil
 }
 
-func (x *Merging) GetShared() bool {
+func (x *Merging) GetApart() bool {
 	if x != nil {
-		return x.Shared
+		return x.Apart
 	}
 	return false
 }
@@ -4270,12 +4270,10 @@ type MergeSource struct {
 	Unresolved         bool                   `protobuf:"varint,12,opt,name=unresolved,proto3" json:"unresolved,omitempty"`                         // until the target is resolved
 	RelayedSince       int64                  `protobuf:"varint,13,opt,name=relayed_since,json=relayedSince,proto3" json:"relayed_since,omitempty"` // of the state: its first later message that the target has not answered
 	SideAnswered       bool                   `protobuf:"varint,14,opt,name=side_answered,json=sideAnswered,proto3" json:"side_answered,omitempty"` // of the state, until the target is resolved: a third party has answered it
-	Contact            []byte                 `protobuf:"bytes,2800,opt,name=contact,proto3" json:"contact,omitempty"`                              // this and the next five since cluster version 7
-	OwesReply          bool                   `protobuf:"varint,2801,opt,name=owes_reply,json=owesReply,proto3" json:"owes_reply,omitempty"`        // its customer waits outside the target, where no agent or program has replied since
+	Contact            []byte                 `protobuf:"bytes,2800,opt,name=contact,proto3" json:"contact,omitempty"`                              // of a command: the sender's. A merge within this contact stays. This and the next three since cluster version 7
+	OwesReply          bool                   `protobuf:"varint,2801,opt,name=owes_reply,json=owesReply,proto3" json:"owes_reply,omitempty"`        // its customer waits outside the target, where no agent has replied since
 	OnlyShown          bool                   `protobuf:"varint,2802,opt,name=only_shown,json=onlyShown,proto3" json:"only_shown,omitempty"`        // with owes_reply: the customer has written since the merge, and the target has only a reference
 	Deleted            bool                   `protobuf:"varint,2803,opt,name=deleted,proto3" json:"deleted,omitempty"`                             // of a command: it is deleted, and has to give up its own sources if they have work
-	Separated          bool                   `protobuf:"varint,2804,opt,name=separated,proto3" json:"separated,omitempty"`                         // of a command: its customer's record has left the one into which it was merged
-	Silenced           bool                   `protobuf:"varint,2805,opt,name=silenced,proto3" json:"silenced,omitempty"`                           // of a release: its customer is banned or muted, so it stays merged and gives back its own sources
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -4436,20 +4434,6 @@ func (x *MergeSource) GetDeleted() bool {
 	return false
 }
 
-func (x *MergeSource) GetSeparated() bool {
-	if x != nil {
-		return x.Separated
-	}
-	return false
-}
-
-func (x *MergeSource) GetSilenced() bool {
-	if x != nil {
-		return x.Silenced
-	}
-	return false
-}
-
 // Merged is a merge or its undoing, in the logs of both conversations.
 type Merged struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -4457,8 +4441,8 @@ type Merged struct {
 	Number        uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`
 	Into          []byte                 `protobuf:"bytes,3,opt,name=into,proto3" json:"into,omitempty"`
 	IntoNumber    uint64                 `protobuf:"varint,4,opt,name=into_number,json=intoNumber,proto3" json:"into_number,omitempty"`
-	Source        *MergeSource           `protobuf:"bytes,5,opt,name=source,proto3" json:"source,omitempty"`     // set in the log of the target, and only there
-	Shared        bool                   `protobuf:"varint,2800,opt,name=shared,proto3" json:"shared,omitempty"` // in the log of the source: its customer reads the target. Since cluster version 7
+	Source        *MergeSource           `protobuf:"bytes,5,opt,name=source,proto3" json:"source,omitempty"`   // set in the log of the target, and only there
+	Apart         bool                   `protobuf:"varint,2800,opt,name=apart,proto3" json:"apart,omitempty"` // in the log of the source: its customer cannot read the target. Since cluster version 7
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4528,9 +4512,9 @@ func (x *Merged) GetSource() *MergeSource {
 	return nil
 }
 
-func (x *Merged) GetShared() bool {
+func (x *Merged) GetApart() bool {
 	if x != nil {
-		return x.Shared
+		return x.Apart
 	}
 	return false
 }
@@ -10339,6 +10323,7 @@ type SentChange struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Fingerprint   []byte                 `protobuf:"bytes,1,opt,name=fingerprint,proto3" json:"fingerprint,omitempty"`               // as in ToolStep
 	UnknownAt     int64                  `protobuf:"varint,2,opt,name=unknown_at,json=unknownAt,proto3" json:"unknown_at,omitempty"` // when it has ended with an unknown result; 0 = it is done
+	DoneAt        int64                  `protobuf:"varint,3,opt,name=done_at,json=doneAt,proto3" json:"done_at,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10383,6 +10368,13 @@ func (x *SentChange) GetFingerprint() []byte {
 func (x *SentChange) GetUnknownAt() int64 {
 	if x != nil {
 		return x.UnknownAt
+	}
+	return 0
+}
+
+func (x *SentChange) GetDoneAt() int64 {
+	if x != nil {
+		return x.DoneAt
 	}
 	return 0
 }
@@ -16475,14 +16467,14 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"mergedInto\"\x1b\n" +
 	"\x05Merge\x12\x12\n" +
 	"\x04into\x18\x01 \x01(\fR\x04into\"\t\n" +
-	"\aUnmerge\"\x86\x02\n" +
+	"\aUnmerge\"\x84\x02\n" +
 	"\aMerging\x12\x12\n" +
 	"\x04into\x18\x01 \x01(\fR\x04into\x12\x0e\n" +
 	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
 	"\aattempt\x18\x03 \x01(\x04R\aattempt\x12.\n" +
 	"\x06parked\x18\x05 \x01(\v2\x16.parley.conv.StatusSetR\x06parked\x122\n" +
-	"\bresolved\x18\xce\x13 \x01(\v2\x15.parley.conv.ResolvedR\bresolved\x12\x17\n" +
-	"\x06shared\x18\xf0\x15 \x01(\bR\x06shared\x12\x1a\n" +
+	"\bresolved\x18\xce\x13 \x01(\v2\x15.parley.conv.ResolvedR\bresolved\x12\x15\n" +
+	"\x05apart\x18\xf0\x15 \x01(\bR\x05apart\x12\x1a\n" +
 	"\bwrote_at\x18\xf1\x15 \x01(\x03R\awroteAt\x12$\n" +
 	"\rside_answered\x18\xf2\x15 \x01(\bR\fsideAnswered\"T\n" +
 	"\bAudience\x12\x18\n" +
@@ -16491,7 +16483,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\achannel\x18\x03 \x01(\fR\achannel\"p\n" +
 	"\tAddSource\x120\n" +
 	"\x06source\x18\x01 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\x121\n" +
-	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\"\x99\x05\n" +
+	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\"\xdd\x04\n" +
 	"\vMergeSource\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -16517,17 +16509,15 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"owes_reply\x18\xf1\x15 \x01(\bR\towesReply\x12\x1e\n" +
 	"\n" +
 	"only_shown\x18\xf2\x15 \x01(\bR\tonlyShown\x12\x19\n" +
-	"\adeleted\x18\xf3\x15 \x01(\bR\adeleted\x12\x1d\n" +
-	"\tseparated\x18\xf4\x15 \x01(\bR\tseparated\x12\x1b\n" +
-	"\bsilenced\x18\xf5\x15 \x01(\bR\bsilenced\"\xc4\x01\n" +
+	"\adeleted\x18\xf3\x15 \x01(\bR\adeleted\"\xc2\x01\n" +
 	"\x06Merged\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x12\n" +
 	"\x04into\x18\x03 \x01(\fR\x04into\x12\x1f\n" +
 	"\vinto_number\x18\x04 \x01(\x04R\n" +
 	"intoNumber\x120\n" +
-	"\x06source\x18\x05 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\x12\x17\n" +
-	"\x06shared\x18\xf0\x15 \x01(\bR\x06shared\"\xd9\x01\n" +
+	"\x06source\x18\x05 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\x12\x15\n" +
+	"\x05apart\x18\xf0\x15 \x01(\bR\x05apart\"\xd9\x01\n" +
 	"\x05Relay\x12+\n" +
 	"\amessage\x18\x01 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\fR\x03key\x12+\n" +
@@ -17024,12 +17014,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\atook_ms\x18\a \x01(\x03R\x06tookMs\x12'\n" +
 	"\vfingerprint\x18\x8c\x15 \x01(\fB\x04\x80\xb5\x18\x04R\vfingerprint\x12-\n" +
 	"\x05proof\x18\x8d\x15 \x01(\x0e2\x16.parley.conv.ToolProofR\x05proof\x12\x1b\n" +
-	"\x05email\x18\x8e\x15 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"S\n" +
+	"\x05email\x18\x8e\x15 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"l\n" +
 	"\n" +
 	"SentChange\x12&\n" +
 	"\vfingerprint\x18\x01 \x01(\fB\x04\x80\xb5\x18\x04R\vfingerprint\x12\x1d\n" +
 	"\n" +
-	"unknown_at\x18\x02 \x01(\x03R\tunknownAt\"N\n" +
+	"unknown_at\x18\x02 \x01(\x03R\tunknownAt\x12\x17\n" +
+	"\adone_at\x18\x03 \x01(\x03R\x06doneAt\"N\n" +
 	"\x0eModelReasoning\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\"\n" +
 	"\tsignature\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\tsignature\"\x9d\x02\n" +

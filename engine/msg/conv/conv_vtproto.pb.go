@@ -3392,9 +3392,9 @@ func (m *Merging) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0x88
 	}
-	if m.Shared {
+	if m.Apart {
 		i--
-		if m.Shared {
+		if m.Apart {
 			dAtA[i] = 1
 		} else {
 			dAtA[i] = 0
@@ -3589,34 +3589,6 @@ func (m *MergeSource) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
-	if m.Silenced {
-		i--
-		if m.Silenced {
-			dAtA[i] = 1
-		} else {
-			dAtA[i] = 0
-		}
-		i--
-		dAtA[i] = 0x1
-		i--
-		dAtA[i] = 0xaf
-		i--
-		dAtA[i] = 0xa8
-	}
-	if m.Separated {
-		i--
-		if m.Separated {
-			dAtA[i] = 1
-		} else {
-			dAtA[i] = 0
-		}
-		i--
-		dAtA[i] = 0x1
-		i--
-		dAtA[i] = 0xaf
-		i--
-		dAtA[i] = 0xa0
-	}
 	if m.Deleted {
 		i--
 		if m.Deleted {
@@ -3797,9 +3769,9 @@ func (m *Merged) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
-	if m.Shared {
+	if m.Apart {
 		i--
-		if m.Shared {
+		if m.Apart {
 			dAtA[i] = 1
 		} else {
 			dAtA[i] = 0
@@ -10245,6 +10217,11 @@ func (m *SentChange) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.DoneAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.DoneAt))
+		i--
+		dAtA[i] = 0x18
 	}
 	if m.UnknownAt != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.UnknownAt))
@@ -17885,7 +17862,7 @@ func (m *Merging) SizeVT() (n int) {
 		l = m.Resolved.SizeVT()
 		n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
-	if m.Shared {
+	if m.Apart {
 		n += 4
 	}
 	if m.WroteAt != 0 {
@@ -18003,12 +17980,6 @@ func (m *MergeSource) SizeVT() (n int) {
 	if m.Deleted {
 		n += 4
 	}
-	if m.Separated {
-		n += 4
-	}
-	if m.Silenced {
-		n += 4
-	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -18037,7 +18008,7 @@ func (m *Merged) SizeVT() (n int) {
 		l = m.Source.SizeVT()
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
-	if m.Shared {
+	if m.Apart {
 		n += 4
 	}
 	n += len(m.unknownFields)
@@ -20732,6 +20703,9 @@ func (m *SentChange) SizeVT() (n int) {
 	}
 	if m.UnknownAt != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.UnknownAt))
+	}
+	if m.DoneAt != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.DoneAt))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -29795,7 +29769,7 @@ func (m *Merging) UnmarshalVT(dAtA []byte) error {
 			iNdEx = postIndex
 		case 2800:
 			if wireType != 0 {
-				return fmt.Errorf("proto: wrong wireType = %d for field Shared", wireType)
+				return fmt.Errorf("proto: wrong wireType = %d for field Apart", wireType)
 			}
 			var v int
 			for shift := uint(0); ; shift += 7 {
@@ -29812,7 +29786,7 @@ func (m *Merging) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
-			m.Shared = bool(v != 0)
+			m.Apart = bool(v != 0)
 		case 2801:
 			if wireType != 0 {
 				return fmt.Errorf("proto: wrong wireType = %d for field WroteAt", wireType)
@@ -30605,46 +30579,6 @@ func (m *MergeSource) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Deleted = bool(v != 0)
-		case 2804:
-			if wireType != 0 {
-				return fmt.Errorf("proto: wrong wireType = %d for field Separated", wireType)
-			}
-			var v int
-			for shift := uint(0); ; shift += 7 {
-				if shift >= 64 {
-					return protohelpers.ErrIntOverflow
-				}
-				if iNdEx >= l {
-					return io.ErrUnexpectedEOF
-				}
-				b := dAtA[iNdEx]
-				iNdEx++
-				v |= int(b&0x7F) << shift
-				if b < 0x80 {
-					break
-				}
-			}
-			m.Separated = bool(v != 0)
-		case 2805:
-			if wireType != 0 {
-				return fmt.Errorf("proto: wrong wireType = %d for field Silenced", wireType)
-			}
-			var v int
-			for shift := uint(0); ; shift += 7 {
-				if shift >= 64 {
-					return protohelpers.ErrIntOverflow
-				}
-				if iNdEx >= l {
-					return io.ErrUnexpectedEOF
-				}
-				b := dAtA[iNdEx]
-				iNdEx++
-				v |= int(b&0x7F) << shift
-				if b < 0x80 {
-					break
-				}
-			}
-			m.Silenced = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -30840,7 +30774,7 @@ func (m *Merged) UnmarshalVT(dAtA []byte) error {
 			iNdEx = postIndex
 		case 2800:
 			if wireType != 0 {
-				return fmt.Errorf("proto: wrong wireType = %d for field Shared", wireType)
+				return fmt.Errorf("proto: wrong wireType = %d for field Apart", wireType)
 			}
 			var v int
 			for shift := uint(0); ; shift += 7 {
@@ -30857,7 +30791,7 @@ func (m *Merged) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
-			m.Shared = bool(v != 0)
+			m.Apart = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -45035,6 +44969,25 @@ func (m *SentChange) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.UnknownAt |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 3:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field DoneAt", wireType)
+			}
+			m.DoneAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.DoneAt |= int64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

@@ -328,6 +328,7 @@ function sourceNumber(body: EventOf<'message'>['body'], row: Row | undefined): n
 }
 
 /** Whether a message stands for one in a merged conversation that the reader does not get. */
-export function isWithheld({ merged_from_conv, deleted, text, files }: EventOf<'message'>['body']): boolean {
-  return merged_from_conv !== undefined && !deleted && !text && !files?.length;
+export function isWithheld(body: EventOf<'message'>['body']): boolean {
+  const { merged_from_conv, deleted, text, quoted, files } = body;
+  return merged_from_conv !== undefined && !deleted && !text && !quoted && !files?.length;
 }
