@@ -202,7 +202,8 @@ func (m *model) seekFailed(onBreak bool) {
 		m.waited = true
 		return
 	}
-	m.toTheHead()
+	m.backToQueue()
+	m.head = back || m.served || !m.last.IsZero() // without an earlier agent it has not returned
 }
 
 // roomAt is an agent's answer to a request for r. code "" = granted.
