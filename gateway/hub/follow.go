@@ -175,6 +175,14 @@ func (f *Follow) reader(c *centre.Config) (_ centre.Reader, agent id.ID) {
 	return c.StaffReader(agent), agent
 }
 
+// readFromLog has the session read the events after its cursor from the log.
+func (f *Follow) readFromLog() {
+	f.sub.Lock()
+	f.Live = false
+	f.sub.Unlock()
+	f.sub.Behind(f)
+}
+
 func (f *Follow) filled() {
 	f.sub.Lock()
 	defer f.sub.Unlock()

@@ -168,7 +168,7 @@ func (t *topic) broadcast(e *event.Event, before *conv.View) {
 		switch {
 		case f.agent && f.skipsLive(e):
 		case f.agent && isReference: // its content depends on the reader, and reading it may block
-			f.sub.Behind(f)
+			f.readFromLog()
 		case f.agent:
 			if !conversation.ReadsNote(e, t.mu.view, s.Viewer, s.Config) {
 				encoded = &withoutNote[s.Reader]

@@ -48,6 +48,7 @@ func TestTheRetentionOfASourceBeginsWithTheEndOfItsTarget(t *testing.T) {
 			}
 		}
 		expectAfter(50*time.Hour, true)
+		Do[any](r.As(service.Supervisor), "resolve", protocol.Resolve{Conv: ticket})
 		Do[any](r.As(service.Supervisor), "delete", protocol.OfConv{Conv: ticket})
 		expectAfter(time.Second, true)
 		expectAfter(50*time.Hour, false)

@@ -18,7 +18,7 @@ const archived = `
 	State.addresses State.ban_imported State.entered State.joined State.since
 	Posted.text Posted.attachments Posted.note Posted.by Posted.via Posted.quoted Posted.doubt Posted.original_text Posted.to Posted.failed Posted.from
 	Posted.additions Posted.side
-	Posted.merged_from Posted.copy_of
+	Posted.merged_from Posted.copy_of Posted.while_merged
 	Event.merged Event.unmerged Event.merging Event.merge_failed Event.relayed
 	Event.started Event.posted Event.queued Event.assigned Event.unassigned Event.transferred Event.bot_assigned Event.handed_over Event.kind_set
 	Event.status_set Event.resolved Event.reopened Event.closed Event.rated Event.rating_request Event.labelled Event.attributes_set Event.priority_set Event.skills_set

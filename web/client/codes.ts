@@ -75,6 +75,7 @@ export const CODES: Record<string, Do> = {
   snooze_invalid: 'fix',
   sso_failed: 'fix',
   sso_required: 'fix',
+  target_unreachable: 'fix',
   team_name_taken: 'fix',
   text_empty: 'fix',
   text_invalid: 'fix',

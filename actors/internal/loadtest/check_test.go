@@ -64,7 +64,7 @@ func (s *loadRound) checkSaid(c *customer, list []event.Event) {
 				s.T.Errorf("%s: public event %d has number %d (I3)", c.name, pub, e.Pub)
 			}
 		}
-		if p := e.Body.(*conv.Event).GetPosted(); p != nil {
+		if p := e.Body.(*conv.Event).GetPosted(); p != nil && p.Kind() != conv.Reference {
 			times[p.Text]++
 		}
 	}
