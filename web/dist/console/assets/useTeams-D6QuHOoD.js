@@ -1,1 +1,0 @@
-import{Oi as e}from"./first-Di5Va0o3.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};

@@ -1,0 +1,1 @@
+import{tt as e}from"./index-BdRxR-pX.js";function t(t){let n=e(t);return n.current=t,()=>n.current()}export{t};

@@ -1,1 +1,0 @@
-import{tt as e}from"./index-yf0WNPhX.js";function t(t){let n=e(t);return n.current=t,()=>n.current()}export{t};
