@@ -240,7 +240,8 @@ func (s *Set) Next(on Trigger, facts *Facts, b *Budget, from int) (*Compiled, in
 		if !f.passes(g.guard) || int(g.rule) < from {
 			continue
 		}
-		if from = int(g.rule) + 1; t.rules[g.rule].Matches(facts, b) {
+		from = int(g.rule) + 1
+		if t.rules[g.rule].Matches(facts, b) {
 			return t.rules[g.rule], from
 		}
 	}
