@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -18,6 +17,7 @@ import (
 
 	"parley/cmd/parley/internal/seaweedtest"
 	"parley/internal/testlevel"
+	"parley/internal/testport"
 )
 
 // siteHost is the address of the nodes of a backedUpSite.
@@ -50,18 +50,12 @@ func newBackedUpSite(t *testing.T, names ...string) *backedUpSite {
 	t.Parallel()
 	s := &backedUpSite{t: t, dir: t.TempDir()}
 	s.backups = filepath.Join(s.dir, "backups")
-	port := func() string {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		do(t, err)
-		t.Cleanup(func() { _ = l.Close() }) // so no other test gets the port while a node is down
-		return fmt.Sprint(l.Addr().(*net.TCPAddr).Port)
-	}
 	for _, name := range names {
 		n := &siteNode{t: t, name: name, data: filepath.Join(s.dir, name), peer: "0"}
 		if len(names) > 1 {
-			n.peer = port()
+			n.peer = testport.Reserve(t)
 		}
-		n.ops, n.clients = port(), port()
+		n.ops, n.clients = testport.Reserve(t), testport.Reserve(t)
 		s.nodes = append(s.nodes, n)
 	}
 	s.makeKeys("keys")

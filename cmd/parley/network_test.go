@@ -25,11 +25,12 @@ import (
 	"parley/internal/openai/openaitest"
 	"parley/internal/outgoing/outgoingtest"
 	"parley/internal/testlevel"
+	"parley/internal/testport"
 )
 
 // startTinyproxy starts a proxy with the password hunter2, which passes all requests on to another one. It returns its address.
 func startTinyproxy(t *testing.T, upstream string) string {
-	program, port := testlevel.Program(t, "tinyproxy"), freePort(t)
+	program, port := testlevel.Program(t, "tinyproxy"), testport.Reserve(t)
 	conf := fmt.Sprintf("Listen 127.0.0.1\nPort %s\nTimeout 60\nLogLevel Error\nBasicAuth ida hunter2\nUpstream http %s\n", port, strings.TrimPrefix(upstream, "http://"))
 	runProxy(t, port, program, "-d", "-c", configFile(t, conf))
 	return "127.0.0.1:" + port

@@ -20,6 +20,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"parley/cluster/rebalancer"
+	"parley/internal/testport"
 )
 
 // cmdServe is `serve start NAME ARGS…`, `serve again NAME ARGS…` (where the others knew it), `serve stop|kill NAME`, `serve
@@ -109,20 +110,24 @@ func (c *scriptState) startNode(ts *testscript.TestScript, name string, args []s
 	program := cmp.Or(ts.Getenv("PROGRAM"), "parley")
 	p := exec.Command(program, append([]string{"serve", "--json", "--name", name, "--data", ts.MkAbs(name), "--port", "0", "--ops-port", "0"}, args...)...)
 	p.Path = filepath.Join(filepath.Dir(lookPath(ts)), program)
-	p.Env = append(os.Environ(), "PARLEY_LOG_LEVEL=warn", "PARLEY_PEERS_GOSSIP_PORT=0", "PARLEY_PEERS_LINK_PORT=0")
+	p.Env = append(os.Environ(), "PARLEY_LOG_LEVEL=warn", "PARLEY_PEERS_LINK_PORT=0",
+		"PARLEY_PEERS_GOSSIP_PORT="+testport.Reserve(c.t))
 	for _, name := range []string{"PARLEY_ATTACHMENTS_STORE", "PARLEY_S3_ENDPOINT", "PARLEY_S3_TIMEOUT", "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"} {
 		if value := ts.Getenv(name); value != "" {
 			p.Env = append(p.Env, name+"="+value)
 		}
 	}
-	p.Stderr = os.Stderr
+	var log strings.Builder
+	p.Stderr = io.MultiWriter(os.Stderr, &log)
 	out, err := p.StdoutPipe()
 	ts.Check(err)
 	ts.Check(p.Start())
 	c.nodes[name] = p
 	var at serveOutput
 	if err := json.NewDecoder(out).Decode(&at); err != nil {
-		ts.Fatalf("node %s did not start: %v", name, err)
+		_ = p.Process.Kill()
+		ended := p.Wait()
+		ts.Fatalf("node %s did not start: %v, %v\n%s", name, err, ended, &log)
 	}
 	go func() { _, _ = io.Copy(io.Discard, out) }()
 	if at.Demo != nil {

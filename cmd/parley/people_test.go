@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"testing"
 	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -22,6 +23,7 @@ import (
 
 // scriptState is the running demo and the people of a script.
 type scriptState struct {
+	t         testing.TB
 	ctx       context.Context
 	process   *exec.Cmd
 	nodes     map[string]*exec.Cmd
@@ -55,9 +57,12 @@ func theCast(ts *testscript.TestScript) *scriptState {
 }
 
 // setupCast is the script's Params.Setup.
-func setupCast(env *testscript.Env) error {
+func setupCast(t testing.TB, env *testscript.Env) error {
 	ctx, cancel := context.WithCancel(context.Background())
-	c := &scriptState{ctx: ctx, customers: map[string]*recordedClient{}, agents: map[string]*recordedClient{}, nodes: map[string]*exec.Cmd{}}
+	c := &scriptState{
+		t: t, ctx: ctx, nodes: map[string]*exec.Cmd{},
+		customers: map[string]*recordedClient{}, agents: map[string]*recordedClient{},
+	}
 	env.Values["cast"] = c
 	env.Defer(func() {
 		cancel()

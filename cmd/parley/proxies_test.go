@@ -28,6 +28,7 @@ import (
 	"parley/demo"
 	"parley/engine/id"
 	"parley/internal/testlevel"
+	"parley/internal/testport"
 	"parley/node/config"
 )
 
@@ -39,7 +40,7 @@ func TestDocumentedProxies(t *testing.T) {
 	upstream := strings.TrimPrefix(node.at.URL, "http://")
 	t.Run("nginx", func(t *testing.T) {
 		program := testlevel.Program(t, "nginx")
-		dir, port := t.TempDir(), freePort(t)
+		dir, port := t.TempDir(), testport.Reserve(t)
 		conf := documented(t, "nginx, as", "nginx.conf")
 		conf = replaced(t, conf, `listen 443 ssl`, "listen 127.0.0.1:"+port+" ssl")
 		conf = replaced(t, conf, `/etc/ssl/chat\.example\.org\.pem`, filepath.Join(dir, "certificate.pem"))
@@ -64,7 +65,7 @@ func TestDocumentedProxies(t *testing.T) {
 	} {
 		t.Run(example.name, func(t *testing.T) {
 			program := testlevel.Program(t, "caddy")
-			dir, port := t.TempDir(), freePort(t)
+			dir, port := t.TempDir(), testport.Reserve(t)
 			conf := replaced(t, documented(t, example.intro, example.file), example.site, "http://127.0.0.1:"+port) // without a certificate of a real authority
 			conf = replaced(t, conf, `127\.0\.0\.1:8080`, upstream)
 			file := filepath.Join(dir, "Caddyfile")
@@ -163,16 +164,6 @@ func replaced(t *testing.T, conf, pattern, with string) string {
 		t.Fatalf("no %s in\n%s", pattern, conf)
 	}
 	return p.ReplaceAllLiteralString(conf, with)
-}
-
-func freePort(t *testing.T) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	do(t, err)
-	defer l.Close()
-	_, port, err := net.SplitHostPort(l.Addr().String())
-	do(t, err)
-	return port
 }
 
 // runProxy starts a program and waits until it listens.

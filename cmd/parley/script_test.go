@@ -86,7 +86,7 @@ func scripts(t *testing.T, dir string, env ...string) {
 			e.Setenv("PARLEY_PEERS_GOSSIP_PORT", "0") // scripts run in parallel
 			e.Setenv("PARLEY_PEERS_LINK_PORT", "0")
 			e.Vars = append(e.Vars, env...)
-			return setupCast(e)
+			return setupCast(t, e)
 		},
 	})
 }

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -20,6 +19,7 @@ import (
 
 	"parley/cluster/link/keys"
 	"parley/engine/id"
+	"parley/internal/testport"
 )
 
 // patience is how long the cluster may take to recover after all faults have ended; the machine may be busy.
@@ -102,14 +102,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// freeAddr finds an unused port below the range that the system uses for outgoing connections.
-func freeAddr(t *testing.T) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	must(t, err)
-	defer func() { _ = l.Close() }()
-	return l.Addr().String()
-}
+func freeAddr(t *testing.T) string { return "127.0.0.1:" + testport.Reserve(t) }
 
 // found creates the cluster on the first node, lets the others join, and waits until every shard has three voters.
 func (g *group) found() {

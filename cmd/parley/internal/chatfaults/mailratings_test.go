@@ -26,7 +26,7 @@ func TestMailRatings(t *testing.T) {
 	s := startMailServers(t, mailBoxes...)
 	c := prepareNodes(t, 3, nil, func(int) []string { return nil })
 	for _, n := range c.all {
-		n.at.URL = fmt.Sprintf("http://127.0.0.1:%d", freePort(t))
+		n.at.URL = "http://127.0.0.1:" + testport.Reserve(t)
 		n.env = []string{"PARLEY_PUBLIC_URL=" + n.at.URL}
 		n.start("--join", c.all[0].at.Gossip)
 	}

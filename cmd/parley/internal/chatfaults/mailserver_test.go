@@ -10,9 +10,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
+
+	"parley/internal/testport"
 )
 
 // mailServers are Postfix and Dovecot as processes of the test, on loopback, with folders and configuration of their own. They know the
@@ -160,10 +163,9 @@ func (s *mailServers) path(name string) string { return filepath.Join(s.dir, nam
 
 func freePort(t *testing.T) int {
 	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	port, err := strconv.Atoi(testport.Reserve(t))
 	must(t, err)
-	defer func() { _ = l.Close() }()
-	return l.Addr().(*net.TCPAddr).Port
+	return port
 }
 
 func (s *mailServers) startPostfix() {

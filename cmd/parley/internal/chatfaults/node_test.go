@@ -15,6 +15,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"parley/internal/testport"
 )
 
 // node is one node of the cluster over several processes.
@@ -51,7 +53,8 @@ func (n *node) begin(join ...string) io.Reader {
 	n.t.Helper()
 	args := []string{"serve", "--json", "--name", n.name, "--data", filepath.Join(n.dir, n.name), "--keys", filepath.Join(n.dir, "keys"),
 		"--bind", n.ip, "--ops-bind", n.ip, "--peer-bind", n.ip, "--log-level", "info",
-		"--port", portOf(n.at.URL), "--ops-port", portOf(n.at.Ops), "--gossip-port", portOf("//" + n.at.Gossip), "--link-port", "0"}
+		"--port", n.portOf(n.at.URL), "--ops-port", n.portOf(n.at.Ops),
+		"--gossip-port", n.portOf("//" + n.at.Gossip), "--link-port", "0"}
 	n.ended, n.down = nil, false
 	n.process = exec.Command(theProgram(n.t), append(args, join...)...)
 	n.process.Env = append(os.Environ(), "PARLEY_LIMITS_PING=2s", "PARLEY_LIMITS_DEAD=8s", "PARLEY_LIMITS_PER_ADDRESS=100000", "PARLEY_LIMITS_STARTS_MINUTE=1000000",
@@ -131,11 +134,11 @@ func (n *node) gone() bool {
 	}
 }
 
-// portOf returns the port of a URL, or "0" if there is none yet.
-func portOf(of string) string {
+// portOf returns the port of a URL, or a free one if there is none yet.
+func (n *node) portOf(of string) string {
 	u, err := url.Parse(of)
 	if err != nil || u.Port() == "" {
-		return "0"
+		return testport.Reserve(n.t)
 	}
 	return u.Port()
 }

@@ -18,6 +18,7 @@ import (
 	"parley/internal/openai"
 	"parley/internal/outgoing"
 	"parley/internal/testlevel"
+	"parley/internal/testport"
 )
 
 const (
@@ -80,7 +81,7 @@ func TestTheShopsAssistantIsMeasuredWithARealModel(t *testing.T) {
 	fixture, err := bench.Prepare(t.Context(), n.URL, token, 0, 1, nil)
 	must(t, err)
 
-	shop := "127.0.0.1:" + freePorts(t, 1)[0]
+	shop := "127.0.0.1:" + testport.Reserve(t)
 	body := strings.ReplaceAll(string(readFile(t, shopExample, "assistant.json")), "127.0.0.1:8091", shop)
 	var bot protocol.Bot
 	must(t, json.Unmarshal([]byte(body), &bot))

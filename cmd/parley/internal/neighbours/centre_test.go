@@ -19,6 +19,7 @@ import (
 	"parley/bench"
 	"parley/client"
 	"parley/gateway/protocol"
+	"parley/internal/testport"
 	parley "parley/node"
 	"parley/node/config"
 	"parley/node/listen"
@@ -59,7 +60,8 @@ func (c *centre) path(name string) string { return filepath.Join(c.dir, name) }
 
 // add returns the next node, which is not started.
 func (c *centre) add() *member {
-	m := &member{name: string(rune('a' + len(c.members))), ports: freePorts(c.t, 2)}
+	ports := []string{testport.Reserve(c.t), testport.Reserve(c.t)}
+	m := &member{name: string(rune('a' + len(c.members))), ports: ports}
 	m.host = fmt.Sprintf("127.0.3.%d", lastHost.Add(1)%250+1)
 	m.OpsURL = "http://" + m.host + ":" + m.ports[0]
 	c.members = append(c.members, m)

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"parley/internal/testlevel"
+	"parley/internal/testport"
 )
 
 // The users of the control plane.
@@ -34,7 +35,7 @@ type controlPlane struct {
 func startControlPlane(t *testing.T) *controlPlane {
 	t.Helper()
 	dir := t.TempDir()
-	ports := freePorts(t, 3)
+	ports := []string{testport.Reserve(t), testport.Reserve(t), testport.Reserve(t)}
 	etcd, peer := "http://127.0.0.1:"+ports[0], "http://127.0.0.1:"+ports[1]
 	startServer(t, exec.Command(testlevel.Program(t, "etcd"),
 		"--data-dir="+filepath.Join(dir, "etcd"),

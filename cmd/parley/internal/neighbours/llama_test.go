@@ -12,6 +12,7 @@ import (
 	"parley/cmd/parley/internal/articlebench"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
+	"parley/internal/testport"
 )
 
 const (
@@ -25,7 +26,7 @@ const (
 // startLlama starts llama.cpp with a model of tools/setup.sh, and returns the base of its API.
 func startLlama(t *testing.T, model string, args ...string) (*server, string) {
 	t.Helper()
-	port := freePorts(t, 1)[0]
+	port := testport.Reserve(t)
 	file := filepath.Join(repository, "bin", "models", model+".gguf")
 	cmd := exec.Command("llama-server", "--model", file, "--host", "127.0.0.1", "--port", port)
 	cmd.Args = append(cmd.Args, args...)

@@ -1,12 +1,9 @@
 package neighbours_test
 
 import (
-	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -67,52 +64,5 @@ func (s *server) await(t *testing.T, check func() error) {
 		case <-s.exited:
 			t.Fatalf("%s has exited: %v", s.name, err)
 		}
-	}
-}
-
-// The ports of servers lie below the ephemeral range. The kernel could give one of that range to
-// another socket before its server has started.
-const firstPort, portCount = 20_000, 10_000
-
-var portsTried atomic.Int32
-
-// freePorts returns n ports that are free on loopback, and that no other test has got.
-func freePorts(t *testing.T, n int) []string {
-	t.Helper()
-	var ports []string
-	for len(ports) < n {
-		tried := int(portsTried.Add(1))
-		if tried > portCount {
-			t.Fatal("no port is free")
-		}
-		port := fmt.Sprint(firstPort + (os.Getpid()+tried)%portCount)
-		l, err := net.Listen("tcp", "127.0.0.1:"+port)
-		if err == nil {
-			must(t, l.Close())
-			ports = append(ports, port)
-		}
-	}
-	return ports
-}
-
-// tempFile returns the path of a new file with this text.
-func tempFile(t *testing.T, name, text string) string {
-	t.Helper()
-	path := filepath.Join(t.TempDir(), name)
-	must(t, os.WriteFile(path, []byte(text), 0o600))
-	return path
-}
-
-func readFile(t *testing.T, path ...string) []byte {
-	t.Helper()
-	text, err := os.ReadFile(filepath.Join(path...))
-	must(t, err)
-	return text
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
 	}
 }

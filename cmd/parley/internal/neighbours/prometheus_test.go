@@ -16,6 +16,7 @@ import (
 	"parley/client"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
+	"parley/internal/testport"
 )
 
 // Prometheus scrapes a healthy cluster, with the alert rules as they are shipped. Each rule and each query of the dashboard
@@ -80,7 +81,7 @@ global: {scrape_interval: %v}
 rule_files: [%q]
 scrape_configs: [{job_name: parley, static_configs: [{targets: [%s]}]}]
 `, interval, rules, strings.Join(targets, ", ")))
-	address := "127.0.0.1:" + freePorts(t, 1)[0]
+	address := "127.0.0.1:" + testport.Reserve(t)
 	s := startServer(t, exec.Command(testlevel.Program(t, "prometheus"),
 		"--config.file", config, "--storage.tsdb.path", t.TempDir(), "--web.listen-address", address, "--log.level=warn"))
 	p := prometheus{s, api{client: http.DefaultClient, url: "http://" + address}}

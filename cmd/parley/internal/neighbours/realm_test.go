@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"parley/internal/testlevel"
+	"parley/internal/testport"
 )
 
 const (
@@ -37,7 +38,7 @@ func startKeycloak(t *testing.T, redirectURI string) realm {
 	must(t, err)
 	home := t.TempDir()
 	must(t, os.CopyFS(home, os.DirFS(filepath.Join(script, "../.."))))
-	port := freePorts(t, 1)[0]
+	port := testport.Reserve(t)
 	cmd := exec.Command(filepath.Join(home, "bin/kc.sh"), "start-dev", "--http-host=127.0.0.1", "--http-port="+port)
 	cmd.Env = []string{
 		"PATH=" + os.Getenv("PATH"), "JAVA_HOME=" + os.Getenv("JAVA_HOME"),

@@ -5,7 +5,6 @@ package seaweedtest
 import (
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,6 +14,7 @@ import (
 
 	"parley/internal/objectstore"
 	"parley/internal/testlevel"
+	"parley/internal/testport"
 )
 
 // The credentials of the store.
@@ -88,10 +88,7 @@ func freePorts(t *testing.T) map[string]string {
 	ports := map[string]string{}
 	for _, part := range []string{"master", "volume", "filer", "s3"} {
 		for _, flag := range []string{part + ".port", part + ".port.grpc"} {
-			l, err := net.Listen("tcp", "127.0.0.1:0")
-			must(t, err)
-			defer l.Close() // at the end, so that all ports differ
-			ports[flag] = fmt.Sprint(l.Addr().(*net.TCPAddr).Port)
+			ports[flag] = testport.Reserve(t)
 		}
 	}
 	return ports
