@@ -140,6 +140,9 @@ func (x *Eraser) redact(ctx context.Context, e *era.Erasure) error {
 	if err := cmp.Or(x.eraseAll(ctx, eraseConversation(conv.EraseWhy_WITH_CUSTOMER), unerased...), x.eraseAll(ctx, nil, erased...)); err != nil {
 		return err
 	}
+	if err := x.eraseCopies(ctx, records); err != nil {
+		return err
+	}
 	if x.node.ClusterVersion() >= setaside.Since {
 		return x.eraseAll(ctx, nil, bans.All, setaside.All)
 	}
@@ -149,26 +152,31 @@ func (x *Eraser) redact(ctx context.Context, e *era.Erasure) error {
 // historyPage is how many events are read at a time.
 const historyPage = 1000
 
-// addJoined adds the anonymous records that the customer's record has taken over at a sign-in.
-func (x *Eraser) addJoined(ctx context.Context, e *era.Erasure) error {
-	h := actors.History{Target: erasures.Target(e), Limit: historyPage}
+// eachEvent reads the log of an entity.
+func (x *Eraser) eachEvent(ctx context.Context, r id.Ref, f func(*event.Event)) error {
+	h := actors.History{Target: r, Limit: historyPage}
 	for {
 		events, err := x.node.History(ctx, h)
-		if err != nil {
+		if err != nil || len(events) == 0 {
 			return err
 		}
 		for i := range events {
-			body, _ := events[i].Body.(*ctc.Event)
-			from := body.GetTakenOver().GetFrom()
-			if len(from) > 0 && !slices.ContainsFunc(e.Contacts, func(c []byte) bool { return bytes.Equal(c, from) }) {
-				e.Contacts = append(e.Contacts, from)
-			}
-		}
-		if len(events) < h.Limit {
-			return nil
+			f(&events[i])
 		}
 		h.After = events[len(events)-1].Seq
 	}
+}
+
+// addJoined adds the anonymous records that the customer's record has taken over at a sign-in.
+func (x *Eraser) addJoined(ctx context.Context, e *era.Erasure) error {
+	return x.eachEvent(ctx, erasures.Target(e), func(stored *event.Event) {
+		body, _ := stored.Body.(*ctc.Event)
+		from := body.GetTakenOver().GetFrom()
+		known := slices.ContainsFunc(e.Contacts, func(c []byte) bool { return bytes.Equal(c, from) })
+		if len(from) > 0 && !known {
+			e.Contacts = append(e.Contacts, from)
+		}
+	})
 }
 
 func eraseConversation(why conv.EraseWhy) *conv.Command {

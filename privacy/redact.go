@@ -49,9 +49,12 @@ func (x *Eraser) redactEvents(ctx context.Context, source id.Ref, _ uint64, e en
 	for _, p := range r.order.Passed {
 		r.passedBy(id.Ref{Kind: id.Kind(p.Kind), ID: id.FromBytes(p.Id)})
 	}
-	if r.order.Reason == event.Masked {
+	switch r.order.Reason {
+	case event.Masked:
 		err = r.maskMessage(r.order.Only[0])
-	} else {
+	case event.Outdated:
+		err = r.maskOutdated()
+	default:
 		err = r.writeTombstones()
 	}
 	if err != nil {

@@ -7,8 +7,8 @@ import (
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/protobuf/proto"
 
-	"parley/actors"
 	"parley/engine/erasures"
+	"parley/engine/event"
 	"parley/engine/msg/era"
 )
 
@@ -47,21 +47,15 @@ func (x *Eraser) Erasures(ctx context.Context) ([]*era.Erasure, error) {
 
 // registered returns all entries of the register.
 func (x *Eraser) registered(ctx context.Context) (all []*era.Erasure, err error) {
-	for h := (actors.History{Target: erasures.Register, Limit: historyPage}); ; {
-		events, err := x.node.History(ctx, h)
-		if err != nil || len(events) == 0 {
-			return all, err
-		}
-		for _, e := range events {
-			body, _ := e.Body.(*era.Event)
-			for _, entry := range [...]*era.Erasure{body.GetRecorded(), body.GetRedacted()} {
-				if entry != nil {
-					all = append(all, entry)
-				}
+	err = x.eachEvent(ctx, erasures.Register, func(e *event.Event) {
+		body, _ := e.Body.(*era.Event)
+		for _, entry := range [...]*era.Erasure{body.GetRecorded(), body.GetRedacted()} {
+			if entry != nil {
+				all = append(all, entry)
 			}
-			h.After = e.Seq
 		}
-	}
+	})
+	return all, err
 }
 
 // Repeat repeats those of the listed erasures that the register lacks, because they are newer than the backup from which it was

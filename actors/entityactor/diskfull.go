@@ -48,12 +48,13 @@ func essential(in *entity.Input) bool {
 		}
 	case *conv.Command:
 		switch c.Body.(type) {
-		case *conv.Command_Erase, *conv.Command_Delete, *conv.Command_RedactMessage:
+		case *conv.Command_Erase, *conv.Command_Delete, *conv.Command_RedactMessage,
+			*conv.Command_EraseOutdated:
 			return true
 		}
 	case *ctc.Command:
 		switch c.Body.(type) {
-		case *ctc.Command_Erase, *ctc.Command_Forget:
+		case *ctc.Command_Erase, *ctc.Command_Forget, *ctc.Command_EraseOutdated:
 			return true
 		}
 	case *asd.Command:

@@ -88,6 +88,8 @@ func (s *State) decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		return s.erase(c.Erase, in, env)
 	case *ctc.Command_Forget:
 		return s.forget(c.Forget, in, env)
+	case *ctc.Command_EraseOutdated:
+		return eraseOutdated(in, env)
 	case *ctc.Command_SameAs:
 		if in.By.Kind != event.Actor_ENTITY {
 			return entity.Outcome{}, entity.ErrForbidden

@@ -74,9 +74,7 @@ func (s *State) forget(c *ctc.Forget, in entity.Input, env *entity.Env) (entity.
 	remains := len(s.conversations)+len(s.merged) > 1
 	// A restore can bring back a merge that was undone before the other record was erased.
 	if c.OnRequest && remains {
-		out := wrote(&ctc.Event{Body: &ctc.Event_Separated{Separated: &ctc.Separate{Contact: c.Contact}}})
-		out.Effects = []entity.Send{follow(id.FromBytes(c.Contact), &ctc.Follow{Asked: true}, env)}
-		return out, nil
+		return s.separated(s.mergedFrom(id.FromBytes(c.Contact)), env), nil
 	}
 	forgotten := &ctc.Forget{Conversation: c.Conversation, Contact: c.Contact}
 	out := wrote(&ctc.Event{Body: &ctc.Event_Forgotten{Forgotten: forgotten}})

@@ -91,10 +91,17 @@ func (s *State) separate(c *ctc.Separate, in entity.Input, env *entity.Env) (ent
 	case env.Now.UnixMilli() > UndoUntil(m):
 		return entity.Outcome{}, ErrMergeOver
 	}
-	out := wrote(&ctc.Event{Body: &ctc.Event_Separated{Separated: c}})
+	out := s.separated(m, env)
 	out.Await = env.NextEffect
-	out.Effects = []entity.Send{follow(other, &ctc.Follow{Asked: true}, env)}
 	return out, nil
+}
+
+// separated ends a merge. The first effect tells the other record.
+func (s *State) separated(m *ctc.Merged, env *entity.Env) entity.Outcome {
+	out := wrote(&ctc.Event{Body: &ctc.Event_Separated{Separated: &ctc.Separate{Contact: m.Contact}}})
+	out.Effects = []entity.Send{follow(id.FromBytes(m.Contact), &ctc.Follow{Asked: true}, env)}
+	out.Effects = append(out.Effects, s.giveBack(m, env)...)
+	return out
 }
 
 // UndoUntil returns until when a merge can be undone, in unix milliseconds.

@@ -20,6 +20,8 @@ import (
 func (d *draft) setContact(c *conv.SetContact) error {
 	next := idOf(c.Contact)
 	switch {
+	case c.Taken != nil:
+		return d.giveBack(c)
 	case next == d.contact && cmp.Or(c.Name, d.name) == d.name && cmp.Or(c.Email, d.email) == d.email && (c.Record == nil || proto.Equal(recordOf(c.Record), d.record)):
 		return nil
 	case d.in.By.Kind != event.Actor_ENTITY || d.in.By.ID != d.contact:
@@ -53,12 +55,37 @@ func (d *draft) setContact(c *conv.SetContact) error {
 	return nil
 }
 
+// giveBack replaces a name or an address that has come from another record, which is separated now.
+// A ticket keeps them, because its e-mails have gone to that address.
+//
+// Errors: entity.ErrForbidden.
+func (d *draft) giveBack(c *conv.SetContact) error {
+	if d.in.By != event.Entity(id.Ref{Kind: id.Contact, ID: d.contact}) {
+		return entity.ErrForbidden
+	}
+	set := &conv.SetContact{Contact: d.contact.Bytes(), Verified: d.verified}
+	if d.name != "" && d.name == c.Taken.Name {
+		set.Name, set.ReplacesName = c.Name, true
+	}
+	if d.email != "" && d.email == c.Taken.Email {
+		set.Email, set.ReplacesEmail = c.Email, true
+	}
+	if !d.ticket() && (set.ReplacesName || set.ReplacesEmail) {
+		d.emitContactSet(set)
+	}
+	return nil
+}
+
 func (d *draft) emitContactSet(c *conv.SetContact) {
-	record := idOf(d.record.GetContact())
-	followed := !record.IsZero() && record != d.contact
+	contact, record := d.contact, idOf(d.record.GetContact())
 	d.emit(&conv.Event{Body: &conv.Event_ContactSet{ContactSet: c}})
-	if followed && record != cmp.Or(idOf(d.record.GetContact()), d.contact) {
-		d.separateMerges()
+	shown := cmp.Or(idOf(d.record.GetContact()), d.contact)
+	switch {
+	case record.IsZero() || record == contact || record == shown:
+	case d.contact != contact: // the customer has signed in as somebody else
+		d.separateMerges(false)
+	case shown == contact:
+		d.separateMerges(true)
 	}
 }
 
@@ -69,6 +96,12 @@ func (c *core) applyContactSet(b *conv.SetContact) {
 	c.contact, c.verified = id.FromBytes(b.Contact), b.Verified
 	if b.Email != "" && b.Email != c.email {
 		c.mail.failed = false
+	}
+	if b.ReplacesName {
+		c.name = ""
+	}
+	if b.ReplacesEmail {
+		c.email = ""
 	}
 	c.name, c.email = cmp.Or(b.Name, c.name), cmp.Or(b.Email, c.email)
 }

@@ -229,6 +229,8 @@ func (d *draft) effect(cmd *conv.Command) error {
 		return d.setContact(c.SetContact)
 	case *conv.Command_Erase:
 		return d.eraseFor(c.Erase.Why)
+	case *conv.Command_EraseOutdated:
+		return d.eraseOutdated()
 	case *conv.Command_RedactMessage:
 		return d.redactForCluster(c.RedactMessage)
 	case *conv.Command_Announce:

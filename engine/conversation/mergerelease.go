@@ -40,12 +40,33 @@ func (d *draft) releaseOthers(chosen func(*conv.MergeSource) bool) {
 }
 
 // releaseUnlessOwn asks a source to leave unless it has the same contact, which only it knows.
-func (d *draft) releaseUnlessOwn(s *conv.MergeSource) {
+func (d *draft) releaseUnlessOwn(s *conv.MergeSource) { d.askToLeave(s, d.contact, id.ID{}) }
+
+// releaseUnread asks the sources with a later message to leave if an agent cannot read it. contact is
+// that of the conversation in which the agent replies, or which the agent resolves.
+func (d *draft) releaseUnread(agent, contact id.ID) {
+	for _, s := range d.merged {
+		if s.OnlyShown || s.SideAnswered {
+			d.askToLeave(s, contact, agent)
+		}
+	}
+}
+
+// readBy reports whether an agent who serves a contact reads this conversation. It leaves out the
+// access that only the service can find, so in doubt a source returns to its queue.
+func (d *draft) readBy(agent, served id.ID) bool {
+	config := d.env.Config
+	ownCustomer := served == d.contact && !config.CustomRoleOf(config.Agent(agent)).HidesQueues()
+	return ownCustomer || SeenBy(d.view(nil), config, agent)
+}
+
+// askToLeave leaves the decision to a source. reader is an agent, or zero.
+func (d *draft) askToLeave(s *conv.MergeSource, contact, reader id.ID) {
 	if d.env.ClusterVersion < ReferencesSince {
 		return
 	}
 	s = event.Clone(s)
-	s.Contact = d.contact.Bytes()
+	s.Contact, s.By = contact.Bytes(), reader.Bytes()
 	release := &conv.Command_ReleaseSource{ReleaseSource: s}
 	d.send(id.Conversation, idOf(s.Conversation), &conv.Command{Body: release})
 }
@@ -60,6 +81,9 @@ func (d *draft) endSources(by conv.CloseReason) {
 		d.releaseSources(awaitsReaction)
 	case !d.muted && !programReplied:
 		d.releaseSources(isOnlyShown)
+		if d.in.By.IsAgent() {
+			d.releaseUnread(d.in.By.ID, d.contact)
+		}
 	}
 }
 
@@ -99,19 +123,20 @@ func (d *draft) releaseSource(s *conv.MergeSource) {
 }
 
 // separateMerges undoes the merges with other contacts when the customer's record has left the one
-// into which it was merged. Otherwise replies would go to another person.
-func (d *draft) separateMerges() {
+// into which it was merged. Otherwise replies would go to another person. If an agent has separated
+// the records, earlier replies have done so, and even a closed target gives its sources back.
+func (d *draft) separateMerges(byAgent bool) {
 	if d.env.ClusterVersion < ReferencesSince {
 		return
 	}
-	if d.status != conv.Status_CLOSED || d.isMerged() {
+	if byAgent || d.status != conv.Status_CLOSED || d.isMerged() {
 		d.releaseOthers(func(*conv.MergeSource) bool { return true })
 	}
 	switch {
 	case d.isMerged():
 		remove := &conv.Command_RemoveSource{RemoveSource: &conv.MergeSource{
 			Conversation: d.env.Self.ID.Bytes(), Attempt: d.merging.GetAttempt(),
-			Contact: d.contact.Bytes(),
+			Contact: d.contact.Bytes(), Separated: byAgent,
 		}}
 		d.send(id.Conversation, d.mergedInto, &conv.Command{Body: remove})
 	case d.merging != nil:

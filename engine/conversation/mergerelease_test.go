@@ -110,6 +110,31 @@ func TestAnAnsweredSourceEndsWithItsTarget(t *testing.T) {
 	w.expect(-1, bens)
 }
 
+func TestSeparatedRecordsUndoAMergeWhoseTargetHasClosed(t *testing.T) {
+	for title, tt := range map[string]struct {
+		record *conv.Record
+		target int
+	}{
+		"they are separated": {&conv.Record{}, -1},
+		"Ben signs in":       {&conv.Record{Contact: name("account").Bytes()}, bens},
+	} {
+		t.Run(title, func(t *testing.T) {
+			w := mistake(t, conv.Status_PENDING)
+			w.do(annas, anna, say("It broke again"))
+			w.settle()
+			w.do(bens, event.Agent(ana), say("Hello, Ben"))
+			w.do(bens, event.Agent(ana), resolve)
+			w.do(bens, event.Agent(sue), remove)
+			w.expect(-1, bens)
+			w.do(annas, annasRecord, shownAs(anna.ID, tt.record))
+			w.expect(-1, tt.target)
+			if v := w.view(annas); tt.target < 0 && v.UnansweredSince == 0 {
+				t.Error(v)
+			}
+		})
+	}
+}
+
 func TestACarriersAnswerEndsTheHoldAfterAnUndo(t *testing.T) {
 	w := mistake(t, conv.Status_ON_HOLD)
 	w.do(annas, event.System, &conv.Command{Body: &conv.Command_SideReply{SideReply: &conv.SideReply{

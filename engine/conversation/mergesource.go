@@ -207,7 +207,9 @@ func (d *draft) releasedByTarget(c *conv.MergeSource) {
 	d.actor = event.System
 	switch {
 	case idOf(d.merging.GetInto()) != d.in.By.ID || d.merging.GetAttempt() != c.Attempt:
-	case d.isMerged() && idOf(c.Contact) == d.contact:
+	case d.isMerged() && len(c.By) > 0 && d.readBy(idOf(c.By), idOf(c.Contact)):
+		d.releaseUnread(idOf(c.By), idOf(c.Contact))
+	case d.isMerged() && len(c.By) == 0 && idOf(c.Contact) == d.contact:
 		d.releaseOthers(isUnfinished)
 	case d.isMerged() && len(c.Contact) > 0: // the target has left the decision to this conversation
 		d.leaveTarget(d.mergedInto, c.Attempt, id.ID{})

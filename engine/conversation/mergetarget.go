@@ -184,7 +184,7 @@ func (d *draft) removeSource(c *conv.MergeSource) error {
 		return nil
 	case idOf(c.Contact) == d.contact:
 		return ErrMerged
-	case len(c.Contact) > 0 && d.status == conv.Status_CLOSED && !d.isMerged():
+	case len(c.Contact) > 0 && !c.Separated && d.status == conv.Status_CLOSED && !d.isMerged():
 		return ErrTargetClosed
 	case len(c.By) == 0:
 		d.actor = event.System
@@ -196,7 +196,9 @@ func (d *draft) removeSource(c *conv.MergeSource) error {
 		d.actor = d.env.Config.Author(idOf(c.By))
 	}
 	d.emit(&conv.Event{Body: &conv.Event_Unmerged{Unmerged: d.mergeOf(known)}})
-	d.changePriority(d.priorityWithout(known))
+	if d.status != conv.Status_CLOSED || d.isMerged() {
+		d.changePriority(d.priorityWithout(known))
+	}
 	left := &conv.MergeSource{RelayedSince: known.RelayedSince, SideAnswered: known.SideAnswered}
 	d.out.Reply = &conv.Reply{Left: left}
 	return nil

@@ -139,6 +139,9 @@ func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 		return refusal
 	}
 	d.auditAddedCopies(copies)
+	if !p.Note && !program {
+		d.releaseUnread(me, d.contact)
+	}
 	d.emit(e)
 	d.answer()
 	return nil

@@ -152,6 +152,8 @@ func Redacted(e *event.Event, r *conv.Redaction) *conv.Event {
 				a.Excerpt = ""
 			}
 		}
+	case r.Whole && body.GetMail().GetKind() == conv.MailKind_SIDE && body.GetMail().Seq == seq:
+		entity.Redact(body) // it has the first recipient
 	case body.GetInvited() != nil && body.GetInvited().NoteSeq == seq:
 		body.GetInvited().Note = maskRanges(body.GetInvited().Note, conv.TextRange_TEXT, r)
 	case slices.Contains(body.GetOriginalKept().GetMessages(), seq):

@@ -104,6 +104,9 @@ func KindOf(body []byte) uint32 {
 // Masked is the value of Erased for an event of which only a part was erased. The rest of its text is still valid.
 const Masked = "in part"
 
+// Outdated is the reason of an erasure that masks the copies of values that were replaced.
+const Outdated = "outdated"
+
 // IsTombstone reports whether all text of the event is erased.
 func (e *Event) IsTombstone() bool { return e.Erased != "" && e.Erased != Masked }
 

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -19,6 +20,7 @@ import (
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
 	"parley/engine/entities"
+	"parley/engine/entity"
 	"parley/index/search"
 	"parley/internal/randtest"
 	"parley/node/core"
@@ -46,6 +48,7 @@ type Node struct {
 	Feed     *feed.Feed    // nil without lists
 	Eraser   *privacy.Eraser
 	stop     func()
+	version  *atomic.Uint32
 	contacts sync.Map // of the conversations that Write was called for
 }
 
@@ -101,8 +104,10 @@ func start(o Options) (*Node, error) {
 			return journaltest.NewHost(jo, o.Watch(w))
 		},
 	}
+	version := new(atomic.Uint32)
 	if o.ClusterVersion != 0 {
-		options.Actors.ClusterVersion = func() uint32 { return o.ClusterVersion }
+		version.Store(o.ClusterVersion)
+		options.Actors.ClusterVersion = version.Load
 	}
 	if o.Lists {
 		options.Indexes = &core.Indexes{Dir: "index", FS: vfs.NewMem()}
@@ -112,6 +117,7 @@ func start(o Options) (*Node, error) {
 		return nil, err
 	}
 	n := &Node{Backend: Backend{Node: c.Actors}, Texts: c.Search, Feed: c.Feed, Eraser: c.Eraser}
+	n.version = version
 	n.stop = sync.OnceFunc(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), 3*time.Second)
 		defer cancel()
@@ -119,6 +125,9 @@ func start(o Options) (*Node, error) {
 	})
 	return n, c.Start()
 }
+
+// Upgrade raises Options.ClusterVersion to that of this build.
+func (n *Node) Upgrade() { n.version.Store(entity.Version) }
 
 // Stop ends the node. Gateways that use it are closed before.
 func (n *Node) Stop() { n.stop() }

@@ -162,6 +162,9 @@ func itemsOf(c journal.FeedEntry, after *stm.Position) (items []*stm.Item, _ err
 		if body, _ := e.Body.(*conv.Event); n > 0 && body.GetMessageRedacted().GetMessage().GetSeq() >= first.Seq {
 			return nil, nil // an entry with both a message and its redaction has only rewritten them, and maybe the start
 		}
+		if n > 0 && e.Seq == first.Seq {
+			return nil, nil // an entry that repeats an event has only masked outdated copies
+		}
 		if n == 0 {
 			first = e
 		}

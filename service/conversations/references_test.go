@@ -69,6 +69,46 @@ func TestATargetShowsLaterMessagesWithTheAccessOfTheirSource(t *testing.T) {
 	})
 }
 
+func TestAnAgentOfAnotherQueueSettlesNoLaterMessage(t *testing.T) {
+	for _, command := range []string{"send", "resolve"} {
+		check := func(t *testing.T, r *sideRig) {
+			target, _ := r.mergeIntoStranger()
+			queue := Do[protocol.VersionOK](r.admin, "put_queue", map[string]any{"name": "Billing"}).ID
+			bill, _ := id.Parse(id.Agent, Do[protocol.VersionOK](r.admin, "put_agent", map[string]any{
+				"name": "Bill", "login": "bill", "role": "agent", "queues": []map[string]string{{"queue": queue}},
+			}).ID)
+			Do[any](r.admin, "transfer", map[string]any{"conv": target, "queue": queue, "anyway": true})
+			assigned, _ := id.Parse(id.Conversation, target)
+			r.Node.Connect(bill)
+			r.Node.Assign(assigned, bill)
+			reply := func() { Do[any](r.SignIn(bill), "send", protocol.Send{Conv: target, Text: "Bye"}) }
+			reply()
+			r.Pass(time.Second)
+			if r.admin.Row(r.conv).MergedInto != target {
+				t.Fatal("a source without a later message has returned")
+			}
+
+			if command == "send" {
+				Do[any](r.customer, "send", protocol.Send{Conv: r.conv, Text: laterTexts[0]})
+				r.Pass(time.Second)
+				reply()
+			} else {
+				r.answer(laterTexts[1], false)
+				r.Pass(time.Second)
+				Do[any](r.SignIn(bill), "resolve", protocol.OfConv{Conv: target})
+			}
+			r.Pass(time.Second)
+			if row := r.admin.Row(r.conv); row.MergedInto != "" || row.EndedAt != 0 {
+				t.Errorf("the source: %+v", row)
+			}
+			if merged := r.admin.Row(target).Merged; len(merged) > 0 {
+				t.Errorf("the target has %+v", merged)
+			}
+		}
+		t.Run(command, func(t *testing.T) { withSides(t, check) })
+	}
+}
+
 func TestSeparatedRecordsAreExportedAndErasedApart(t *testing.T) {
 	for name, erasesSource := range map[string]bool{"source": true, "target": false} {
 		check := func(t *testing.T, r *sideRig) {

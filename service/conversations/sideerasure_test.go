@@ -44,11 +44,12 @@ func TestASideConversationInATargetIsExportedAndErasedWithItsSource(t *testing.T
 			}
 		}
 
+		r.Node.Upgrade()
 		Do[any](r.admin, "erase", protocol.Erase{Contact: cy})
 		r.Pass(time.Minute)
 		kept, _ := id.Parse(id.Conversation, target)
 		ref := id.Ref{Kind: id.Conversation, ID: kept}
-		for _, text := range append(texts, "Parcel 7") {
+		for _, text := range append(texts, "Parcel 7", carrier) {
 			if r.Node.Keeps(ref, text) {
 				t.Errorf("the target keeps %q", text)
 			}
@@ -57,7 +58,8 @@ func TestASideConversationInATargetIsExportedAndErasedWithItsSource(t *testing.T
 			t.Error("the target was erased")
 		}
 
-		Do[any](r.admin, "forward", protocol.Forward{Conv: target, Side: 1, Subject: "Tent", Text: "And for Di?"})
+		again := map[string]any{"conv": target, "side": 1, "subject": "Tent", "text": "And for Di?"}
+		Do[any](r.admin, "forward", r.body(again))
 		r.Pass(time.Minute)
 		if !r.Node.Keeps(ref, "And for Di?") {
 			t.Error("a message from after the erasure is erased")

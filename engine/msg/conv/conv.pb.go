@@ -1352,7 +1352,7 @@ func (x Verify_Code) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Verify_Code.Descriptor instead.
 func (Verify_Code) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97, 0}
 }
 
 type VerificationStep_Kind int32
@@ -1407,7 +1407,7 @@ func (x VerificationStep_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use VerificationStep_Kind.Descriptor instead.
 func (VerificationStep_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98, 0}
 }
 
 type RatingRequest_State int32
@@ -1468,7 +1468,7 @@ func (x RatingRequest_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use RatingRequest_State.Descriptor instead.
 func (RatingRequest_State) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127, 0}
 }
 
 type TextRange_Field int32
@@ -1517,7 +1517,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139, 0}
 }
 
 type Attachment struct {
@@ -1969,6 +1969,7 @@ type Command struct {
 	//	*Command_Relayed
 	//	*Command_Show
 	//	*Command_Erase
+	//	*Command_EraseOutdated
 	//	*Command_CustomerAttributes
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	ExpectOwner   *ExpectOwner   `protobuf:"bytes,600,opt,name=expect_owner,json=expectOwner,proto3" json:"expect_owner,omitempty"` // of an agent's command; absent = no condition
@@ -2598,6 +2599,15 @@ func (x *Command) GetErase() *Erase {
 	return nil
 }
 
+func (x *Command) GetEraseOutdated() *EraseOutdated {
+	if x != nil {
+		if x, ok := x.Body.(*Command_EraseOutdated); ok {
+			return x.EraseOutdated
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetCustomerAttributes() *CustomerAttributes {
 	if x != nil {
 		if x, ok := x.Body.(*Command_CustomerAttributes); ok {
@@ -2878,6 +2888,10 @@ type Command_Erase struct {
 	Erase *Erase `protobuf:"bytes,380,opt,name=erase,proto3,oneof"` // supervisor, contact or the cluster
 }
 
+type Command_EraseOutdated struct {
+	EraseOutdated *EraseOutdated `protobuf:"bytes,2810,opt,name=erase_outdated,json=eraseOutdated,proto3,oneof"` // the cluster
+}
+
 type Command_CustomerAttributes struct {
 	CustomerAttributes *CustomerAttributes `protobuf:"bytes,880,opt,name=customer_attributes,json=customerAttributes,proto3,oneof"` // from contact
 }
@@ -3011,6 +3025,8 @@ func (*Command_Relayed) isCommand_Body() {}
 func (*Command_Show) isCommand_Body() {}
 
 func (*Command_Erase) isCommand_Body() {}
+
+func (*Command_EraseOutdated) isCommand_Body() {}
 
 func (*Command_CustomerAttributes) isCommand_Body() {}
 
@@ -4259,7 +4275,7 @@ type MergeSource struct {
 	Conversation       []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
 	Number             uint64                 `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`
 	Attempt            uint64                 `protobuf:"varint,3,opt,name=attempt,proto3" json:"attempt,omitempty"`                                        // as in Merging; 0 = imported
-	By                 []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`                                                   // of a command: who merges or undoes; empty = the merge has failed
+	By                 []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`                                                   // of a command: who merges or undoes, or has to read it. Empty = the merge has failed
 	Priority           int32                  `protobuf:"varint,5,opt,name=priority,proto3" json:"priority,omitempty"`                                      // as in Rank
 	UnansweredSince    int64                  `protobuf:"varint,6,opt,name=unanswered_since,json=unansweredSince,proto3" json:"unanswered_since,omitempty"` // 0 = it needs no answer, or the target has answered
 	Reply              *Clock                 `protobuf:"bytes,7,opt,name=reply,proto3" json:"reply,omitempty"`                                             // until the target has answered
@@ -4274,6 +4290,7 @@ type MergeSource struct {
 	OwesReply          bool                   `protobuf:"varint,2801,opt,name=owes_reply,json=owesReply,proto3" json:"owes_reply,omitempty"`        // its customer waits outside the target, where no agent has replied since
 	OnlyShown          bool                   `protobuf:"varint,2802,opt,name=only_shown,json=onlyShown,proto3" json:"only_shown,omitempty"`        // with owes_reply: the customer has written since the merge, and the target has only a reference
 	Deleted            bool                   `protobuf:"varint,2803,opt,name=deleted,proto3" json:"deleted,omitempty"`                             // of a command: it is deleted, and has to give up its own sources if they have work
+	Separated          bool                   `protobuf:"varint,2810,opt,name=separated,proto3" json:"separated,omitempty"`                         // with contact: an agent has separated the records
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -4430,6 +4447,13 @@ func (x *MergeSource) GetOnlyShown() bool {
 func (x *MergeSource) GetDeleted() bool {
 	if x != nil {
 		return x.Deleted
+	}
+	return false
+}
+
+func (x *MergeSource) GetSeparated() bool {
+	if x != nil {
+		return x.Separated
 	}
 	return false
 }
@@ -5040,7 +5064,10 @@ type SetContact struct {
 	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"` // empty = unchanged
 	Email         string                 `protobuf:"bytes,3,opt,name=email,proto3" json:"email,omitempty"`
 	Verified      bool                   `protobuf:"varint,4,opt,name=verified,proto3" json:"verified,omitempty"`
-	Record        *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"` // none = unchanged; empty = the contact's own
+	Record        *Record                `protobuf:"bytes,140,opt,name=record,proto3" json:"record,omitempty"`                                      // none = unchanged; empty = the contact's own
+	Taken         *Record                `protobuf:"bytes,2810,opt,name=taken,proto3" json:"taken,omitempty"`                                       // of a command: name and email replace only these values of a separated record
+	ReplacesName  bool                   `protobuf:"varint,2811,opt,name=replaces_name,json=replacesName,proto3" json:"replaces_name,omitempty"`    // of an event: name applies also if it is empty
+	ReplacesEmail bool                   `protobuf:"varint,2812,opt,name=replaces_email,json=replacesEmail,proto3" json:"replaces_email,omitempty"` // the same for email
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5108,6 +5135,27 @@ func (x *SetContact) GetRecord() *Record {
 		return x.Record
 	}
 	return nil
+}
+
+func (x *SetContact) GetTaken() *Record {
+	if x != nil {
+		return x.Taken
+	}
+	return nil
+}
+
+func (x *SetContact) GetReplacesName() bool {
+	if x != nil {
+		return x.ReplacesName
+	}
+	return false
+}
+
+func (x *SetContact) GetReplacesEmail() bool {
+	if x != nil {
+		return x.ReplacesEmail
+	}
+	return false
 }
 
 // Record is the customer as agents see them, if an agent has merged the contact's record into another one (F80). The customer is told nothing of it.
@@ -7508,6 +7556,43 @@ func (x *Erase) GetWhy() EraseWhy {
 	return EraseWhy_ON_REQUEST
 }
 
+// EraseOutdated removes the copies of a customer's values that later ones have replaced.
+type EraseOutdated struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EraseOutdated) Reset() {
+	*x = EraseOutdated{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EraseOutdated) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EraseOutdated) ProtoMessage() {}
+
+func (x *EraseOutdated) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EraseOutdated.ProtoReflect.Descriptor instead.
+func (*EraseOutdated) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+}
+
 type Assign struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Agent         []byte                 `protobuf:"bytes,1,opt,name=agent,proto3" json:"agent,omitempty"`
@@ -7518,7 +7603,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7530,7 +7615,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7543,7 +7628,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -7568,7 +7653,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7580,7 +7665,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7593,7 +7678,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 type Transfer struct {
@@ -7608,7 +7693,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7620,7 +7705,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7633,7 +7718,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -7676,7 +7761,7 @@ type HandOver struct {
 
 func (x *HandOver) Reset() {
 	*x = HandOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7688,7 +7773,7 @@ func (x *HandOver) String() string {
 func (*HandOver) ProtoMessage() {}
 
 func (x *HandOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7701,7 +7786,7 @@ func (x *HandOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandOver.ProtoReflect.Descriptor instead.
 func (*HandOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *HandOver) GetSummary() string {
@@ -7735,7 +7820,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7747,7 +7832,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7760,7 +7845,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -7786,7 +7871,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7798,7 +7883,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7811,7 +7896,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -7831,7 +7916,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7843,7 +7928,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7856,7 +7941,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -7882,7 +7967,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7894,7 +7979,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7907,7 +7992,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -7927,7 +8012,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7939,7 +8024,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7952,7 +8037,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -7971,7 +8056,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7983,7 +8068,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7996,7 +8081,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Mute) GetOff() bool {
@@ -8015,7 +8100,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8027,7 +8112,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8040,7 +8125,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Transcript) GetTo() string {
@@ -8058,7 +8143,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8070,7 +8155,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8083,7 +8168,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 type Announce struct {
@@ -8097,7 +8182,7 @@ type Announce struct {
 
 func (x *Announce) Reset() {
 	*x = Announce{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8109,7 +8194,7 @@ func (x *Announce) String() string {
 func (*Announce) ProtoMessage() {}
 
 func (x *Announce) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8122,7 +8207,7 @@ func (x *Announce) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announce.ProtoReflect.Descriptor instead.
 func (*Announce) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Announce) GetText() string {
@@ -8160,7 +8245,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8172,7 +8257,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8185,7 +8270,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -8253,7 +8338,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8265,7 +8350,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8278,7 +8363,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -8392,7 +8477,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8404,7 +8489,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8417,7 +8502,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -8460,7 +8545,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8472,7 +8557,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8485,7 +8570,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -8525,7 +8610,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8537,7 +8622,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8550,7 +8635,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -8570,7 +8655,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8582,7 +8667,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8595,7 +8680,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -8638,7 +8723,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8650,7 +8735,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8663,7 +8748,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -8858,7 +8943,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8870,7 +8955,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8883,7 +8968,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -9841,7 +9926,7 @@ type BotAssigned struct {
 
 func (x *BotAssigned) Reset() {
 	*x = BotAssigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9853,7 +9938,7 @@ func (x *BotAssigned) String() string {
 func (*BotAssigned) ProtoMessage() {}
 
 func (x *BotAssigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9866,7 +9951,7 @@ func (x *BotAssigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotAssigned.ProtoReflect.Descriptor instead.
 func (*BotAssigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *BotAssigned) GetBot() []byte {
@@ -9915,7 +10000,7 @@ type HandedOver struct {
 
 func (x *HandedOver) Reset() {
 	*x = HandedOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9927,7 +10012,7 @@ func (x *HandedOver) String() string {
 func (*HandedOver) ProtoMessage() {}
 
 func (x *HandedOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9940,7 +10025,7 @@ func (x *HandedOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandedOver.ProtoReflect.Descriptor instead.
 func (*HandedOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *HandedOver) GetBot() []byte {
@@ -9983,7 +10068,7 @@ type BotState struct {
 
 func (x *BotState) Reset() {
 	*x = BotState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9995,7 +10080,7 @@ func (x *BotState) String() string {
 func (*BotState) ProtoMessage() {}
 
 func (x *BotState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10008,7 +10093,7 @@ func (x *BotState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotState.ProtoReflect.Descriptor instead.
 func (*BotState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *BotState) GetId() []byte {
@@ -10143,7 +10228,7 @@ type ToolExcerpt struct {
 
 func (x *ToolExcerpt) Reset() {
 	*x = ToolExcerpt{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10155,7 +10240,7 @@ func (x *ToolExcerpt) String() string {
 func (*ToolExcerpt) ProtoMessage() {}
 
 func (x *ToolExcerpt) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10168,7 +10253,7 @@ func (x *ToolExcerpt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolExcerpt.ProtoReflect.Descriptor instead.
 func (*ToolExcerpt) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *ToolExcerpt) GetStep() *ToolStep {
@@ -10220,7 +10305,7 @@ type ToolStep struct {
 
 func (x *ToolStep) Reset() {
 	*x = ToolStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10232,7 +10317,7 @@ func (x *ToolStep) String() string {
 func (*ToolStep) ProtoMessage() {}
 
 func (x *ToolStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10245,7 +10330,7 @@ func (x *ToolStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolStep.ProtoReflect.Descriptor instead.
 func (*ToolStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *ToolStep) GetCall() uint64 {
@@ -10330,7 +10415,7 @@ type SentChange struct {
 
 func (x *SentChange) Reset() {
 	*x = SentChange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10342,7 +10427,7 @@ func (x *SentChange) String() string {
 func (*SentChange) ProtoMessage() {}
 
 func (x *SentChange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10355,7 +10440,7 @@ func (x *SentChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SentChange.ProtoReflect.Descriptor instead.
 func (*SentChange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *SentChange) GetFingerprint() []byte {
@@ -10390,7 +10475,7 @@ type ModelReasoning struct {
 
 func (x *ModelReasoning) Reset() {
 	*x = ModelReasoning{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10402,7 +10487,7 @@ func (x *ModelReasoning) String() string {
 func (*ModelReasoning) ProtoMessage() {}
 
 func (x *ModelReasoning) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10415,7 +10500,7 @@ func (x *ModelReasoning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ModelReasoning.ProtoReflect.Descriptor instead.
 func (*ModelReasoning) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *ModelReasoning) GetText() string {
@@ -10451,7 +10536,7 @@ type ToolCall struct {
 
 func (x *ToolCall) Reset() {
 	*x = ToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10463,7 +10548,7 @@ func (x *ToolCall) String() string {
 func (*ToolCall) ProtoMessage() {}
 
 func (x *ToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10476,7 +10561,7 @@ func (x *ToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolCall.ProtoReflect.Descriptor instead.
 func (*ToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *ToolCall) GetId() uint64 {
@@ -10564,7 +10649,7 @@ type CallTool struct {
 
 func (x *CallTool) Reset() {
 	*x = CallTool{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10576,7 +10661,7 @@ func (x *CallTool) String() string {
 func (*CallTool) ProtoMessage() {}
 
 func (x *CallTool) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10589,7 +10674,7 @@ func (x *CallTool) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallTool.ProtoReflect.Descriptor instead.
 func (*CallTool) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *CallTool) GetReplyToSeq() uint64 {
@@ -10648,7 +10733,7 @@ type ToolResult struct {
 
 func (x *ToolResult) Reset() {
 	*x = ToolResult{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10660,7 +10745,7 @@ func (x *ToolResult) String() string {
 func (*ToolResult) ProtoMessage() {}
 
 func (x *ToolResult) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10673,7 +10758,7 @@ func (x *ToolResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ToolResult.ProtoReflect.Descriptor instead.
 func (*ToolResult) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *ToolResult) GetState() ToolState {
@@ -10722,7 +10807,7 @@ type ReviewToolCall struct {
 
 func (x *ReviewToolCall) Reset() {
 	*x = ReviewToolCall{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10734,7 +10819,7 @@ func (x *ReviewToolCall) String() string {
 func (*ReviewToolCall) ProtoMessage() {}
 
 func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10747,7 +10832,7 @@ func (x *ReviewToolCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReviewToolCall.ProtoReflect.Descriptor instead.
 func (*ReviewToolCall) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *ReviewToolCall) GetCall() uint64 {
@@ -10777,7 +10862,7 @@ type Verify struct {
 
 func (x *Verify) Reset() {
 	*x = Verify{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10789,7 +10874,7 @@ func (x *Verify) String() string {
 func (*Verify) ProtoMessage() {}
 
 func (x *Verify) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10802,7 +10887,7 @@ func (x *Verify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verify.ProtoReflect.Descriptor instead.
 func (*Verify) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *Verify) GetReplyToSeq() uint64 {
@@ -10844,7 +10929,7 @@ type VerificationStep struct {
 
 func (x *VerificationStep) Reset() {
 	*x = VerificationStep{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10856,7 +10941,7 @@ func (x *VerificationStep) String() string {
 func (*VerificationStep) ProtoMessage() {}
 
 func (x *VerificationStep) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10869,7 +10954,7 @@ func (x *VerificationStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerificationStep.ProtoReflect.Descriptor instead.
 func (*VerificationStep) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *VerificationStep) GetKind() VerificationStep_Kind {
@@ -10901,7 +10986,7 @@ type Verification struct {
 
 func (x *Verification) Reset() {
 	*x = Verification{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10913,7 +10998,7 @@ func (x *Verification) String() string {
 func (*Verification) ProtoMessage() {}
 
 func (x *Verification) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10926,7 +11011,7 @@ func (x *Verification) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verification.ProtoReflect.Descriptor instead.
 func (*Verification) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Verification) GetEmail() string {
@@ -10983,7 +11068,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10995,7 +11080,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11008,7 +11093,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -11041,7 +11126,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11053,7 +11138,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11066,7 +11151,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -11090,7 +11175,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11102,7 +11187,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11115,7 +11200,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -11167,7 +11252,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11179,7 +11264,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11192,7 +11277,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -11243,7 +11328,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11255,7 +11340,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11268,7 +11353,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -11309,7 +11394,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11321,7 +11406,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11334,7 +11419,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -11386,7 +11471,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11398,7 +11483,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11411,7 +11496,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Started) GetContact() []byte {
@@ -11618,7 +11703,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11630,7 +11715,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11643,7 +11728,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -11692,7 +11777,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11704,7 +11789,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11717,7 +11802,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -11744,7 +11829,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11756,7 +11841,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11769,7 +11854,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -11789,7 +11874,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11801,7 +11886,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11814,7 +11899,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -11870,7 +11955,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11882,7 +11967,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11895,7 +11980,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Posted) GetText() string {
@@ -12180,7 +12265,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12192,7 +12277,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12205,7 +12290,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -12274,7 +12359,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12286,7 +12371,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12299,7 +12384,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -12328,7 +12413,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12340,7 +12425,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12353,7 +12438,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Offered) GetR() []byte {
@@ -12395,7 +12480,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12407,7 +12492,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12420,7 +12505,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -12460,7 +12545,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12472,7 +12557,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12485,7 +12570,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -12560,7 +12645,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12572,7 +12657,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12585,7 +12670,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -12654,7 +12739,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12666,7 +12751,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12679,7 +12764,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -12710,7 +12795,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12722,7 +12807,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12735,7 +12820,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -12796,7 +12881,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12808,7 +12893,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12821,7 +12906,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -12893,7 +12978,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12905,7 +12990,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[120]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12918,7 +13003,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{120}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -12967,7 +13052,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12979,7 +13064,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[121]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12992,7 +13077,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{121}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -13025,7 +13110,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13037,7 +13122,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[122]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13050,7 +13135,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{122}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -13071,7 +13156,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13083,7 +13168,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[123]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13096,7 +13181,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{123}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -13128,7 +13213,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13140,7 +13225,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[124]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13153,7 +13238,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{124}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
 }
 
 type Rated struct {
@@ -13166,7 +13251,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13178,7 +13263,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[125]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13191,7 +13276,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{125}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -13221,7 +13306,7 @@ type RatingRequest struct {
 
 func (x *RatingRequest) Reset() {
 	*x = RatingRequest{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13233,7 +13318,7 @@ func (x *RatingRequest) String() string {
 func (*RatingRequest) ProtoMessage() {}
 
 func (x *RatingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[126]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13246,7 +13331,7 @@ func (x *RatingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingRequest.ProtoReflect.Descriptor instead.
 func (*RatingRequest) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{126}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *RatingRequest) GetState() RatingRequest_State {
@@ -13294,7 +13379,7 @@ type RatingState struct {
 
 func (x *RatingState) Reset() {
 	*x = RatingState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13306,7 +13391,7 @@ func (x *RatingState) String() string {
 func (*RatingState) ProtoMessage() {}
 
 func (x *RatingState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[127]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13319,7 +13404,7 @@ func (x *RatingState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RatingState.ProtoReflect.Descriptor instead.
 func (*RatingState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{127}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *RatingState) GetPending() *RatingRequest {
@@ -13387,7 +13472,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13399,7 +13484,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[128]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13412,7 +13497,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{128}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -13431,7 +13516,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13443,7 +13528,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[129]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13456,7 +13541,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{129}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -13475,7 +13560,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13487,7 +13572,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[130]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13500,7 +13585,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{130}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -13518,7 +13603,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13530,7 +13615,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[131]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13543,7 +13628,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{131}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
 }
 
 type StatusSet struct {
@@ -13558,7 +13643,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13570,7 +13655,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[132]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13583,7 +13668,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{132}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -13623,7 +13708,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13635,7 +13720,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[133]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13648,7 +13733,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{133}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -13669,7 +13754,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13681,7 +13766,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[134]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13694,7 +13779,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{134}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -13722,7 +13807,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13734,7 +13819,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[135]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13747,7 +13832,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{135}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *Muted) GetOff() bool {
@@ -13781,7 +13866,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13793,7 +13878,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[136]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13806,7 +13891,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{136}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -13872,7 +13957,7 @@ type Redaction struct {
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13884,7 +13969,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[137]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13897,7 +13982,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{137}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -13947,7 +14032,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13959,7 +14044,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[138]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13972,7 +14057,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{138}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -14006,7 +14091,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14018,7 +14103,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[139]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14031,7 +14116,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{139}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -14066,7 +14151,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14078,7 +14163,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[140]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14091,7 +14176,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{140}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -14170,7 +14255,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14182,7 +14267,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[141]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14195,7 +14280,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{141}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -14243,7 +14328,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14255,7 +14340,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[142]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14268,7 +14353,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{142}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -14288,7 +14373,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14300,7 +14385,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[143]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14313,7 +14398,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{143}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *Joined) GetR() []byte {
@@ -14341,7 +14426,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14353,7 +14438,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[144]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14366,7 +14451,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{144}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Left) GetR() []byte {
@@ -14399,7 +14484,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14411,7 +14496,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[145]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14424,7 +14509,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{145}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -14443,7 +14528,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14455,7 +14540,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[146]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14468,7 +14553,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{146}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -14488,7 +14573,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14500,7 +14585,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[147]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14513,7 +14598,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{147}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -14623,7 +14708,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14635,7 +14720,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[148]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14648,7 +14733,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{148}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *View) GetId() []byte {
@@ -15348,7 +15433,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15360,7 +15445,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[149]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15373,7 +15458,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{149}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -16083,7 +16168,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16095,7 +16180,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[150]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16108,7 +16193,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{150}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -16206,7 +16291,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16218,7 +16303,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[151]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16231,7 +16316,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{151}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -16290,7 +16375,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"last_agent\x18\x05 \x01(\fR\tlastAgent\x12(\n" +
 	"\x10last_agent_until\x18\x06 \x01(\x03R\x0elastAgentUntil\x12\x1d\n" +
 	"\n" +
-	"rank_until\x18\a \x01(\x03R\trankUntil\"\xcc\x1c\n" +
+	"rank_until\x18\a \x01(\x03R\trankUntil\"\x92\x1d\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12.\n" +
 	"\x06import\x18\x8e\f \x01(\v2\x13.parley.conv.ImportH\x00R\x06import\x12'\n" +
@@ -16368,7 +16453,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05relay\x18\xca\x13 \x01(\v2\x12.parley.conv.RelayH\x00R\x05relay\x121\n" +
 	"\arelayed\x18\xcb\x13 \x01(\v2\x14.parley.conv.RelayedH\x00R\arelayed\x12(\n" +
 	"\x04show\x18\xf0\x15 \x01(\v2\x11.parley.conv.ShowH\x00R\x04show\x12+\n" +
-	"\x05erase\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x05erase\x12S\n" +
+	"\x05erase\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x05erase\x12D\n" +
+	"\x0eerase_outdated\x18\xfa\x15 \x01(\v2\x1a.parley.conv.EraseOutdatedH\x00R\reraseOutdated\x12S\n" +
 	"\x13customer_attributes\x18\xf0\x06 \x01(\v2\x1f.parley.conv.CustomerAttributesH\x00R\x12customerAttributes\x12<\n" +
 	"\fexpect_owner\x18\xd8\x04 \x01(\v2\x18.parley.conv.ExpectOwnerR\vexpectOwnerB\x06\n" +
 	"\x04body\"\xdf\x01\n" +
@@ -16483,7 +16569,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\achannel\x18\x03 \x01(\fR\achannel\"p\n" +
 	"\tAddSource\x120\n" +
 	"\x06source\x18\x01 \x01(\v2\x18.parley.conv.MergeSourceR\x06source\x121\n" +
-	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\"\xdd\x04\n" +
+	"\baudience\x18\x02 \x01(\v2\x15.parley.conv.AudienceR\baudience\"\xfc\x04\n" +
 	"\vMergeSource\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -16509,7 +16595,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"owes_reply\x18\xf1\x15 \x01(\bR\towesReply\x12\x1e\n" +
 	"\n" +
 	"only_shown\x18\xf2\x15 \x01(\bR\tonlyShown\x12\x19\n" +
-	"\adeleted\x18\xf3\x15 \x01(\bR\adeleted\"\xc2\x01\n" +
+	"\adeleted\x18\xf3\x15 \x01(\bR\adeleted\x12\x1d\n" +
+	"\tseparated\x18\xfa\x15 \x01(\bR\tseparated\"\xc2\x01\n" +
 	"\x06Merged\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x12\n" +
@@ -16559,14 +16646,17 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"attributes\x12)\n" +
 	"\x04form\x18\xe4\x05 \x03(\v2\x14.parley.centre.ValueR\x04form\" \n" +
 	"\x04Live\x12\x18\n" +
-	"\asession\x18\x01 \x01(\fR\asession\"\xa6\x01\n" +
+	"\asession\x18\x01 \x01(\fR\asession\"\xa0\x02\n" +
 	"\n" +
 	"SetContact\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
 	"\x05email\x18\x03 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x1a\n" +
 	"\bverified\x18\x04 \x01(\bR\bverified\x12,\n" +
-	"\x06record\x18\x8c\x01 \x01(\v2\x13.parley.conv.RecordR\x06record\"X\n" +
+	"\x06record\x18\x8c\x01 \x01(\v2\x13.parley.conv.RecordR\x06record\x12*\n" +
+	"\x05taken\x18\xfa\x15 \x01(\v2\x13.parley.conv.RecordR\x05taken\x12$\n" +
+	"\rreplaces_name\x18\xfb\x15 \x01(\bR\freplacesName\x12&\n" +
+	"\x0ereplaces_email\x18\xfc\x15 \x01(\bR\rreplacesEmail\"X\n" +
 	"\x06Record\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
@@ -16785,7 +16875,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Delete\"\t\n" +
 	"\aRestore\"0\n" +
 	"\x05Erase\x12'\n" +
-	"\x03why\x18\x01 \x01(\x0e2\x15.parley.conv.EraseWhyR\x03why\"6\n" +
+	"\x03why\x18\x01 \x01(\x0e2\x15.parley.conv.EraseWhyR\x03why\"\x0f\n" +
+	"\rEraseOutdated\"6\n" +
 	"\x06Assign\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x16\n" +
 	"\x06forced\x18\x02 \x01(\bR\x06forced\"\n" +
@@ -17796,7 +17887,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 26)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 153)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 154)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -17888,105 +17979,106 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*Delete)(nil),               // 87: parley.conv.Delete
 	(*Restore)(nil),              // 88: parley.conv.Restore
 	(*Erase)(nil),                // 89: parley.conv.Erase
-	(*Assign)(nil),               // 90: parley.conv.Assign
-	(*Unassign)(nil),             // 91: parley.conv.Unassign
-	(*Transfer)(nil),             // 92: parley.conv.Transfer
-	(*HandOver)(nil),             // 93: parley.conv.HandOver
-	(*Invite)(nil),               // 94: parley.conv.Invite
-	(*Leave)(nil),                // 95: parley.conv.Leave
-	(*SetStatus)(nil),            // 96: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 97: parley.conv.SetPriority
-	(*Skills)(nil),               // 98: parley.conv.Skills
-	(*Mute)(nil),                 // 99: parley.conv.Mute
-	(*Transcript)(nil),           // 100: parley.conv.Transcript
-	(*SendMail)(nil),             // 101: parley.conv.SendMail
-	(*Announce)(nil),             // 102: parley.conv.Announce
-	(*MailFailed)(nil),           // 103: parley.conv.MailFailed
-	(*Mail)(nil),                 // 104: parley.conv.Mail
-	(*Banned)(nil),               // 105: parley.conv.Banned
-	(*Rate)(nil),                 // 106: parley.conv.Rate
-	(*Connected)(nil),            // 107: parley.conv.Connected
-	(*Disconnected)(nil),         // 108: parley.conv.Disconnected
-	(*Reply)(nil),                // 109: parley.conv.Reply
-	(*Event)(nil),                // 110: parley.conv.Event
-	(*BotAssigned)(nil),          // 111: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 112: parley.conv.HandedOver
-	(*BotState)(nil),             // 113: parley.conv.BotState
-	(*ToolExcerpt)(nil),          // 114: parley.conv.ToolExcerpt
-	(*ToolStep)(nil),             // 115: parley.conv.ToolStep
-	(*SentChange)(nil),           // 116: parley.conv.SentChange
-	(*ModelReasoning)(nil),       // 117: parley.conv.ModelReasoning
-	(*ToolCall)(nil),             // 118: parley.conv.ToolCall
-	(*CallTool)(nil),             // 119: parley.conv.CallTool
-	(*ToolResult)(nil),           // 120: parley.conv.ToolResult
-	(*ReviewToolCall)(nil),       // 121: parley.conv.ReviewToolCall
-	(*Verify)(nil),               // 122: parley.conv.Verify
-	(*VerificationStep)(nil),     // 123: parley.conv.VerificationStep
-	(*Verification)(nil),         // 124: parley.conv.Verification
-	(*RuleTimer)(nil),            // 125: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 126: parley.conv.RuleActed
-	(*RuleState)(nil),            // 127: parley.conv.RuleState
-	(*Clock)(nil),                // 128: parley.conv.Clock
-	(*Targets)(nil),              // 129: parley.conv.Targets
-	(*TargetsSet)(nil),           // 130: parley.conv.TargetsSet
-	(*Started)(nil),              // 131: parley.conv.Started
-	(*KindSet)(nil),              // 132: parley.conv.KindSet
-	(*Unattended)(nil),           // 133: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 134: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 135: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 136: parley.conv.Posted
-	(*Queued)(nil),               // 137: parley.conv.Queued
-	(*Overflow)(nil),             // 138: parley.conv.Overflow
-	(*Offered)(nil),              // 139: parley.conv.Offered
-	(*OfferEnded)(nil),           // 140: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 141: parley.conv.Assigned
-	(*Seeking)(nil),              // 142: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 143: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 144: parley.conv.Resolved
-	(*Reopened)(nil),             // 145: parley.conv.Reopened
-	(*Closed)(nil),               // 146: parley.conv.Closed
-	(*Unassigned)(nil),           // 147: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 148: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 149: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 150: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 151: parley.conv.Rated
-	(*RatingRequest)(nil),        // 152: parley.conv.RatingRequest
-	(*RatingState)(nil),          // 153: parley.conv.RatingState
-	(*NotHeld)(nil),              // 154: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 155: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 156: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 157: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 158: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 159: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 160: parley.conv.ActionRefused
-	(*Muted)(nil),                // 161: parley.conv.Muted
-	(*MessageRef)(nil),           // 162: parley.conv.MessageRef
-	(*Redaction)(nil),            // 163: parley.conv.Redaction
-	(*TextRange)(nil),            // 164: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 165: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 166: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 167: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 168: parley.conv.MailPlanned
-	(*Joined)(nil),               // 169: parley.conv.Joined
-	(*Left)(nil),                 // 170: parley.conv.Left
-	(*Transferred)(nil),          // 171: parley.conv.Transferred
-	(*Marks)(nil),                // 172: parley.conv.Marks
-	(*Mark)(nil),                 // 173: parley.conv.Mark
-	(*View)(nil),                 // 174: parley.conv.View
-	(*State)(nil),                // 175: parley.conv.State
-	(*MailLedger)(nil),           // 176: parley.conv.MailLedger
-	(*MailRange)(nil),            // 177: parley.conv.MailRange
-	nil,                          // 178: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 179: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 180: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 181: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 182: parley.event.Actor
-	(*centre.Value)(nil),         // 183: parley.centre.Value
-	(centre.Style)(0),            // 184: parley.centre.Style
-	(*act.Action)(nil),           // 185: parley.act.Action
+	(*EraseOutdated)(nil),        // 90: parley.conv.EraseOutdated
+	(*Assign)(nil),               // 91: parley.conv.Assign
+	(*Unassign)(nil),             // 92: parley.conv.Unassign
+	(*Transfer)(nil),             // 93: parley.conv.Transfer
+	(*HandOver)(nil),             // 94: parley.conv.HandOver
+	(*Invite)(nil),               // 95: parley.conv.Invite
+	(*Leave)(nil),                // 96: parley.conv.Leave
+	(*SetStatus)(nil),            // 97: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 98: parley.conv.SetPriority
+	(*Skills)(nil),               // 99: parley.conv.Skills
+	(*Mute)(nil),                 // 100: parley.conv.Mute
+	(*Transcript)(nil),           // 101: parley.conv.Transcript
+	(*SendMail)(nil),             // 102: parley.conv.SendMail
+	(*Announce)(nil),             // 103: parley.conv.Announce
+	(*MailFailed)(nil),           // 104: parley.conv.MailFailed
+	(*Mail)(nil),                 // 105: parley.conv.Mail
+	(*Banned)(nil),               // 106: parley.conv.Banned
+	(*Rate)(nil),                 // 107: parley.conv.Rate
+	(*Connected)(nil),            // 108: parley.conv.Connected
+	(*Disconnected)(nil),         // 109: parley.conv.Disconnected
+	(*Reply)(nil),                // 110: parley.conv.Reply
+	(*Event)(nil),                // 111: parley.conv.Event
+	(*BotAssigned)(nil),          // 112: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 113: parley.conv.HandedOver
+	(*BotState)(nil),             // 114: parley.conv.BotState
+	(*ToolExcerpt)(nil),          // 115: parley.conv.ToolExcerpt
+	(*ToolStep)(nil),             // 116: parley.conv.ToolStep
+	(*SentChange)(nil),           // 117: parley.conv.SentChange
+	(*ModelReasoning)(nil),       // 118: parley.conv.ModelReasoning
+	(*ToolCall)(nil),             // 119: parley.conv.ToolCall
+	(*CallTool)(nil),             // 120: parley.conv.CallTool
+	(*ToolResult)(nil),           // 121: parley.conv.ToolResult
+	(*ReviewToolCall)(nil),       // 122: parley.conv.ReviewToolCall
+	(*Verify)(nil),               // 123: parley.conv.Verify
+	(*VerificationStep)(nil),     // 124: parley.conv.VerificationStep
+	(*Verification)(nil),         // 125: parley.conv.Verification
+	(*RuleTimer)(nil),            // 126: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 127: parley.conv.RuleActed
+	(*RuleState)(nil),            // 128: parley.conv.RuleState
+	(*Clock)(nil),                // 129: parley.conv.Clock
+	(*Targets)(nil),              // 130: parley.conv.Targets
+	(*TargetsSet)(nil),           // 131: parley.conv.TargetsSet
+	(*Started)(nil),              // 132: parley.conv.Started
+	(*KindSet)(nil),              // 133: parley.conv.KindSet
+	(*Unattended)(nil),           // 134: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 135: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 136: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 137: parley.conv.Posted
+	(*Queued)(nil),               // 138: parley.conv.Queued
+	(*Overflow)(nil),             // 139: parley.conv.Overflow
+	(*Offered)(nil),              // 140: parley.conv.Offered
+	(*OfferEnded)(nil),           // 141: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 142: parley.conv.Assigned
+	(*Seeking)(nil),              // 143: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 144: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 145: parley.conv.Resolved
+	(*Reopened)(nil),             // 146: parley.conv.Reopened
+	(*Closed)(nil),               // 147: parley.conv.Closed
+	(*Unassigned)(nil),           // 148: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 149: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 150: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 151: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 152: parley.conv.Rated
+	(*RatingRequest)(nil),        // 153: parley.conv.RatingRequest
+	(*RatingState)(nil),          // 154: parley.conv.RatingState
+	(*NotHeld)(nil),              // 155: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 156: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 157: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 158: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 159: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 160: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 161: parley.conv.ActionRefused
+	(*Muted)(nil),                // 162: parley.conv.Muted
+	(*MessageRef)(nil),           // 163: parley.conv.MessageRef
+	(*Redaction)(nil),            // 164: parley.conv.Redaction
+	(*TextRange)(nil),            // 165: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 166: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 167: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 168: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 169: parley.conv.MailPlanned
+	(*Joined)(nil),               // 170: parley.conv.Joined
+	(*Left)(nil),                 // 171: parley.conv.Left
+	(*Transferred)(nil),          // 172: parley.conv.Transferred
+	(*Marks)(nil),                // 173: parley.conv.Marks
+	(*Mark)(nil),                 // 174: parley.conv.Mark
+	(*View)(nil),                 // 175: parley.conv.View
+	(*State)(nil),                // 176: parley.conv.State
+	(*MailLedger)(nil),           // 177: parley.conv.MailLedger
+	(*MailRange)(nil),            // 178: parley.conv.MailRange
+	nil,                          // 179: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 180: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 181: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 182: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 183: parley.event.Actor
+	(*centre.Value)(nil),         // 184: parley.centre.Value
+	(centre.Style)(0),            // 185: parley.centre.Style
+	(*act.Action)(nil),           // 186: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	179, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	180, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
 	29,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
 	36,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
 	31,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
@@ -18000,40 +18092,40 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	84,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
 	85,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
 	86,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	90,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	91,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	106, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	152, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
-	107, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	108, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	91,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	92,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	107, // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	153, // 17: parley.conv.Command.cancel_rating:type_name -> parley.conv.RatingRequest
+	108, // 18: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	109, // 19: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
 	82,  // 20: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
 	83,  // 21: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	180, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	181, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	92,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	93,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	119, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
-	122, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
-	121, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
-	96,  // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	97,  // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	181, // 22: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	182, // 23: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	93,  // 24: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	94,  // 25: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	120, // 26: parley.conv.Command.call_tool:type_name -> parley.conv.CallTool
+	123, // 27: parley.conv.Command.verify:type_name -> parley.conv.Verify
+	122, // 28: parley.conv.Command.review_tool_call:type_name -> parley.conv.ReviewToolCall
+	97,  // 29: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	98,  // 30: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
 	75,  // 31: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	98,  // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	99,  // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	94,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	95,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	99,  // 32: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	100, // 33: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	95,  // 34: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	96,  // 35: parley.conv.Command.leave:type_name -> parley.conv.Leave
 	55,  // 36: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	162, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	163, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	105, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	163, // 37: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	164, // 38: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	106, // 39: parley.conv.Command.banned:type_name -> parley.conv.Banned
 	53,  // 40: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	100, // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	103, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	101, // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	101, // 41: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	104, // 42: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	102, // 43: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
 	71,  // 44: parley.conv.Command.side_post:type_name -> parley.conv.SidePost
 	72,  // 45: parley.conv.Command.side_reply:type_name -> parley.conv.SideReply
 	73,  // 46: parley.conv.Command.side_ticket:type_name -> parley.conv.SideTicket
-	102, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	103, // 47: parley.conv.Command.announce:type_name -> parley.conv.Announce
 	62,  // 48: parley.conv.Command.receive:type_name -> parley.conv.Receive
 	64,  // 49: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
 	65,  // 50: parley.conv.Command.resend:type_name -> parley.conv.Resend
@@ -18053,260 +18145,262 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	51,  // 64: parley.conv.Command.relayed:type_name -> parley.conv.Relayed
 	49,  // 65: parley.conv.Command.show:type_name -> parley.conv.Show
 	89,  // 66: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	37,  // 67: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	35,  // 68: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	131, // 69: parley.conv.Import.started:type_name -> parley.conv.Started
-	32,  // 70: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	33,  // 71: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	47,  // 72: parley.conv.Import.merged:type_name -> parley.conv.Merged
-	182, // 73: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	110, // 74: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	183, // 75: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	151, // 76: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	179, // 77: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
-	184, // 78: parley.conv.Start.style:type_name -> parley.centre.Style
-	57,  // 79: parley.conv.Start.message:type_name -> parley.conv.Post
-	183, // 80: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 81: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	39,  // 82: parley.conv.Start.created:type_name -> parley.conv.Creation
-	183, // 83: parley.conv.Start.form:type_name -> parley.centre.Value
-	183, // 84: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	183, // 85: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
-	8,   // 86: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	40,  // 87: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	8,   // 88: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
-	4,   // 89: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 90: parley.conv.Link.status:type_name -> parley.conv.Status
-	158, // 91: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
-	144, // 92: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
-	46,  // 93: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
-	44,  // 94: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
-	128, // 95: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
-	128, // 96: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
-	46,  // 97: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
-	57,  // 98: parley.conv.Relay.message:type_name -> parley.conv.Post
-	50,  // 99: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
-	44,  // 100: parley.conv.Relay.audience:type_name -> parley.conv.Audience
-	136, // 101: parley.conv.Show.reference:type_name -> parley.conv.Posted
-	58,  // 102: parley.conv.Show.quotation:type_name -> parley.conv.Addition
-	52,  // 103: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
-	57,  // 104: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	183, // 105: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	183, // 106: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	56,  // 107: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	26,  // 108: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	59,  // 109: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	60,  // 110: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
-	50,  // 111: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
-	61,  // 112: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	67,  // 113: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	74,  // 114: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	58,  // 115: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	20,  // 116: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	57,  // 117: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 118: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	63,  // 119: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	61,  // 120: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	63,  // 121: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	69,  // 122: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
-	52,  // 123: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
-	52,  // 124: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
-	21,  // 125: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
-	69,  // 126: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
-	57,  // 127: parley.conv.SidePost.message:type_name -> parley.conv.Post
-	52,  // 128: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
-	69,  // 129: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
-	57,  // 130: parley.conv.SideReply.message:type_name -> parley.conv.Post
-	70,  // 131: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
-	57,  // 132: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	185, // 133: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	160, // 134: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 135: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 136: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	179, // 137: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 138: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 139: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	185, // 140: parley.conv.Reply.action:type_name -> parley.act.Action
-	46,  // 141: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
-	131, // 142: parley.conv.Event.started:type_name -> parley.conv.Started
-	136, // 143: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	137, // 144: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	139, // 145: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	140, // 146: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	141, // 147: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	142, // 148: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	143, // 149: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	144, // 150: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	145, // 151: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	146, // 152: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	147, // 153: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	148, // 154: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	149, // 155: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	150, // 156: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	151, // 157: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	152, // 158: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	154, // 159: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	155, // 160: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	165, // 161: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	156, // 162: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	157, // 163: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	180, // 164: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	181, // 165: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	158, // 166: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	159, // 167: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	160, // 168: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	98,  // 169: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	161, // 170: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	166, // 171: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	167, // 172: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	169, // 173: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	170, // 174: parley.conv.Event.left:type_name -> parley.conv.Left
-	111, // 175: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	112, // 176: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	171, // 177: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	55,  // 178: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	162, // 179: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	163, // 180: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	105, // 181: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	132, // 182: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	168, // 183: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	104, // 184: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	63,  // 185: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	27,  // 186: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	40,  // 187: parley.conv.Event.linked:type_name -> parley.conv.Link
-	133, // 188: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	135, // 189: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	134, // 190: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	43,  // 191: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	43,  // 192: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	47,  // 193: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	47,  // 194: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	46,  // 195: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	51,  // 196: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	87,  // 197: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	88,  // 198: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	89,  // 199: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	37,  // 200: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	125, // 201: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	126, // 202: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	130, // 203: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 204: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 205: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	114, // 206: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
-	115, // 207: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
-	14,  // 208: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
-	15,  // 209: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
-	14,  // 210: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
-	117, // 211: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
-	14,  // 212: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
-	22,  // 213: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
-	23,  // 214: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
-	125, // 215: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	183, // 216: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	16,  // 217: parley.conv.Clock.target:type_name -> parley.conv.Target
-	17,  // 218: parley.conv.Clock.result:type_name -> parley.conv.Result
-	128, // 219: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	128, // 220: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	129, // 221: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	128, // 222: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	184, // 223: parley.conv.Started.style:type_name -> parley.centre.Style
-	153, // 224: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 225: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	40,  // 226: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 227: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	18,  // 228: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 229: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	184, // 230: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	26,  // 231: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	59,  // 232: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	60,  // 233: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	50,  // 234: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	52,  // 235: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	61,  // 236: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	67,  // 237: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	68,  // 238: parley.conv.Posted.side:type_name -> parley.conv.Side
-	115, // 239: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
-	117, // 240: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
-	123, // 241: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
-	58,  // 242: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	28,  // 243: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	138, // 244: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 245: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 246: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 247: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 248: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 249: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 250: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	24,  // 251: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	152, // 252: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 253: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	185, // 254: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	162, // 255: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	164, // 256: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	25,  // 257: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 258: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 259: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	178, // 260: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	184, // 261: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 262: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 263: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 264: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 265: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	46,  // 266: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	43,  // 267: parley.conv.View.merging:type_name -> parley.conv.Merging
-	34,  // 268: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	136, // 269: parley.conv.View.last:type_name -> parley.conv.Posted
-	153, // 270: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 271: parley.conv.View.kind:type_name -> parley.conv.Kind
-	40,  // 272: parley.conv.View.links:type_name -> parley.conv.Link
-	28,  // 273: parley.conv.View.rank:type_name -> parley.conv.Rank
-	172, // 274: parley.conv.View.marks:type_name -> parley.conv.Marks
-	183, // 275: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 276: parley.conv.View.channel:type_name -> parley.conv.Channel
-	66,  // 277: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	113, // 278: parley.conv.View.bot:type_name -> parley.conv.BotState
-	118, // 279: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
-	116, // 280: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
-	124, // 281: parley.conv.View.verification:type_name -> parley.conv.Verification
-	166, // 282: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	56,  // 283: parley.conv.View.record:type_name -> parley.conv.Record
-	70,  // 284: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	129, // 285: parley.conv.View.targets:type_name -> parley.conv.Targets
-	184, // 286: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 287: parley.conv.State.kind:type_name -> parley.conv.Kind
-	40,  // 288: parley.conv.State.links:type_name -> parley.conv.Link
-	46,  // 289: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	43,  // 290: parley.conv.State.merging:type_name -> parley.conv.Merging
-	34,  // 291: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 292: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 293: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 294: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 295: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	28,  // 296: parley.conv.State.rank:type_name -> parley.conv.Rank
-	142, // 297: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	153, // 298: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	136, // 299: parley.conv.State.last:type_name -> parley.conv.Posted
-	183, // 300: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 301: parley.conv.State.channel:type_name -> parley.conv.Channel
-	66,  // 302: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	113, // 303: parley.conv.State.bot:type_name -> parley.conv.BotState
-	118, // 304: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
-	116, // 305: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
-	124, // 306: parley.conv.State.verification:type_name -> parley.conv.Verification
-	166, // 307: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	56,  // 308: parley.conv.State.record:type_name -> parley.conv.Record
-	176, // 309: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	70,  // 310: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	19,  // 311: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	129, // 312: parley.conv.State.targets:type_name -> parley.conv.Targets
-	127, // 313: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	177, // 314: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	173, // 315: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	316, // [316:316] is the sub-list for method output_type
-	316, // [316:316] is the sub-list for method input_type
-	316, // [316:316] is the sub-list for extension type_name
-	316, // [316:316] is the sub-list for extension extendee
-	0,   // [0:316] is the sub-list for field type_name
+	90,  // 67: parley.conv.Command.erase_outdated:type_name -> parley.conv.EraseOutdated
+	37,  // 68: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	35,  // 69: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	132, // 70: parley.conv.Import.started:type_name -> parley.conv.Started
+	32,  // 71: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	33,  // 72: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	47,  // 73: parley.conv.Import.merged:type_name -> parley.conv.Merged
+	183, // 74: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	111, // 75: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	184, // 76: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	152, // 77: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	180, // 78: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	185, // 79: parley.conv.Start.style:type_name -> parley.centre.Style
+	57,  // 80: parley.conv.Start.message:type_name -> parley.conv.Post
+	184, // 81: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 82: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	39,  // 83: parley.conv.Start.created:type_name -> parley.conv.Creation
+	184, // 84: parley.conv.Start.form:type_name -> parley.centre.Value
+	184, // 85: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	184, // 86: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	8,   // 87: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
+	40,  // 88: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	8,   // 89: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
+	4,   // 90: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 91: parley.conv.Link.status:type_name -> parley.conv.Status
+	159, // 92: parley.conv.Merging.parked:type_name -> parley.conv.StatusSet
+	145, // 93: parley.conv.Merging.resolved:type_name -> parley.conv.Resolved
+	46,  // 94: parley.conv.AddSource.source:type_name -> parley.conv.MergeSource
+	44,  // 95: parley.conv.AddSource.audience:type_name -> parley.conv.Audience
+	129, // 96: parley.conv.MergeSource.reply:type_name -> parley.conv.Clock
+	129, // 97: parley.conv.MergeSource.resolution:type_name -> parley.conv.Clock
+	46,  // 98: parley.conv.Merged.source:type_name -> parley.conv.MergeSource
+	57,  // 99: parley.conv.Relay.message:type_name -> parley.conv.Post
+	50,  // 100: parley.conv.Relay.from:type_name -> parley.conv.MergedFrom
+	44,  // 101: parley.conv.Relay.audience:type_name -> parley.conv.Audience
+	137, // 102: parley.conv.Show.reference:type_name -> parley.conv.Posted
+	58,  // 103: parley.conv.Show.quotation:type_name -> parley.conv.Addition
+	52,  // 104: parley.conv.Relayed.note:type_name -> parley.conv.MessageCopy
+	57,  // 105: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	184, // 106: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	184, // 107: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	56,  // 108: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	56,  // 109: parley.conv.SetContact.taken:type_name -> parley.conv.Record
+	26,  // 110: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	59,  // 111: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	60,  // 112: parley.conv.Post.article:type_name -> parley.conv.ArticleCard
+	50,  // 113: parley.conv.Post.merged_from:type_name -> parley.conv.MergedFrom
+	61,  // 114: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	67,  // 115: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	74,  // 116: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	58,  // 117: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	20,  // 118: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	57,  // 119: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 120: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	63,  // 121: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	61,  // 122: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	63,  // 123: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	69,  // 124: parley.conv.Side.origin:type_name -> parley.conv.SideOrigin
+	52,  // 125: parley.conv.Side.merged_messages:type_name -> parley.conv.MessageCopy
+	52,  // 126: parley.conv.Side.question:type_name -> parley.conv.MessageCopy
+	21,  // 127: parley.conv.SideThread.state:type_name -> parley.conv.SideThread.State
+	69,  // 128: parley.conv.SideThread.origin:type_name -> parley.conv.SideOrigin
+	57,  // 129: parley.conv.SidePost.message:type_name -> parley.conv.Post
+	52,  // 130: parley.conv.SidePost.merged_messages:type_name -> parley.conv.MessageCopy
+	69,  // 131: parley.conv.SideReply.origin:type_name -> parley.conv.SideOrigin
+	57,  // 132: parley.conv.SideReply.message:type_name -> parley.conv.Post
+	70,  // 133: parley.conv.SideReply.thread:type_name -> parley.conv.SideThread
+	57,  // 134: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	186, // 135: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	161, // 136: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 137: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 138: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	180, // 139: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 140: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 141: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	186, // 142: parley.conv.Reply.action:type_name -> parley.act.Action
+	46,  // 143: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
+	132, // 144: parley.conv.Event.started:type_name -> parley.conv.Started
+	137, // 145: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	138, // 146: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	140, // 147: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	141, // 148: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	142, // 149: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	143, // 150: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	144, // 151: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	145, // 152: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	146, // 153: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	147, // 154: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	148, // 155: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	149, // 156: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	150, // 157: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	151, // 158: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	152, // 159: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	153, // 160: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	155, // 161: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	156, // 162: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	166, // 163: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	157, // 164: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	158, // 165: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	181, // 166: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	182, // 167: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	159, // 168: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	160, // 169: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	161, // 170: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	99,  // 171: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	162, // 172: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	167, // 173: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	168, // 174: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	170, // 175: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	171, // 176: parley.conv.Event.left:type_name -> parley.conv.Left
+	112, // 177: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	113, // 178: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	172, // 179: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	55,  // 180: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	163, // 181: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	164, // 182: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	106, // 183: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	133, // 184: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	169, // 185: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	105, // 186: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	63,  // 187: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	27,  // 188: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	40,  // 189: parley.conv.Event.linked:type_name -> parley.conv.Link
+	134, // 190: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	136, // 191: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	135, // 192: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	43,  // 193: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	43,  // 194: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	47,  // 195: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	47,  // 196: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	46,  // 197: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	51,  // 198: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	87,  // 199: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	88,  // 200: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	89,  // 201: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	37,  // 202: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	126, // 203: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	127, // 204: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	131, // 205: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 206: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 207: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	115, // 208: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
+	116, // 209: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
+	14,  // 210: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
+	15,  // 211: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
+	14,  // 212: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
+	118, // 213: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
+	14,  // 214: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
+	22,  // 215: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
+	23,  // 216: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
+	126, // 217: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	184, // 218: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	16,  // 219: parley.conv.Clock.target:type_name -> parley.conv.Target
+	17,  // 220: parley.conv.Clock.result:type_name -> parley.conv.Result
+	129, // 221: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	129, // 222: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	130, // 223: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	129, // 224: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	185, // 225: parley.conv.Started.style:type_name -> parley.centre.Style
+	154, // 226: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 227: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	40,  // 228: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 229: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	18,  // 230: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 231: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	185, // 232: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	26,  // 233: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	59,  // 234: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	60,  // 235: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	50,  // 236: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	52,  // 237: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	61,  // 238: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	67,  // 239: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	68,  // 240: parley.conv.Posted.side:type_name -> parley.conv.Side
+	116, // 241: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
+	118, // 242: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
+	124, // 243: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
+	58,  // 244: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	28,  // 245: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	139, // 246: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 247: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 248: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 249: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 250: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 251: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 252: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	24,  // 253: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	153, // 254: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 255: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	186, // 256: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	163, // 257: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	165, // 258: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	25,  // 259: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 260: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 261: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	179, // 262: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	185, // 263: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 264: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 265: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 266: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 267: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	46,  // 268: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	43,  // 269: parley.conv.View.merging:type_name -> parley.conv.Merging
+	34,  // 270: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	137, // 271: parley.conv.View.last:type_name -> parley.conv.Posted
+	154, // 272: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 273: parley.conv.View.kind:type_name -> parley.conv.Kind
+	40,  // 274: parley.conv.View.links:type_name -> parley.conv.Link
+	28,  // 275: parley.conv.View.rank:type_name -> parley.conv.Rank
+	173, // 276: parley.conv.View.marks:type_name -> parley.conv.Marks
+	184, // 277: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 278: parley.conv.View.channel:type_name -> parley.conv.Channel
+	66,  // 279: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	114, // 280: parley.conv.View.bot:type_name -> parley.conv.BotState
+	119, // 281: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
+	117, // 282: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
+	125, // 283: parley.conv.View.verification:type_name -> parley.conv.Verification
+	167, // 284: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	56,  // 285: parley.conv.View.record:type_name -> parley.conv.Record
+	70,  // 286: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	130, // 287: parley.conv.View.targets:type_name -> parley.conv.Targets
+	185, // 288: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 289: parley.conv.State.kind:type_name -> parley.conv.Kind
+	40,  // 290: parley.conv.State.links:type_name -> parley.conv.Link
+	46,  // 291: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	43,  // 292: parley.conv.State.merging:type_name -> parley.conv.Merging
+	34,  // 293: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 294: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 295: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 296: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 297: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	28,  // 298: parley.conv.State.rank:type_name -> parley.conv.Rank
+	143, // 299: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	154, // 300: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	137, // 301: parley.conv.State.last:type_name -> parley.conv.Posted
+	184, // 302: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 303: parley.conv.State.channel:type_name -> parley.conv.Channel
+	66,  // 304: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	114, // 305: parley.conv.State.bot:type_name -> parley.conv.BotState
+	119, // 306: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
+	117, // 307: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
+	125, // 308: parley.conv.State.verification:type_name -> parley.conv.Verification
+	167, // 309: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	56,  // 310: parley.conv.State.record:type_name -> parley.conv.Record
+	177, // 311: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	70,  // 312: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	19,  // 313: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	130, // 314: parley.conv.State.targets:type_name -> parley.conv.Targets
+	128, // 315: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	178, // 316: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	174, // 317: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	318, // [318:318] is the sub-list for method output_type
+	318, // [318:318] is the sub-list for method input_type
+	318, // [318:318] is the sub-list for extension type_name
+	318, // [318:318] is the sub-list for extension extendee
+	0,   // [0:318] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -18380,9 +18474,10 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Relayed)(nil),
 		(*Command_Show)(nil),
 		(*Command_Erase)(nil),
+		(*Command_EraseOutdated)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[84].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[85].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -18452,7 +18547,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      26,
-			NumMessages:   153,
+			NumMessages:   154,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -50,6 +50,7 @@ type Command struct {
 	//	*Command_CreateTicket
 	//	*Command_Erase
 	//	*Command_Forget
+	//	*Command_EraseOutdated
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -290,6 +291,15 @@ func (x *Command) GetForget() *Forget {
 	return nil
 }
 
+func (x *Command) GetEraseOutdated() *conv.EraseOutdated {
+	if x != nil {
+		if x, ok := x.Body.(*Command_EraseOutdated); ok {
+			return x.EraseOutdated
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -382,6 +392,10 @@ type Command_Forget struct {
 	Forget *Forget `protobuf:"bytes,181,opt,name=forget,proto3,oneof"` // from the cluster or a merged record, when its text is erased
 }
 
+type Command_EraseOutdated struct {
+	EraseOutdated *conv.EraseOutdated `protobuf:"bytes,2810,opt,name=erase_outdated,json=eraseOutdated,proto3,oneof"` // the cluster
+}
+
 func (*Command_Start) isCommand_Body() {}
 
 func (*Command_Ended) isCommand_Body() {}
@@ -425,6 +439,8 @@ func (*Command_CreateTicket) isCommand_Body() {}
 func (*Command_Erase) isCommand_Body() {}
 
 func (*Command_Forget) isCommand_Body() {}
+
+func (*Command_EraseOutdated) isCommand_Body() {}
 
 // Import adds an imported conversation to the card.
 type Import struct {
@@ -3756,7 +3772,7 @@ var File_engine_msg_ctc_ctc_proto protoreflect.FileDescriptor
 const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/ctc/ctc.proto\x12\n" +
-	"parley.ctc\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xd9\b\n" +
+	"parley.ctc\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\x9f\t\n" +
 	"\aCommand\x12)\n" +
 	"\x05start\x18\x01 \x01(\v2\x11.parley.ctc.StartH\x00R\x05start\x12)\n" +
 	"\x05ended\x18\x02 \x01(\v2\x11.parley.ctc.EndedH\x00R\x05ended\x120\n" +
@@ -3780,7 +3796,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x06follow\x18\x8e\x01 \x01(\v2\x12.parley.ctc.FollowH\x00R\x06follow\x12@\n" +
 	"\rcreate_ticket\x18\xaa\x01 \x01(\v2\x18.parley.ctc.CreateTicketH\x00R\fcreateTicket\x12*\n" +
 	"\x05erase\x18\xb4\x01 \x01(\v2\x11.parley.ctc.EraseH\x00R\x05erase\x12-\n" +
-	"\x06forget\x18\xb5\x01 \x01(\v2\x12.parley.ctc.ForgetH\x00R\x06forgetB\x06\n" +
+	"\x06forget\x18\xb5\x01 \x01(\v2\x12.parley.ctc.ForgetH\x00R\x06forget\x12D\n" +
+	"\x0eerase_outdated\x18\xfa\x15 \x01(\v2\x1a.parley.conv.EraseOutdatedH\x00R\reraseOutdatedB\x06\n" +
 	"\x04body\"\x8e\x02\n" +
 	"\x06Import\x124\n" +
 	"\fconversation\x18\x01 \x01(\v2\x10.parley.ctc.LineR\fconversation\x12\x18\n" +
@@ -4125,13 +4142,14 @@ var file_engine_msg_ctc_ctc_proto_goTypes = []any{
 	(*State)(nil),                // 38: parley.ctc.State
 	(*centre.LabelChange)(nil),   // 39: parley.centre.LabelChange
 	(*centre.ValueChange)(nil),   // 40: parley.centre.ValueChange
-	(*centre.Value)(nil),         // 41: parley.centre.Value
-	(conv.Channel)(0),            // 42: parley.conv.Channel
-	(*conv.ExternalAddress)(nil), // 43: parley.conv.ExternalAddress
-	(*conv.CreateTicket)(nil),    // 44: parley.conv.CreateTicket
-	(*conv.Post)(nil),            // 45: parley.conv.Post
-	(*conv.Creation)(nil),        // 46: parley.conv.Creation
-	(conv.Kind)(0),               // 47: parley.conv.Kind
+	(*conv.EraseOutdated)(nil),   // 41: parley.conv.EraseOutdated
+	(*centre.Value)(nil),         // 42: parley.centre.Value
+	(conv.Channel)(0),            // 43: parley.conv.Channel
+	(*conv.ExternalAddress)(nil), // 44: parley.conv.ExternalAddress
+	(*conv.CreateTicket)(nil),    // 45: parley.conv.CreateTicket
+	(*conv.Post)(nil),            // 46: parley.conv.Post
+	(*conv.Creation)(nil),        // 47: parley.conv.Creation
+	(conv.Kind)(0),               // 48: parley.conv.Kind
 }
 var file_engine_msg_ctc_ctc_proto_depIdxs = []int32{
 	14, // 0: parley.ctc.Command.start:type_name -> parley.ctc.Start
@@ -4156,67 +4174,68 @@ var file_engine_msg_ctc_ctc_proto_depIdxs = []int32{
 	8,  // 19: parley.ctc.Command.create_ticket:type_name -> parley.ctc.CreateTicket
 	4,  // 20: parley.ctc.Command.erase:type_name -> parley.ctc.Erase
 	5,  // 21: parley.ctc.Command.forget:type_name -> parley.ctc.Forget
-	36, // 22: parley.ctc.Import.conversation:type_name -> parley.ctc.Line
-	41, // 23: parley.ctc.Import.attributes:type_name -> parley.centre.Value
-	2,  // 24: parley.ctc.Import.identified:type_name -> parley.ctc.Identified
-	3,  // 25: parley.ctc.Identified.addresses:type_name -> parley.ctc.Address
-	42, // 26: parley.ctc.Address.channel:type_name -> parley.conv.Channel
-	14, // 27: parley.ctc.Receive.start:type_name -> parley.ctc.Start
-	43, // 28: parley.ctc.Received.from:type_name -> parley.conv.ExternalAddress
-	44, // 29: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
-	39, // 30: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
-	40, // 31: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
-	13, // 32: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
-	41, // 33: parley.ctc.Taken.value:type_name -> parley.centre.Value
-	41, // 34: parley.ctc.Taken.before:type_name -> parley.centre.Value
-	45, // 35: parley.ctc.Start.message:type_name -> parley.conv.Post
-	41, // 36: parley.ctc.Start.answers:type_name -> parley.centre.Value
-	46, // 37: parley.ctc.Start.created:type_name -> parley.conv.Creation
-	47, // 38: parley.ctc.Start.kind:type_name -> parley.conv.Kind
-	39, // 39: parley.ctc.Put.labels:type_name -> parley.centre.LabelChange
-	40, // 40: parley.ctc.Put.attributes:type_name -> parley.centre.ValueChange
-	36, // 41: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
-	41, // 42: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
-	12, // 43: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
-	31, // 44: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
-	32, // 45: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
-	33, // 46: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
-	19, // 47: parley.ctc.Event.resumed:type_name -> parley.ctc.Resumed
-	34, // 48: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
-	35, // 49: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
-	39, // 50: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
-	40, // 51: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
-	28, // 52: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
-	29, // 53: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
-	25, // 54: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
-	9,  // 55: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
-	10, // 56: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
-	11, // 57: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
-	17, // 58: parley.ctc.Event.rating_asked:type_name -> parley.ctc.RatingAsked
-	4,  // 59: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
-	5,  // 60: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
-	7,  // 61: parley.ctc.Event.received:type_name -> parley.ctc.Received
-	2,  // 62: parley.ctc.Event.identified:type_name -> parley.ctc.Identified
-	30, // 63: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
-	36, // 64: parley.ctc.View.conversations:type_name -> parley.ctc.Line
-	41, // 65: parley.ctc.View.attributes:type_name -> parley.centre.Value
-	30, // 66: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
-	12, // 67: parley.ctc.View.merged:type_name -> parley.ctc.Merged
-	11, // 68: parley.ctc.View.into:type_name -> parley.ctc.Follow
-	43, // 69: parley.ctc.View.external:type_name -> parley.conv.ExternalAddress
-	3,  // 70: parley.ctc.View.addresses:type_name -> parley.ctc.Address
-	41, // 71: parley.ctc.State.attributes:type_name -> parley.centre.Value
-	30, // 72: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
-	12, // 73: parley.ctc.State.merged:type_name -> parley.ctc.Merged
-	11, // 74: parley.ctc.State.into:type_name -> parley.ctc.Follow
-	43, // 75: parley.ctc.State.external:type_name -> parley.conv.ExternalAddress
-	3,  // 76: parley.ctc.State.addresses:type_name -> parley.ctc.Address
-	17, // 77: parley.ctc.State.rating_asked:type_name -> parley.ctc.RatingAsked
-	78, // [78:78] is the sub-list for method output_type
-	78, // [78:78] is the sub-list for method input_type
-	78, // [78:78] is the sub-list for extension type_name
-	78, // [78:78] is the sub-list for extension extendee
-	0,  // [0:78] is the sub-list for field type_name
+	41, // 22: parley.ctc.Command.erase_outdated:type_name -> parley.conv.EraseOutdated
+	36, // 23: parley.ctc.Import.conversation:type_name -> parley.ctc.Line
+	42, // 24: parley.ctc.Import.attributes:type_name -> parley.centre.Value
+	2,  // 25: parley.ctc.Import.identified:type_name -> parley.ctc.Identified
+	3,  // 26: parley.ctc.Identified.addresses:type_name -> parley.ctc.Address
+	43, // 27: parley.ctc.Address.channel:type_name -> parley.conv.Channel
+	14, // 28: parley.ctc.Receive.start:type_name -> parley.ctc.Start
+	44, // 29: parley.ctc.Received.from:type_name -> parley.conv.ExternalAddress
+	45, // 30: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
+	39, // 31: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
+	40, // 32: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
+	13, // 33: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
+	42, // 34: parley.ctc.Taken.value:type_name -> parley.centre.Value
+	42, // 35: parley.ctc.Taken.before:type_name -> parley.centre.Value
+	46, // 36: parley.ctc.Start.message:type_name -> parley.conv.Post
+	42, // 37: parley.ctc.Start.answers:type_name -> parley.centre.Value
+	47, // 38: parley.ctc.Start.created:type_name -> parley.conv.Creation
+	48, // 39: parley.ctc.Start.kind:type_name -> parley.conv.Kind
+	39, // 40: parley.ctc.Put.labels:type_name -> parley.centre.LabelChange
+	40, // 41: parley.ctc.Put.attributes:type_name -> parley.centre.ValueChange
+	36, // 42: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
+	42, // 43: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
+	12, // 44: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
+	31, // 45: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
+	32, // 46: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
+	33, // 47: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
+	19, // 48: parley.ctc.Event.resumed:type_name -> parley.ctc.Resumed
+	34, // 49: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
+	35, // 50: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
+	39, // 51: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
+	40, // 52: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
+	28, // 53: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
+	29, // 54: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
+	25, // 55: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
+	9,  // 56: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
+	10, // 57: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
+	11, // 58: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
+	17, // 59: parley.ctc.Event.rating_asked:type_name -> parley.ctc.RatingAsked
+	4,  // 60: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
+	5,  // 61: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
+	7,  // 62: parley.ctc.Event.received:type_name -> parley.ctc.Received
+	2,  // 63: parley.ctc.Event.identified:type_name -> parley.ctc.Identified
+	30, // 64: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
+	36, // 65: parley.ctc.View.conversations:type_name -> parley.ctc.Line
+	42, // 66: parley.ctc.View.attributes:type_name -> parley.centre.Value
+	30, // 67: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
+	12, // 68: parley.ctc.View.merged:type_name -> parley.ctc.Merged
+	11, // 69: parley.ctc.View.into:type_name -> parley.ctc.Follow
+	44, // 70: parley.ctc.View.external:type_name -> parley.conv.ExternalAddress
+	3,  // 71: parley.ctc.View.addresses:type_name -> parley.ctc.Address
+	42, // 72: parley.ctc.State.attributes:type_name -> parley.centre.Value
+	30, // 73: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
+	12, // 74: parley.ctc.State.merged:type_name -> parley.ctc.Merged
+	11, // 75: parley.ctc.State.into:type_name -> parley.ctc.Follow
+	44, // 76: parley.ctc.State.external:type_name -> parley.conv.ExternalAddress
+	3,  // 77: parley.ctc.State.addresses:type_name -> parley.ctc.Address
+	17, // 78: parley.ctc.State.rating_asked:type_name -> parley.ctc.RatingAsked
+	79, // [79:79] is the sub-list for method output_type
+	79, // [79:79] is the sub-list for method input_type
+	79, // [79:79] is the sub-list for extension type_name
+	79, // [79:79] is the sub-list for extension extendee
+	0,  // [0:79] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_ctc_ctc_proto_init() }
@@ -4247,6 +4266,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Command_CreateTicket)(nil),
 		(*Command_Erase)(nil),
 		(*Command_Forget)(nil),
+		(*Command_EraseOutdated)(nil),
 	}
 	file_engine_msg_ctc_ctc_proto_msgTypes[27].OneofWrappers = []any{
 		(*Event_Starting)(nil),

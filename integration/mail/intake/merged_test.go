@@ -10,6 +10,8 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/gatewaytest"
+	"parley/gateway/protocol"
+	"parley/integration/mail/text"
 )
 
 const answerWithFile = `--b
@@ -93,6 +95,40 @@ func TestAnAnswerToATicketThatIsMergedIntoAClosedChatBeginsItsOwnFollowUp(t *tes
 		next := r.count(ann, 2)[1]
 		if next.Kind != conv.Kind_KIND_TICKET || next.Email != ann || next.Subject != ticket.Subject {
 			t.Errorf("the follow-up: %v", next)
+		}
+	})
+}
+
+func TestLaterAnswersOfSomebodyInCopyAreErasedWithTheSource(t *testing.T) {
+	const per, ben = "per@accounts.example", "ben@example.org"
+	with(t, gatewaytest.Options{Lists: true}, func(t *testing.T, r *rig) {
+		r.take(r.mail(ann, helpdesk, "Hello", "Cc: "+per), "")
+		r.take(r.mail(ben, helpdesk, "My tent leaks."), "")
+		source, target := r.count(ann, 1)[0], r.count(ben, 1)[0]
+		merge := &conv.Command{Body: &conv.Command_Merge{Merge: &conv.Merge{Into: target.Id}}}
+		r.node.Converse(event.Agent(gatewaytest.Sofia), id.FromBytes(source.Id), merge)
+
+		address := text.Derive(r.node.Derive).ReplyAddress(helpdesk, id.FromBytes(source.Id))
+		r.take(r.mail(per, address, "She has paid.", "Cc: "+ann), "")
+		r.take(r.mail(per, address, "She cannot pay."), "")
+		time.Sleep(time.Second)
+		if own, shown := r.messages(source), r.messages(target); len(own) != 3 || len(shown) != 3 {
+			t.Fatalf("the source has %v, and the target %v", own, shown)
+		}
+
+		contact := id.Format(id.Contact, id.FromBytes(source.Contact))
+		must[any](r, "erase", protocol.Erase{Contact: contact})
+		time.Sleep(time.Minute)
+		for _, v := range []*conv.View{source, target} {
+			ref := id.Ref{Kind: id.Conversation, ID: id.FromBytes(v.Id)}
+			for _, word := range []string{"She has", "She cannot", per} {
+				if r.node.Keeps(ref, word) {
+					t.Errorf("#%d keeps %q", v.Number, word)
+				}
+			}
+			if r.node.Keeps(ref, "My tent") != (v == target) {
+				t.Errorf("#%d is wrong about Ben's e-mail", v.Number)
+			}
 		}
 	})
 }

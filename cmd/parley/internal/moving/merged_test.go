@@ -81,3 +81,41 @@ func TestAMovedNoteIsErasedWithTheConversationThatHasPassedItOn(t *testing.T) {
 		lacks(t, b.exported(), "The green one", "With two poles")
 	})
 }
+
+// Cluster version 6 continues a side conversation in the target.
+func TestAMovedSideMessageIsErasedWithTheConversationInWhichItsThreadBegan(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		old := gatewaytest.Options{
+			ClusterVersion: conversation.MergeSince, Handlers: gatewaytest.DiscardMail(),
+		}
+		a, b := newRigWith(t, old), newOtherRig(t)
+		ask[any](a, "put_mail", gatewaytest.SendingAccount())
+		source := a.mails("Shop", "cy@example.org", "My boots")
+		target := a.mails("Shop", "di@example.org", "My tent")
+		ask[any](a, "forward", object{
+			"conv": source.Conv, "to": "desk@carrier.example", "subject": "Parcel 7", "text": "Any news?",
+		})
+		ask[any](a, "merge_contacts", object{"contact": target.Contact, "with": source.Contact})
+		ask[any](a, "merge_conversations", object{"conv": source.Conv, "into": target.Conv})
+		answer := &conv.Post{Text: "Signed by Cy", People: &conv.MailPeople{From: "desk@carrier.example"}}
+		svc := a.gateway.Service().Integrations
+		asked, _ := id.Parse(id.Conversation, source.Conv)
+		side, refusal := svc.LocateSide(t.Context(), asked, 1, false)
+		if refusal == nil {
+			refusal = svc.AddSideReply(t.Context(), id.ID{}, side, answer)
+		}
+		if refusal != nil {
+			t.Fatal(refusal)
+		}
+		ask[any](a, "unmerge_conversation", object{"conv": source.Conv})
+		time.Sleep(time.Second)
+		folder, _ := a.export()
+		b.imports(folder, "problems: 0")
+		has(t, fmt.Sprint(ask[object](b, "history", object{"conv": target.Conv})), "Signed by Cy")
+
+		ask[any](b, "erase", protocol.Erase{Conv: source.Conv})
+		time.Sleep(10 * time.Second)
+		has(t, b.exported(), "My tent")
+		lacks(t, b.exported(), "Signed by Cy", "Parcel 7", "desk@carrier.example")
+	})
+}
