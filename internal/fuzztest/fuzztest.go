@@ -3,6 +3,8 @@
 package fuzztest
 
 import (
+	"flag"
+	"hash/crc32"
 	"runtime"
 	"strings"
 	"testing"
@@ -38,24 +40,35 @@ func allocated(f func()) int {
 	return int(after.TotalAlloc - before.TotalAlloc)
 }
 
-// maxRepeated is how many bytes a repetition adds to an input at most.
-const maxRepeated = 16 << 10
+const (
+	maxRepeated = 16 << 10 // bytes that a repetition adds to an input
 
-// Run fuzzes parse within a limit. The fuzzer also repeats a part of each input, because a cost
+	// repeatEvery makes repetitions rare, because one takes as long as a hundred short inputs.
+	repeatEvery = 64
+)
+
+// Run fuzzes parse within a limit. The fuzzer also repeats a part of some inputs, because a cost
 // that grows faster than the input does not show in the short inputs that it prefers.
 func Run(f *testing.F, limit Limit, seeds []string, parse func(t *testing.T, input string)) {
 	for _, seed := range seeds {
 		f.Add(seed, uint16(len(seed)/2), uint8(0))
 	}
+	onlySeeds := flag.Lookup("test.fuzz").Value.String() == ""
 	f.Fuzz(func(t *testing.T, text string, from uint16, length uint8) {
-		input := repeatPart(text, int(from), int(length))
-		limit.Check(t, len(input), func() { parse(t, input) })
+		limit.Check(t, len(text), func() { parse(t, text) })
+
+		// A checksum chooses the input, so the mutations of a slow one are fast again.
+		chosen := crc32.ChecksumIEEE(append([]byte(text), byte(from), length))%repeatEvery == 0
+		if length > 0 && (chosen || onlySeeds) {
+			input := repeatPart(text, int(from), int(length))
+			limit.Check(t, len(input), func() { parse(t, input) })
+		}
 	})
 }
 
 // repeatPart returns a text in which a part is repeated. A part outside the text changes nothing.
 func repeatPart(text string, from, length int) string {
-	if length == 0 || from+length > len(text) {
+	if from+length > len(text) {
 		return text
 	}
 	return text[:from] + strings.Repeat(text[from:from+length], maxRepeated/length) + text[from:]
