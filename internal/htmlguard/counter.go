@@ -11,11 +11,17 @@ import (
 // copies of elements.
 const textDiscount = 8
 
+// The work of the parser and its caller beside the copies, in the unit of a Budget.
+const (
+	tokenWork = 192
+	levelWork = 4 // for each open element that the parser searches for a tag
+)
+
 // counter follows as much of the parser's state as it needs for an upper bound of the cost.
 type counter struct {
 	cost int // bytes that the parser may have copied
-	tags int
 
+	open   openElements
 	active *activeList // of the innermost cell, or of the page
 	tables []*table
 	inline []string // the open inline elements whose content has been well nested so far
@@ -37,8 +43,14 @@ type counter struct {
 
 func newCounter() *counter { return &counter{active: &activeList{}} }
 
-// add counts a token. raw says that the previous token was the start tag of raw text.
-func (c *counter) add(token html.Token, raw bool) {
+// add counts a token, and returns its work. raw says that the previous token was the start tag of
+// raw text.
+func (c *counter) add(token html.Token, raw bool) (work int) {
+	before := c.cost
+	work = tokenWork
+	if token.Type != html.TextToken && token.Type != html.CommentToken {
+		work += c.depth() * (levelWork + len(token.Data)/8) // the parser compares unknown names
+	}
 	switch token.Type {
 	case html.TextToken:
 		if !raw || c.lost {
@@ -57,12 +69,21 @@ func (c *counter) add(token html.Token, raw bool) {
 		c.endTag(token)
 		c.addTag()
 	}
+	return work + c.cost - before
+}
+
+// depth returns at most how many elements the parser searches for a tag. It stops at a table.
+func (c *counter) depth() int {
+	depth := len(c.open.stack)
+	if t := c.table(); t != nil {
+		depth -= t.depth
+	}
+	return min(depth, maxDepth)
 }
 
 // addTag counts what any tag may cost: the parser copies the active formatting elements, and
 // the tokenizer clears a map that has grown with the longest list of attributes.
 func (c *counter) addTag() {
-	c.tags++
 	c.cost += c.active.size + c.lostSize + c.mostAttributes
 }
 
@@ -90,15 +111,22 @@ func (c *counter) startTag(tag html.Token) {
 	if name == atom.A || name == atom.Nobr { // they close an earlier one, with all that is in it
 		c.inline = c.inline[:0]
 	}
+	if name == atom.A && c.foreignDepth == 0 {
+		c.open.remove(tag.Data, c.active.newest(name))
+		c.closeActive(name)
+	}
 	switch {
 	case formattingElements[name]:
-		c.active.open(tag)
+		c.active.open(tag, c.open.push(tag.Data, inline))
 		c.inline = append(c.inline, tag.Data)
 	case inlineElements[name], name == 0:
+		c.open.push(tag.Data, inline)
 		c.inline = append(c.inline, tag.Data)
 	case !inlineVoidElements[name]:
 		c.inline = c.inline[:0]
 		c.startBlock(tag)
+	case name == atom.Wbr && c.foreignDepth > 0:
+		c.open.push(tag.Data, inline)
 	}
 	if !displacedElements[name] && !tableElements[name] {
 		c.endText()
@@ -109,22 +137,29 @@ func (c *counter) startTag(tag html.Token) {
 func (c *counter) startBlock(tag html.Token) {
 	switch name := tag.DataAtom; {
 	case untrackedElements[name]:
+		c.open.push(tag.Data, barrier)
 		c.loseTrack()
 		c.lostSize += nodeSize // its marker may stay in the parser's list
 	case name == atom.Html, name == atom.Body: // the parser merges their attributes in a new map
 		c.rootAttributes += len(tag.Attr)
 		c.cost += 4 * attributeSize * c.rootAttributes
-	case name == atom.Select: // no end tag crosses it
-		c.active.blocks += maxAdoptions
 	case tableElements[name] && !c.lost:
 		c.startTableElement(name)
-	default:
-		c.active.blocks++
+	case tableElements[name], name == atom.Select:
+		c.open.push(tag.Data, barrier)
+	case name == atom.Form: // the parser may ignore its end tag
+		c.open.push("", block)
+	case siblingElements[name]:
+		c.open.remove(tag.Data, 0)
+		c.open.push(tag.Data, block)
+	case name != atom.Hr && name != atom.Meta: // other void elements can have content in SVG
+		c.open.push(tag.Data, block)
 	}
 }
 
 func (c *counter) endTag(tag html.Token) {
 	name := tag.DataAtom
+	c.open.remove(tag.Data, c.active.newest(name))
 	last := len(c.inline) - 1
 	if last >= 0 && c.inline[last] == tag.Data {
 		c.inline = c.inline[:last]
@@ -139,7 +174,16 @@ func (c *counter) endTag(tag html.Token) {
 		c.afterBody = true
 	case tableElements[name]:
 		c.endTableElement(name)
-	case !c.lost && !c.betweenCells() && c.active.canClose(name):
+	default:
+		c.closeActive(name)
+	}
+}
+
+// closeActive removes the newest active element of a name, if the parser is sure to do that
+// whatever lies in the element. A dropped element that is still open would take the end tag.
+func (c *counter) closeActive(name atom.Atom) {
+	newest := c.active.newest(name)
+	if newest > 0 && !c.lost && !c.active.crowded[name] && c.open.canCross(newest) {
 		c.active.close(name)
 	}
 }
@@ -170,6 +214,9 @@ func (c *counter) followForeign(tag html.Token) {
 
 // loseTrack assumes the worst of all that the open tables contain.
 func (c *counter) loseTrack() {
+	if !c.lost {
+		c.open.push("", barrier) // it may be in a cell
+	}
 	c.lost = true
 	for _, t := range c.tables {
 		c.text += t.fostered

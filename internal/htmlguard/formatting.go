@@ -14,17 +14,13 @@ const (
 	attributeSize = 48
 )
 
-// Constants of the HTML standard.
-const (
-	maxIdentical = 3 // of equal active formatting elements (the "Noah's Ark clause")
-	maxAdoptions = 8 // blocks that the adoption agency crosses for one end tag
-)
+// maxIdentical is how many equal formatting elements stay active (the "Noah's Ark clause").
+const maxIdentical = 3
 
 // activeList has at least the elements of the parser's "list of active formatting elements" for
 // one table cell, or for the page outside of all cells. The parser may copy them after each tag.
 type activeList struct {
-	size   int // bytes of one copy of all elements
-	blocks int // start tags so far that an end tag may have to cross
+	size int // bytes of one copy of all elements
 
 	byName    map[atom.Atom][]activeElement // the oldest first
 	identical map[string]int                // by activeElement.key
@@ -34,11 +30,11 @@ type activeList struct {
 type activeElement struct {
 	key    string // the name and the sorted attributes
 	size   int
-	blocks int // activeList.blocks at the start tag
+	number int // as in openElements
 }
 
 // open adds the element of a start tag.
-func (l *activeList) open(tag html.Token) {
+func (l *activeList) open(tag html.Token, number int) {
 	if l.byName == nil {
 		l.byName = map[atom.Atom][]activeElement{}
 		l.identical = map[string]int{}
@@ -46,7 +42,7 @@ func (l *activeList) open(tag html.Token) {
 	}
 	slices.SortFunc(tag.Attr, func(a, b html.Attribute) int { return cmp.Compare(a.Key, b.Key) })
 	tag.Type = html.StartTagToken // HTML ignores the slash of <b/>
-	e := activeElement{key: tag.String(), blocks: l.blocks}
+	e := activeElement{key: tag.String(), number: number}
 	// Copies share their strings, but whoever reads the tree reads them for each copy.
 	e.size = nodeSize + attributeSize*len(tag.Attr) + len(e.key)
 
@@ -59,11 +55,13 @@ func (l *activeList) open(tag html.Token) {
 	}
 }
 
-// canClose reports whether an end tag is sure to remove the newest element of its name, whatever
-// lies between the two tags. A dropped element that is still open would take the end tag.
-func (l *activeList) canClose(name atom.Atom) bool {
+// newest returns the number of the newest element of a name, or 0.
+func (l *activeList) newest(name atom.Atom) int {
 	all := l.byName[name]
-	return len(all) > 0 && !l.crowded[name] && l.blocks-all[len(all)-1].blocks < maxAdoptions
+	if len(all) == 0 {
+		return 0
+	}
+	return all[len(all)-1].number
 }
 
 // close removes the newest element of a name. There must be one.

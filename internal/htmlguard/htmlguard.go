@@ -14,23 +14,32 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// The budget of a page, in bytes that the parser may copy beyond the page's own tree.
+// How many bytes the parser may copy beyond the page's own tree.
 const (
-	minBudget     = 256 << 10
-	budgetPerByte = 256
-	maxBudget     = 128 << 20
+	minCopies     = 256 << 10
+	copiesPerByte = 256
 )
 
-// maxTags bounds the time for searching the open elements, which the parser does for most tags.
-const maxTags = 200_000
+// maxWork is the work that a Budget allows, which takes less than a second.
+const maxWork = 48 << 20
+
+// Budget bounds the work for all pages of one input, such as the parts of an e-mail. The unit of
+// work is the time for copying and reading one byte of a tree. The zero value is a full budget.
+type Budget struct{ spent int }
+
+// Spend adds work, and reports whether the budget still covers all of it.
+func (b *Budget) Spend(work int) bool {
+	b.spent += work
+	return b.spent <= maxWork
+}
 
 // ErrTooCostly is returned for HTML that has too many tags or levels, or whose tree would be far
 // larger than its source.
 var ErrTooCostly = errors.New("the HTML is too costly to parse")
 
 // Parse returns the tree of a page in UTF-8. Errors: ErrTooCostly.
-func Parse(page string) (*html.Node, error) {
-	page, err := Check(page)
+func (b *Budget) Parse(page string) (*html.Node, error) {
+	page, err := b.Check(page)
 	if err != nil {
 		return nil, err
 	}
@@ -43,8 +52,8 @@ func Parse(page string) (*html.Node, error) {
 
 // Check counts the cost of a page that another program will parse, and returns the page to pass
 // on. That page differs only where the tokens in SVG or MathML are ambiguous. Errors: ErrTooCostly.
-func Check(page string) (string, error) {
-	budget := min(minBudget+budgetPerByte*len(page), maxBudget)
+func (b *Budget) Check(page string) (string, error) {
+	maxCopies := minCopies + copiesPerByte*len(page)
 	c := newCounter()
 	z := html.NewTokenizer(strings.NewReader(page))
 	var checked strings.Builder
@@ -67,8 +76,8 @@ func Check(page string) (string, error) {
 			source, token, opensRawText = "<!---->", html.Token{Type: html.CommentToken}, false
 		}
 
-		c.add(token, inRawText)
-		if c.cost > budget || c.tags > maxTags {
+		work := c.add(token, inRawText)
+		if !b.Spend(work) || c.cost > maxCopies {
 			return "", ErrTooCostly
 		}
 		checked.WriteString(source)
@@ -96,6 +105,9 @@ var (
 	inlineElements = setOf("abbr bdi bdo cite del dfn ins kbd label mark q samp span sub sup " +
 		"time var")
 	inlineVoidElements = setOf("br img wbr")
+
+	// siblingElements close an open element of their name, so their end tags are often left out.
+	siblingElements = setOf("dd dt li p")
 
 	// untrackedElements change the parser's state in ways that the counter does not follow.
 	untrackedElements = setOf("applet frameset marquee object template")

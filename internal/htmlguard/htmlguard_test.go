@@ -45,12 +45,14 @@ func TestCostlyPagesAreRefusedBeforeTheyCost(t *testing.T) {
 		"spaces after the body":      long + "</body>" + r("<!> ", 15_000),
 		"repeated body tags":         "<body" + attributes + ">" + r("<body a>", 5000),
 		"tags after a long one":      "<p" + numbered(" a#", 20_000) + ">" + r("<p a>", 10_000),
-		"many tags":                  r("</p>", maxTags+1),
+		"many tags":                  r("</p>", maxWork/tokenWork+1),
+		"tags in deep elements":      r("<span>", 500) + r("</p>", 30_000),
+		"tags with long names":       "<svg>" + r("<"+long[:1000]+">", 500) + r("</"+long[:999]+"y>", 1000),
 		"depth":                      r("<div>", 600),
 	} {
 		t.Run(name, func(t *testing.T) {
 			fuzztest.Limit{Fixed: 1 << 20, PerByte: 100}.Check(t, len(page), func() {
-				if _, err := Parse(page); !errors.Is(err, ErrTooCostly) {
+				if _, err := new(Budget).Parse(page); !errors.Is(err, ErrTooCostly) {
 					t.Errorf("got %v", err)
 				}
 			})
@@ -63,7 +65,7 @@ func TestSVGHidesNoTags(t *testing.T) {
 		"<svg><style><b>", "<svg><title><b>", "<math><script><b>", "<svg><![CDATA[><!--]]><b>",
 		"<svg><desc><i></svg></i></desc><style><b>",
 	} {
-		root, err := Parse(page)
+		root, err := new(Budget).Parse(page)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -89,9 +91,14 @@ func TestOrdinaryPagesAreParsedAsTheyAre(t *testing.T) {
 		"links around open fonts": numbered("<p>"+link+"<font size=2>Offer #</a></p>", 150),
 		"icons": numbered("<p>"+link+"<svg><title>Icon</title><path d=#/></svg>Text</a></p>", 1000) +
 			"<script>a<b</script>",
-		"a marquee": "<marquee>Sale</marquee>" + numbered("<p>"+link+"<b>Offer</b> #</a></p>\n", 1000),
+		"a digest":            numbered(link+strings.Repeat("<div><h3>Title</h3><p>Text</p><hr></div>", 4)+"</a>", 300),
+		"links around lists":  numbered(link+"<ul>"+strings.Repeat("<li>Item", 10)+"</ul></a>", 300),
+		"links around tables": numbered(link+"<table><td><p>Offer<td><b>#</table></a>", 300),
+		"links around rows":   "<table>" + numbered(link+"<tr><td><p>Offer</p><td>#</tr></a>", 300),
+		"open anchors":        numbered("<a name=#><h2>Title</h2><p>Text<p>Text", 1000),
+		"a marquee":           "<marquee>Sale</marquee>" + numbered("<p>"+link+"<b>Offer</b> #</a></p>\n", 1000),
 	} {
-		checked, err := Check(page)
+		checked, err := new(Budget).Check(page)
 		if err != nil || checked != page {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -113,7 +120,7 @@ func TestCountIsAnUpperBound(t *testing.T) {
 		part := rapid.SliceOfN(rapid.SampledFrom(some), 0, 15)
 		page := strings.Join(part.Draw(t, "before"), "") + "<p><b counted>" +
 			strings.Join(part.Draw(t, "inside"), "") + "</b>" + strings.Join(part.Draw(t, "after"), "")
-		page, err := Check(page + "</p>" + strings.Repeat("<p>x</p>", 100))
+		page, err := new(Budget).Check(page + "</p>" + strings.Repeat("<p>x</p>", 100))
 		if err != nil {
 			return
 		}
@@ -130,8 +137,33 @@ func TestCountIsAnUpperBound(t *testing.T) {
 		if copies < 100 {
 			return
 		}
-		if _, err := Check(strings.Replace(page, "counted", attributes, 1)); err == nil {
+		if _, err := new(Budget).Check(strings.Replace(page, "counted", attributes, 1)); err == nil {
 			t.Fatalf("%d copies were not counted: %s", copies, page)
+		}
+	})
+}
+
+// A part that leaves an element open makes a deep page when it is repeated.
+func TestDepthIsAnUpperBound(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		some := rapid.SliceOfN(rapid.SampledFrom(pieces), 2, 8).Draw(t, "pieces")
+		part := rapid.SliceOfN(rapid.SampledFrom(some), 0, 12)
+		page := strings.Join(part.Draw(t, "before"), "") +
+			strings.Repeat(strings.Join(part.Draw(t, "repeated"), ""), 40)
+		var without, with Budget
+		_, _ = without.Check(page)
+		root, err := with.Parse(page + "<last>")
+		if err != nil {
+			return
+		}
+		depth := 0
+		for n := range root.Descendants() {
+			for up := n; n.Data == "last" && up != nil && up.Data != "table"; up = up.Parent {
+				depth++
+			}
+		}
+		if counted := (with.spent - without.spent - tokenWork) / levelWork; depth > max(counted, 0)+20 {
+			t.Fatalf("%d of %d levels were counted: %s", counted, depth, page)
 		}
 	})
 }
@@ -141,9 +173,9 @@ func FuzzHTML(f *testing.F) {
 		strings.Join(pieces, ""),
 		"<p><b a b c d e f g h><i>x</p><p>y</b></i><table>z<td><a href=b>c</table>",
 	}
-	limit := fuzztest.Limit{Fixed: 1 << 20, PerByte: 2 * textDiscount * budgetPerByte}
+	limit := fuzztest.Limit{Fixed: 1 << 20, PerByte: 2 * textDiscount * copiesPerByte}
 	fuzztest.Run(f, limit, seeds, func(t *testing.T, page string) {
-		if root, err := Parse(page); root == nil && !errors.Is(err, ErrTooCostly) {
+		if root, err := new(Budget).Parse(page); root == nil && !errors.Is(err, ErrTooCostly) {
 			t.Errorf("got %v", err)
 		}
 	})

@@ -12,6 +12,7 @@ type table struct {
 	cell    atom.Atom  // the open td, th or caption, or 0
 	active  activeList // of the open cell
 	outer   *activeList
+	depth   int // of the open elements, with the table as the last
 
 	// fostered is the length of the text node before the table. The parser appends all text to it
 	// that is between the cells.
@@ -40,7 +41,8 @@ func (c *counter) startTableElement(name atom.Atom) {
 		if c.betweenCells() {
 			c.endTableElement(atom.Table)
 		}
-		c.tables = append(c.tables, &table{outer: c.active, fostered: c.text})
+		c.open.push("table", barrier)
+		c.tables = append(c.tables, &table{outer: c.active, depth: len(c.open.stack), fostered: c.text})
 	case t == nil:
 		return // the parser ignores the tag
 	case name == atom.Th && t.cell == atom.Caption:
@@ -72,6 +74,7 @@ func (c *counter) endTableElement(name atom.Atom) {
 	case t == nil:
 	case name == atom.Table:
 		c.closeCell(t)
+		c.open.truncate(t.depth - 1)
 		c.tables = c.tables[:len(c.tables)-1]
 	case name == t.section:
 		t.section = 0
@@ -82,12 +85,16 @@ func (c *counter) endTableElement(name atom.Atom) {
 }
 
 func (c *counter) openCell(t *table, name atom.Atom) {
+	c.open.truncate(t.depth)
 	t.cell = name
 	t.active = activeList{}
 	c.active = &t.active
 }
 
 func (c *counter) closeCell(t *table) {
+	if t.cell != 0 {
+		c.open.truncate(t.depth)
+	}
 	t.cell = 0
 	c.active = t.outer
 }

@@ -18,7 +18,7 @@ func TestAllHTMLPassesTheGuard(t *testing.T) {
 				continue
 			}
 			if x, ok := selector.X.(*ast.Ident); ok && imports[x.Name] == "golang.org/x/net/html" {
-				t.Errorf("%s: use htmlguard.Parse, which bounds the cost", s.at(n.Pos()))
+				t.Errorf("%s: use htmlguard.Budget, which bounds the cost", s.at(n.Pos()))
 			}
 		}
 	}

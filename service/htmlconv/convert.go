@@ -28,7 +28,7 @@ const (
 
 // ErrTooLarge is returned for HTML with too many bytes, elements or levels, or whose tree would be
 // far larger than its source.
-var ErrTooLarge = errors.New("the HTML is too large or too deeply nested")
+var ErrTooLarge = errors.New("the text is too large or too deeply nested")
 
 // Options are those of a conversion.
 type Options struct {
@@ -59,7 +59,7 @@ func Convert(source string, o Options) (Result, error) {
 	if len(source) > MaxBytes || strings.Count(source, "<") > maxTags {
 		return Result{}, ErrTooLarge
 	}
-	root, err := htmlguard.Parse(source)
+	root, err := new(htmlguard.Budget).Parse(source)
 	if err != nil {
 		return Result{}, fmt.Errorf("%w: %w", ErrTooLarge, err)
 	}

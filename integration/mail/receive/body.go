@@ -209,9 +209,18 @@ func (b *body) text(p *enmime.Part) []line {
 		data, b.cut = data[:end], true
 	}
 	b.room.text -= len(data)
-	content := clean(decode(data, charsetOf(p)))
+	lines := b.lines(p, clean(decode(data, charsetOf(p))))
+	if len(lines) > b.room.lines {
+		lines, b.cut = lines[:b.room.lines], true
+	}
+	b.room.lines -= len(lines)
+	return lines
+}
+
+// lines converts the decoded content of a text part.
+func (b *body) lines(p *enmime.Part, content string) []line {
 	if p.ContentType == "text/html" {
-		return htmlLines(content)
+		return htmlLines(content, &b.room.html)
 	}
 	if _, params, _, err := mediatype.Parse(p.Header.Get("Content-Type")); err == nil && strings.EqualFold(params["format"], "flowed") {
 		content = unflow(content, strings.EqualFold(params["delsp"], "yes"))
@@ -250,7 +259,7 @@ func unflow(text string, deleteSpace bool) string {
 }
 
 func plainLines(text string) []line {
-	var all []line
+	all := make([]line, 0, 1+strings.Count(text, "\n"))
 	for l := range strings.SplitSeq(text, "\n") {
 		all = append(all, line{text: strings.TrimRight(l, " \t\r")})
 	}

@@ -50,7 +50,7 @@ func TestCostlyHTMLArrivesAsPlainText(t *testing.T) {
 	for i := range 5000 {
 		fmt.Fprintf(&attributes, " a%d", i)
 	}
-	const start = "<style>p{}</style>Q&amp;A"
+	const start = "<STYLE>p>a{}</Style><script>a<b</script>Q<!-- > -->&amp;A"
 	for name, page := range map[string]string{
 		"an open element": start + "<p><b" + attributes.String() + ">" + strings.Repeat("x<p>", 15_000),
 		// Searching to the end for each comment would take an hour.
@@ -69,6 +69,40 @@ func TestCostlyHTMLArrivesAsPlainText(t *testing.T) {
 	d := receive.Display([]byte(htmlHead + "<p><b" + attributes.String() + ">" + strings.Repeat("x<p>", 500)))
 	if !strings.HasPrefix(d.Text+d.HTML, "x\nx") {
 		t.Errorf("the original is shown as %.100q and %.100q", d.Text, d.HTML)
+	}
+}
+
+// Each part alone is converted. Together they are too costly, so the last one is plain text.
+func TestThePartsOfAMessageShareTheWorkForHTML(t *testing.T) {
+	for name, costly := range map[string]string{
+		"depth": strings.Repeat("<span>", 500) + strings.Repeat("</x>", 4000),
+		"links": "<a href=https://a.example/" + strings.Repeat("a", 1900) + "><pre>" +
+			strings.Repeat("An ordinary line of a long letter, which repeats the target of its link.\n", 1200),
+	} {
+		part := "--b\nContent-Type: text/html\n\n<p><b>Hello</b></p>" + costly + "\n"
+		m := parse(t, head+"Content-Type: multipart/mixed; boundary=b\n\n"+strings.Repeat(part, 7)+"--b--\n")
+		all, bold := strings.Count(m.Text, "Hello"), strings.Count(m.Text, "**Hello**")
+		if all != 7 || bold == 0 || bold == all {
+			t.Errorf("%s: %d parts, of which %d are converted", name, all, bold)
+		}
+	}
+}
+
+func TestADigestWithLongLinksIsConverted(t *testing.T) {
+	link := `<a href="https://news.example/c?` + strings.Repeat("t", 1200) + `" style="color:#000">`
+	card := link + strings.Repeat("\n  <div>\n    <div>\n    </div>\n  </div>", 20) +
+		"<div><h3>Title</h3><p>Summary</p></div></a>\n"
+	m := parse(t, htmlHead+"<p><b>Hello</b></p>"+strings.Repeat(card, 100))
+	if !strings.HasPrefix(m.Text, "**Hello**") || strings.Count(m.Text, "[Title](https:") != 100 {
+		t.Errorf("the text is %.100q", m.Text)
+	}
+}
+
+func TestTheTextsOfAMessageShareTheLimitOfLines(t *testing.T) {
+	part := "--b\n\nx" + strings.Repeat("\n", 60_000) + "y\n"
+	m := parse(t, head+"Content-Type: multipart/mixed; boundary=b\n\n"+part+part+"--b--\n")
+	if !m.Cut || m.Text != "x\n\ny\n\nx" {
+		t.Errorf("the text is %.100q, cut: %v", m.Text, m.Cut)
 	}
 }
 

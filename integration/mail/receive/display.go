@@ -71,11 +71,12 @@ func Display(raw []byte) Displayed {
 // sanitise returns the safe part of a page, or "" if it is too costly for the sanitiser or for the
 // agent's browser.
 func sanitise(page string) string {
-	page, err := htmlguard.Check(page)
+	page, err := new(htmlguard.Budget).Check(page)
 	if err != nil {
 		return ""
 	}
-	page, err = htmlguard.Check(policy().Sanitize(page)) // it may have lost tags that closed others
+	// The sanitised page may have lost tags that closed others.
+	page, err = new(htmlguard.Budget).Check(policy().Sanitize(page))
 	if err != nil {
 		return ""
 	}

@@ -14,13 +14,17 @@ import (
 )
 
 // TextOfHTML converts a page to the text of a message.
-func TextOfHTML(page string) string { return tidy(flat(htmlLines(page))) }
+func TextOfHTML(page string) string { return tidy(flat(htmlLines(page, new(htmlguard.Budget)))) }
 
 // htmlLines converts HTML to the Markdown subset of messages (docs/internals/rules.md 1.1).
-func htmlLines(text string) []line {
+func htmlLines(text string, budget *htmlguard.Budget) []line {
 	text = emptyElement.ReplaceAllString(text, "")
-	doc, err := htmlguard.Parse(text)
-	if err != nil || repeatedLinks(doc, 0) > minLinkBytes+linkBytesPerByte*len(text) {
+	doc, err := budget.Parse(text)
+	if err != nil {
+		return strippedLines(text)
+	}
+	work := writingWork(doc, 0, 0)
+	if work > minWritingWork+writingWorkPerByte*len(text) || !budget.Spend(work) {
 		return strippedLines(text)
 	}
 	w := &writer{}
@@ -29,43 +33,79 @@ func htmlLines(text string) []line {
 	return w.lines
 }
 
-var (
-	tag       = regexp.MustCompile(`<[^>]*>`)
-	lineBreak = regexp.MustCompile(`(?i)<(br|div|h[1-6]|li|p|tr)\b`)
-	// What is not closed lasts to the end. Otherwise each search would read up to there, and fail.
-	invisible = regexp.MustCompile(`(?is)<!--.*?(-->|$)|<(style|script|title)\b.*?(</(style|script|title)>|$)`)
-	// emptyElement is closed in XHTML. A parser of HTML takes the rest of the page for its content.
-	emptyElement = regexp.MustCompile(`(?i)<(title|style|script|textarea|iframe)(\s[^<>]*)?/>`)
-)
+// emptyElement is closed in XHTML. A parser of HTML takes the rest of the page for its content.
+var emptyElement = regexp.MustCompile(`(?i)<(title|style|script|textarea|iframe)(\s[^<>]*)?/>`)
 
-// strippedLines returns the plain text of a page that is too costly to convert.
+// strippedLines returns the plain text of a page that is too costly to convert. Regular
+// expressions would take seconds for the largest pages.
 func strippedLines(page string) []line {
-	page = spaces.ReplaceAllString(invisible.ReplaceAllString(page, ""), " ")
-	page = tag.ReplaceAllString(lineBreak.ReplaceAllString(page, "\n$0"), " ")
-	var lines []line
-	for l := range strings.SplitSeq(clean(html.UnescapeString(page)), "\n") {
-		lines = append(lines, line{text: strings.Join(strings.Fields(l), " ")})
+	var out strings.Builder
+	hiddenUntil := "" // the end tag of an element that is not shown
+	for page = strings.ReplaceAll(page, "\n", " "); page != ""; {
+		text, rest, _ := strings.Cut(page, "<")
+		end := ">"
+		if hiddenUntil == "" && strings.HasPrefix(rest, "!--") {
+			end = "-->"
+		}
+		tag, after, closed := strings.Cut(rest, end)
+		if !closed && end == ">" {
+			text = page
+		}
+		page = after
+		tag = strings.ToLower(tag)
+		if hiddenUntil != "" {
+			if strings.Contains("<"+tag, hiddenUntil) {
+				hiddenUntil = ""
+			}
+			continue
+		}
+		out.WriteString(text)
+		switch name := tag[:strings.IndexAny(tag+" ", " \t/")]; name {
+		case "br", "div", "h1", "h2", "h3", "h4", "h5", "h6", "li", "p", "tr":
+			out.WriteByte('\n')
+		case "script", "style", "title":
+			hiddenUntil = "</" + name
+		default:
+			if !strings.HasPrefix(tag, "!") { // a comment may be within a word
+				out.WriteByte(' ')
+			}
+		}
+	}
+	lines := plainLines(clean(html.UnescapeString(out.String())))
+	for i, l := range lines {
+		lines[i].text = strings.Join(strings.Fields(l.text), " ")
 	}
 	return lines
 }
 
 const (
-	maxLink = 2000 // bytes of a link's target
+	maxLink  = 2000 // bytes of a link's target
+	lineWork = 32   // of an empty line, in the unit of htmlguard.Budget
+	linkWork = 4    // of each byte of a target, which all later steps read again
 
-	// The limit of repeatedLinks for a page, and what each of its bytes adds to it.
-	minLinkBytes     = 256 << 10
-	linkBytesPerByte = 32
+	// The limit of writingWork for a page, and what each of its bytes adds to it.
+	minWritingWork     = 256 << 10
+	writingWorkPerByte = 128
 )
 
-// repeatedLinks returns at most how many bytes of targets the conversion of a node writes. Each
-// line of a link repeats its target. link is the length of the target around the node.
-func repeatedLinks(n *html.Node, link int) int {
-	sum := link * (1 + strings.Count(n.Data, "\n"))
-	if n.DataAtom == atom.A {
+// writingWork returns at most how much work the lines of a node take. Each line of a link repeats
+// its target, and each quotation or list copies its lines. link is the length of the target around
+// the node, and levels counts those quotations and lists.
+func writingWork(n *html.Node, link, levels int) int {
+	perLine := lineWork
+	if n.DataAtom == atom.Img || n.Type == html.TextNode && strings.TrimSpace(n.Data) != "" ||
+		strings.Contains(n.Data, "@") {
+		perLine += linkWork * link
+	}
+	sum := perLine * (1 + levels) * (1 + strings.Count(n.Data, "\n"))
+	switch n.DataAtom {
+	case atom.A:
 		link = min(len(attribute(n, "href")), maxLink)
+	case atom.Blockquote, atom.Ul, atom.Ol:
+		levels = min(levels+1, maxLevels)
 	}
 	for c := range n.ChildNodes() {
-		sum += repeatedLinks(c, link)
+		sum += writingWork(c, link, levels)
 	}
 	return sum
 }

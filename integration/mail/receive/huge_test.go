@@ -33,7 +33,7 @@ func TestHugeMessagesAreReadInPart(t *testing.T) {
 		{"50 messages within each other", forwards, "> <a@example.org>"},
 		{"100,000 elements within each other", "Content-Type: text/html\n\nHello" + strings.Repeat("<div>", 100_000), "Hello"},
 		{"3 MB in one line", "Content-Type: text/html\n\nHello" + strings.Repeat(" world", 500_000), "Hello"},
-		{"empty lines above quotations", strings.Repeat("\n", 1<<17) + strings.Repeat(">\n", 1<<16) + "Hello\n", "Hello"},
+		{"empty lines above quotations", strings.Repeat("\n", 1<<16) + strings.Repeat(">\n", 1<<15) + "Hello\n", "Hello"},
 		{"signatures below each other", "Content-Type: text/html\n\nHello" + strings.Repeat("<br>--", 300_000), "Hello"},
 		{"a text in 500,000 pieces", "Content-Type: text/html\n\nHello" + strings.Repeat("<!>a", 500_000), "Helloa"},
 		{"quotations within each other", "Content-Type: text/html\n\n" + strings.Repeat("<blockquote>", 400) + strings.Repeat("Hello<br>", 200_000), "Hello"},

@@ -15,6 +15,8 @@ import (
 
 	"github.com/jhillyerd/enmime/v2"
 	"github.com/jhillyerd/enmime/v2/mediatype"
+
+	"parley/internal/htmlguard"
 )
 
 const (
@@ -26,6 +28,7 @@ const (
 	maxForwards   = 3      // messages within messages
 	maxFiles      = 100
 	maxBody       = 2 << 20 // bytes of a text or HTML part
+	maxLines      = 100_000 // of all texts
 	maxSubject    = 255     // code points
 	maxName       = 200     // code points, as of a customer
 )
@@ -126,10 +129,12 @@ var mailboxLine = regexp.MustCompile(`^>?From +[^\s:]`)
 // room is what may still be read of a message. The messages that are attached to it share it.
 type room struct {
 	text  int // bytes of text and HTML
+	lines int // of all texts
 	parts int // lines that may begin a part
+	html  htmlguard.Budget
 }
 
-func newRoom() *room { return &room{text: 2 * maxBody, parts: maxParts} }
+func newRoom() *room { return &room{text: 2 * maxBody, lines: maxLines, parts: maxParts} }
 
 // bound limits the size and the number of parts.
 func (r *room) bound(raw []byte) ([]byte, bool) {
