@@ -7,13 +7,18 @@ import (
 
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer/html"
+	"github.com/yuin/goldmark/util"
 )
 
 var standard = goldmark.New(
 	goldmark.WithExtensions(
 		extension.Table, extension.Strikethrough, extension.TaskList,
 		extension.NewFootnote(extension.WithFootnoteBacklinkHTML("")),
+	),
+	goldmark.WithParserOptions(
+		parser.WithBlockParsers(util.Prioritized(depthLimit{parser.NewBlockquoteParser()}, 0)),
 	),
 	goldmark.WithRendererOptions(html.WithUnsafe()), // Convert lets no HTML through
 )
@@ -30,16 +35,13 @@ var usualTags = strings.Fields(`a abbr aside audio b blockquote br caption cente
 	sup table tbody td tfoot th thead tr tt u ul var video`)
 
 // ConvertMarkdown is Convert for the Markdown of other programs. Unlike that of articles, it has
-// wrapped lines, links by reference, entities and HTML.
+// wrapped lines, links by reference, entities and HTML. Errors: ErrTooLarge.
 func ConvertMarkdown(source string, o Options) (Result, error) {
-	if len(source) > MaxBytes {
-		return Result{}, ErrTooLarge
-	}
-	var b strings.Builder
-	if err := standard.Convert([]byte(source), &b); err != nil {
+	rendered, err := renderBounded(source)
+	if err != nil {
 		return Result{}, err
 	}
-	rendered := tagStart.ReplaceAllStringFunc(b.String(), func(tag string) string {
+	rendered = tagStart.ReplaceAllStringFunc(rendered, func(tag string) string {
 		if slices.Contains(usualTags, strings.ToLower(strings.TrimLeft(tag, "</"))) {
 			return tag
 		}
