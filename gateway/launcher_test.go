@@ -50,8 +50,9 @@ func TestAppearanceOfAnInbox(t *testing.T) {
 		if s := module("&bare"); strings.Contains(s, "--x") {
 			t.Errorf("the module imports itself: %s", s)
 		}
+		const hugeLogo = "data:image/webp;base64,UklGRhIAAABXRUJQVlA4TAUAAAAv////DwA=" // 268 megapixels
 		for name, values := range map[string][]any{
-			"logo":      {"https://shop.example/logo.png", "data:image/svg+xml;base64,PHN2Zz4=", "data:image/png;base64,", "data:image/png;base64,<"},
+			"logo":      {"https://shop.example/logo.png", "data:image/svg+xml;base64,PHN2Zz4=", "data:image/png;base64,", "data:image/png;base64,<", hugeLogo},
 			"links":     {[]string{"x javascript:alert(1)"}, []string{"https://shop.example"}, []string{"Home shop.example"}},
 			"side":      {"top"},
 			"gap_below": {-1, 301},

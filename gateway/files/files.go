@@ -38,6 +38,9 @@ const (
 // inline contains the types that a browser may display. Files of other types are always saved.
 var inline = map[string]bool{"image/png": true, "image/jpeg": true, "image/gif": true, "image/webp": true}
 
+// plainFile is the type of a picture that a browser must not decode.
+var plainFile = mimetype.Lookup("application/octet-stream")
+
 // Store stores and serves attachments. It is safe for concurrent use.
 type Store struct {
 	Backend   backend.Backend
@@ -203,7 +206,7 @@ func typeOf(f io.ReadSeeker, size int64) (fileType, error) {
 	}
 	width, height, err := pixels.Size(f)
 	if errors.Is(err, pixels.ErrHeader) { // a browser might still decode it, at any size
-		return fileType{kind: mimetype.Lookup("application/octet-stream"), size: size, damaged: true}, nil
+		return fileType{kind: plainFile, size: size, damaged: true}, nil
 	}
 	if err != nil {
 		return fileType{}, err
@@ -213,6 +216,19 @@ func typeOf(f io.ReadSeeker, size int64) (fileType, error) {
 		is.width, is.height = is.height, is.width
 	}
 	return is, nil
+}
+
+// servedKind returns the type with which a file is served, and returns to its beginning. A picture
+// of unknown size is a plain file, and so is one with too many pixels that an older release took.
+func servedKind(f io.ReadSeeker) (*mimetype.MIME, error) {
+	is, err := typeOf(f, 0)
+	if errors.Is(err, pixels.ErrTooLarge) {
+		is.kind = plainFile
+	} else if err != nil {
+		return nil, err
+	}
+	_, err = f.Seek(0, io.SeekStart)
+	return is.kind, err
 }
 
 // Named checks the files that a person attaches to a message of a conversation that the person may read. Only the name is taken
@@ -349,7 +365,7 @@ func (s *Store) open(c id.ID, hash [32]byte) (io.ReadSeekCloser, *mimetype.MIME,
 	f, _, err := s.Backend.Files().Open(c, hash)
 	if err == nil {
 		var kind *mimetype.MIME
-		if kind, err = kindOf(f); err == nil {
+		if kind, err = servedKind(f); err == nil {
 			return f, kind, nil
 		}
 		_ = f.Close()

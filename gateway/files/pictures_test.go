@@ -27,3 +27,20 @@ func TestAPictureOfUnknownSizeIsAPlainFile(t *testing.T) {
 		t.Errorf("%v, %v", is.kind, err)
 	}
 }
+
+func TestOnlyMeasuredPicturesAreServedInline(t *testing.T) {
+	for file, want := range map[string]string{
+		webpHeader + "\x01\x00\x00\x00": "inline",
+		webpHeader + "\xff\xff\xff\x0f": "attachment",
+		webpHeader:                      "attachment",
+	} {
+		r := strings.NewReader(file)
+		kind, err := servedKind(r)
+		if err != nil || r.Len() != len(file) {
+			t.Fatalf("%q: %v, with %d bytes to read", file, err, r.Len())
+		}
+		if got := Disposition(kind, strings.Repeat("0", 64)); !strings.HasPrefix(got, want) {
+			t.Errorf("%q: got %s, want %s", file, got, want)
+		}
+	}
+}

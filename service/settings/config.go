@@ -3,6 +3,8 @@ package settings
 import (
 	"cmp"
 	"context"
+	"encoding/base64"
+	"errors"
 	"strings"
 	"unicode/utf8"
 
@@ -15,6 +17,7 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/engine/redact"
 	"parley/gateway/protocol"
+	"parley/internal/pixels"
 	"parley/internal/zone"
 	"parley/service"
 	"parley/service/identitytoken"
@@ -140,7 +143,17 @@ func putInbox(_ context.Context, x *service.Exec, b *protocol.PutInbox) (service
 		ok.VersionOK = *version(reply).(*protocol.VersionOK)
 		return ok
 	}
-	return p, cmp.Or(err, checkPatterns(o.RedactPatterns))
+	return p, cmp.Or(err, checkPatterns(o.RedactPatterns), checkLogo(o.Logo))
+}
+
+// checkLogo refuses a logo that has too many pixels for the browsers of customers.
+func checkLogo(logo string) *protocol.Error {
+	_, data, _ := strings.Cut(logo, ";base64,")
+	_, _, err := pixels.Size(base64.NewDecoder(base64.StdEncoding, strings.NewReader(data)))
+	if errors.Is(err, pixels.ErrTooLarge) {
+		return service.Invalid("logo").Say("A picture can have up to %d megapixels.", pixels.Max/1_000_000)
+	}
+	return nil
 }
 
 func putAgent(_ context.Context, x *service.Exec, b *protocol.PutAgent) (service.Plan, *protocol.Error) {
