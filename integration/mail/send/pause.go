@@ -33,6 +33,10 @@ type outage struct {
 	since, last time.Time // of the first and the last failure
 	until       time.Time // the end of the present pause
 	brief       bool      // e-mails wait for the end of the pause within their attempts
+
+	// recipient is the only address for which the server has named a rate limit. It is empty if the
+	// server has refused anything else.
+	recipient string
 }
 
 // current reports whether there is an outage that e-mails of this node may still be waiting for.
@@ -72,18 +76,25 @@ func (x *server) down(now time.Time) error {
 }
 
 // pause leaves the server alone for a while, and returns the error of the e-mail that has met f.
-func (x *server) pause(now time.Time, f *failure) error {
+// recipient is the address that has met a rate limit, or empty.
+func (x *server) pause(now time.Time, f *failure, recipient string) error {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	o := outage{why: f, since: now, last: now}
+	o := outage{why: f, since: now, last: now, recipient: recipient}
 	if before := x.mu.outage; before.current(now) && before.why.throttled() == f.throttled() {
 		o.since = before.since
+		if before.recipient != recipient {
+			o.recipient = ""
+		}
 	}
 	switch lasted := now.Sub(o.since); {
 	case f.ofAccount():
 		o.until = now.Add(pauseAccount)
 	case !f.throttled():
 		o.until = now.Add(pauseAfter)
+	case o.recipient != "" && lasted >= warnAfter: // the limit may be that of this mailbox
+		x.mu.outage.last = now
+		return f
 	case lasted >= briefFor:
 		o.until = now.Add(pauseThrottled)
 	default:

@@ -47,6 +47,7 @@ func TestWhichAnswersAskToWait(t *testing.T) {
 		{stepContent, 432, smtp.EnhancedCode{4, 3, 2}, "STOREDRV.ClientSubmit; sender thread limit exceeded", true},
 		{stepContent, 454, smtp.NoEnhancedCode, "Throttling failure: Maximum sending rate exceeded.", true},
 		{stepRecipient, 450, smtp.EnhancedCode{4, 2, 1}, "The user is receiving mail at a rate that is too high", false},
+		{stepRecipient, 450, smtp.EnhancedCode{4, 2, 1}, "The mailbox has reached its hourly limit", false},
 		{stepRecipient, 450, smtp.EnhancedCode{4, 7, 1}, "<rate@example.org>: Recipient address rejected: Greylisted", false},
 		{stepRecipient, 450, smtp.EnhancedCode{4, 1, 1}, "unverified address: host mx.example.org said: 450 rate limit", false},
 		{stepContent, 451, smtp.EnhancedCode{4, 3, 0}, "The filter has failed", false},
@@ -202,6 +203,37 @@ func TestOneEmailDoesNotPauseTheOthersForLong(t *testing.T) {
 			t.Errorf("it was tried %d times", r.count().refusals)
 		}
 	})
+}
+
+func TestTheRateLimitOfOneRecipientDelaysNobodyElse(t *testing.T) {
+	for _, refusal := range []string{
+		"450 4.2.1 The user is receiving mail at a rate that is too high",
+		"450 4.2.1 The mailbox has reached its hourly limit",
+		"450 4.7.1 Recipient address rejected: Rate limit reached",
+	} {
+		p := &provider{script: func(c *client, verb string) string {
+			if verb == "RCPT" && c.to == customer(1) {
+				return refusal
+			}
+			return ""
+		}}
+		t.Run(refusal, func(t *testing.T) {
+			inRig(t, p, func(t *testing.T, r *rig) {
+				r.transcript(gatewaytest.Inbox)
+				for _, gap := range []time.Duration{190 * time.Second, 4 * time.Minute, 10 * time.Minute} {
+					pass(gap)
+					if told := r.status() + r.trouble(); told != "" {
+						t.Fatalf("administrators are told %q", told)
+					}
+					r.transcript(gatewaytest.Inbox)
+					pass(2 * maxBriefPause)
+					if len(r.mails()) != r.tickets-1 {
+						t.Fatalf("%d of %d e-mails", len(r.mails()), r.tickets-1)
+					}
+				}
+			})
+		})
+	}
 }
 
 // The server takes 11 minutes to answer on all connections.

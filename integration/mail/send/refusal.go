@@ -60,8 +60,10 @@ func (f *failure) ofAccount() bool {
 		return signInWords.MatchString(words)
 	case f.rateLimited():
 		return false
-	case said.Code == 530, said.Code == 535, accountStatus.MatchString(code), accountWords.MatchString(words):
+	case said.Code == 530, said.Code == 535, accountStatus.MatchString(code):
 		return true
+	case accountWords.MatchString(words): // a recipient's mailbox (x.2.x) has daily limits too
+		return f.step != stepRecipient || said.EnhancedCode[1] != 2
 	case f.step == stepSender: // only the size and the letters of the addresses depend on the e-mail
 		return !said.Temporary() && code != "5.3.4" && code != "5.6.7"
 	}

@@ -79,7 +79,7 @@ func (s *Sender) deliver(ctx context.Context, inbox id.ID, a *centre.Smtp, m *te
 	case <-time.After(waitIn):
 		f := &failure{stepConnect, errBusy}
 		if x.ended.Load() == ended {
-			return x.pause(s.Now(), f)
+			return x.pause(s.Now(), f, "")
 		}
 		return &postponed{outage{why: f, since: s.Now()}} // the server works, and many inboxes share it
 	case <-ctx.Done():
@@ -100,10 +100,24 @@ func (s *Sender) deliver(ctx context.Context, inbox id.ID, a *centre.Smtp, m *te
 	case !failed || !f.unusable():
 		x.resume()
 	case !errors.Is(ctx.Err(), context.Canceled):
-		err = x.pause(s.Now(), f)
+		err = x.pause(s.Now(), f, limitedRecipient(f, m.To, copies))
 	}
 	s.report(ctx, inbox, a, err)
 	return err
+}
+
+// limitedRecipient returns the address that the server has answered with a rate limit, or "". Such
+// an answer does not tell whether the limit is that of the account or of the address.
+func limitedRecipient(f *failure, to string, copies []*carbonCopy) string {
+	if f.step != stepRecipient || !f.rateLimited() {
+		return ""
+	}
+	for _, x := range copies {
+		if errors.Is(f, x.refused) {
+			return x.address
+		}
+	}
+	return to
 }
 
 // Status names the inboxes whose waiting e-mails this node cannot send, and why. It is empty if there are none.
@@ -122,7 +136,8 @@ func (s *Sender) Status(waiting []actors.Unsent) string {
 		x.mu.Lock()
 		o := x.mu.outage
 		x.mu.Unlock()
-		if !o.current(now) || o.brief && o.last.Sub(o.since) < warnAfter || !proto.Equal(x.account, boxes[inbox].GetSmtp()) {
+		minor := o.recipient != "" || o.brief && o.last.Sub(o.since) < warnAfter
+		if !o.current(now) || minor || !proto.Equal(x.account, boxes[inbox].GetSmtp()) {
 			continue
 		}
 		name, since := id.Format(id.Inbox, inbox), o.since.UTC().Format(time.RFC3339)

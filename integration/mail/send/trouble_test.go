@@ -179,7 +179,7 @@ func TestAHurriedEmailEndsThePause(t *testing.T) {
 	p := &post{}
 	a, conf := p.serve(t, time.Now().Add(time.Hour))
 	s, _ := newSender(t, a, conf)
-	s.server(inbox, a).pause(s.Now(), &failure{stepConnect, errBusy})
+	s.server(inbox, a).pause(s.Now(), &failure{stepConnect, errBusy}, "")
 	m := &conv.Mail{Kind: conv.MailKind_TRANSCRIPT, Upto: 4}
 	if _, err := send(s, m); err == nil {
 		t.Fatal("sent during the pause")
@@ -190,7 +190,7 @@ func TestAHurriedEmailEndsThePause(t *testing.T) {
 			t.Errorf("%v: %v, %d e-mails", m, err, len(p.mails()))
 		}
 	}
-	s.server(inbox, a).pause(s.Now(), &failure{stepConnect, errBusy})
+	s.server(inbox, a).pause(s.Now(), &failure{stepConnect, errBusy}, "")
 	if _, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, Upto: 4, Again: true}); err != nil {
 		t.Errorf("replies that are sent again: %v", err)
 	}
