@@ -266,4 +266,7 @@ func (w *writer) diffConv(a, b *Conv) {
 	if a.Subject != b.Subject && !w.null(`,"subject":`, b.Subject == "") {
 		w.text(`,"subject":`, b.Subject)
 	}
+	if a.AwaitsApproval != b.AwaitsApproval && !w.null(`,"awaits_approval":`, !b.AwaitsApproval) {
+		w.value(`,"awaits_approval":`, b.AwaitsApproval)
+	}
 }

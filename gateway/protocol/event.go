@@ -38,6 +38,7 @@ var Events = []Kind{
 	{"priority_set", PrioritySetBody{}, "The priority has changed."},
 	{"skills_set", SkillsSetBody{}, "The required skills have changed."},
 	{"action_refused", ActionRefusedBody{}, "An action of a message or a rule had no effect."},
+	{"policy_skipped", PolicyBody{}, "An SLA policy does not apply, because its patterns need too much time."},
 	{"rule_acted", RuleBody{}, "A rule acts. The events of its actions follow."},
 	{"rule_scheduled", RuleBody{}, "A rule with a delay will act if its conditions still hold, or will not act any more."},
 	{"customer_attributes_set", Empty{}, "An attribute or a label of the customer that a rule or a policy tests has changed."},

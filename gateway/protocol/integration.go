@@ -11,7 +11,8 @@ type Credentials struct {
 	Secret string `json:"secret" doc:"whsec_…, with which the requests to it are signed"`
 	Token  string `json:"token,omitempty" doc:"only of a new bot or channel: pak_…, for the header Authorization: Bearer"`
 
-	Version uint64 `json:"version,omitempty" doc:"of the configuration"`
+	Version  uint64   `json:"version,omitempty" doc:"of the configuration"`
+	Warnings []string `json:"warnings,omitempty" doc:"of put_bot: why a model's server may refuse its tools, in English"`
 }
 
 // RotateSecret replaces the secret of an integration.

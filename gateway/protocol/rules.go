@@ -139,6 +139,11 @@ type ListedPolicy struct {
 	Problems []RuleProblem `json:"problems,omitempty"`
 }
 
+// PolicyBody names the policy of an event.
+type PolicyBody struct {
+	Policy Named `json:"policy"`
+}
+
 // TargetsBody reports that the service level targets of a conversation have changed.
 type TargetsBody struct {
 	Policy  *Named         `json:"policy,omitempty" doc:"left out: those of the queue apply"`

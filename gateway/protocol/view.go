@@ -32,6 +32,8 @@ type Conv struct {
 	Unread    uint64 `json:"unread" public:"true" doc:"events after the customer's own seen"`
 	Kind      string `json:"kind" class:"plain" public:"true" required:"false" enum:"live,ticket"`
 	Subject   string `json:"subject,omitempty" class:"text" public:"true" doc:"of a ticket"`
+
+	AwaitsApproval bool `json:"awaits_approval,omitempty" public:"true" doc:"a change that the customer has confirmed waits for an agent, so the button that withdraws it works"`
 }
 
 // Row is a conversation as agents see it.
@@ -188,7 +190,8 @@ type FormField struct {
 	Choices  []string `json:"choices,omitempty" class:"plain" public:"true"`
 }
 
-// ConvPush is the current state of a customer's conversation. It is sent after events that were read from the log.
+// ConvPush is the current state of a customer's conversation. It is sent when no event has
+// carried a change.
 type ConvPush struct {
 	Conv Conv `json:"conv" public:"true"`
 }
@@ -215,7 +218,7 @@ var Pushes = []Kind{
 	{"result", ResultPush{}, "To agents: see [Subscriptions](#subscriptions)."},
 	{"role", RolePush{}, "To an agent whose role or custom role has changed. It already applies, so the client should drop what it has loaded."},
 	{"row", RowOK{}, "To agents: the conversation was offered or assigned, has changed without an event, or its events were read from the log."},
-	{"conv", ConvPush{}, "To customers, with `conv`: the events of the conversation were read from the log."},
+	{"conv", ConvPush{}, "To customers, with `conv`: the conversation has changed without an event, or its events were read from the log."},
 	{"hidden", HiddenPush{}, "To both sides, with `conv`: the reader gets nothing more about the conversation. Customers get it when it was deleted."},
 	{"queues", QueuesPush{}, "To watchers: the queues that the agent sees, every 2 s if they have changed. In the short form only those that have changed, unless `all` is set."},
 	{"agents", AgentsPush{}, "To watchers, at most 4 times a second: the agents that have changed. With `all` they replace those sent earlier, as at first and, except in the short form, after a deactivation. Watchers with the role agent get no `reason`, and `since` 0."},

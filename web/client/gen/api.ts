@@ -6658,6 +6658,8 @@ export interface components {
         Conv: {
             /** @description who has the conversation, or had it when it ended */
             agent?: components["schemas"]["Named"];
+            /** @description a change that the customer has confirmed waits for an agent, so the button that withdraws it works */
+            awaits_approval?: boolean;
             /** @description the bot that has the conversation, or had it when it ended; request_agent asks for a person */
             bot?: components["schemas"]["Named"];
             conv: string;
@@ -6785,6 +6787,8 @@ export interface components {
              * @description of the configuration
              */
             version?: number;
+            /** @description of put_bot: why a model's server may refuse its tools, in English */
+            warnings?: string[];
         };
         Cursor: {
             conv: string;
@@ -7353,7 +7357,7 @@ export interface components {
             /** Format: int64 */
             retry_after_ms?: number;
         };
-        Event: components["schemas"]["EventStarted"] | components["schemas"]["EventMessage"] | components["schemas"]["EventAssigned"] | components["schemas"]["EventUnassigned"] | components["schemas"]["EventBotAssigned"] | components["schemas"]["EventHandedOver"] | components["schemas"]["EventResolved"] | components["schemas"]["EventReopened"] | components["schemas"]["EventClosed"] | components["schemas"]["EventRated"] | components["schemas"]["EventRatingRequest"] | components["schemas"]["EventQueued"] | components["schemas"]["EventOffered"] | components["schemas"]["EventOfferEnded"] | components["schemas"]["EventSeeking"] | components["schemas"]["EventSeekEnded"] | components["schemas"]["EventCustomerConnected"] | components["schemas"]["EventCustomerDisconnected"] | components["schemas"]["EventCustomerLeft"] | components["schemas"]["EventContactSet"] | components["schemas"]["EventReturnWaits"] | components["schemas"]["EventResolveScheduled"] | components["schemas"]["EventResolveCancelled"] | components["schemas"]["EventLabelled"] | components["schemas"]["EventAttributesSet"] | components["schemas"]["EventStatusSet"] | components["schemas"]["EventPrioritySet"] | components["schemas"]["EventSkillsSet"] | components["schemas"]["EventActionRefused"] | components["schemas"]["EventRuleActed"] | components["schemas"]["EventRuleScheduled"] | components["schemas"]["EventCustomerAttributesSet"] | components["schemas"]["EventTargetsSet"] | components["schemas"]["EventMessageDeleted"] | components["schemas"]["EventMessageRedacted"] | components["schemas"]["EventMuted"] | components["schemas"]["EventDeleted"] | components["schemas"]["EventRestored"] | components["schemas"]["EventErased"] | components["schemas"]["EventInvited"] | components["schemas"]["EventUnattended"] | components["schemas"]["EventInvitationEnded"] | components["schemas"]["EventJoined"] | components["schemas"]["EventLeft"] | components["schemas"]["EventTransferred"] | components["schemas"]["EventMerged"] | components["schemas"]["EventUnmerged"] | components["schemas"]["EventBanned"] | components["schemas"]["EventKindSet"] | components["schemas"]["EventMailPlanned"] | components["schemas"]["EventMail"] | components["schemas"]["EventDelivery"] | components["schemas"]["EventOriginalKept"] | components["schemas"]["EventLinked"] | components["schemas"]["EventOther"];
+        Event: components["schemas"]["EventStarted"] | components["schemas"]["EventMessage"] | components["schemas"]["EventAssigned"] | components["schemas"]["EventUnassigned"] | components["schemas"]["EventBotAssigned"] | components["schemas"]["EventHandedOver"] | components["schemas"]["EventResolved"] | components["schemas"]["EventReopened"] | components["schemas"]["EventClosed"] | components["schemas"]["EventRated"] | components["schemas"]["EventRatingRequest"] | components["schemas"]["EventQueued"] | components["schemas"]["EventOffered"] | components["schemas"]["EventOfferEnded"] | components["schemas"]["EventSeeking"] | components["schemas"]["EventSeekEnded"] | components["schemas"]["EventCustomerConnected"] | components["schemas"]["EventCustomerDisconnected"] | components["schemas"]["EventCustomerLeft"] | components["schemas"]["EventContactSet"] | components["schemas"]["EventReturnWaits"] | components["schemas"]["EventResolveScheduled"] | components["schemas"]["EventResolveCancelled"] | components["schemas"]["EventLabelled"] | components["schemas"]["EventAttributesSet"] | components["schemas"]["EventStatusSet"] | components["schemas"]["EventPrioritySet"] | components["schemas"]["EventSkillsSet"] | components["schemas"]["EventActionRefused"] | components["schemas"]["EventPolicySkipped"] | components["schemas"]["EventRuleActed"] | components["schemas"]["EventRuleScheduled"] | components["schemas"]["EventCustomerAttributesSet"] | components["schemas"]["EventTargetsSet"] | components["schemas"]["EventMessageDeleted"] | components["schemas"]["EventMessageRedacted"] | components["schemas"]["EventMuted"] | components["schemas"]["EventDeleted"] | components["schemas"]["EventRestored"] | components["schemas"]["EventErased"] | components["schemas"]["EventInvited"] | components["schemas"]["EventUnattended"] | components["schemas"]["EventInvitationEnded"] | components["schemas"]["EventJoined"] | components["schemas"]["EventLeft"] | components["schemas"]["EventTransferred"] | components["schemas"]["EventMerged"] | components["schemas"]["EventUnmerged"] | components["schemas"]["EventBanned"] | components["schemas"]["EventKindSet"] | components["schemas"]["EventMailPlanned"] | components["schemas"]["EventMail"] | components["schemas"]["EventDelivery"] | components["schemas"]["EventOriginalKept"] | components["schemas"]["EventLinked"] | components["schemas"]["EventOther"];
         /** @description An action of a message or a rule had no effect. */
         EventActionRefused: {
             /** Format: int64 */
@@ -8071,6 +8075,28 @@ export interface components {
              * @enum {string}
              */
             ev: "other";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description An SLA policy does not apply, because its patterns need too much time. */
+        EventPolicySkipped: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["PolicyBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "policy_skipped";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
             /** Format: int64 */
@@ -11966,6 +11992,9 @@ export interface components {
              */
             version: number;
         };
+        PolicyBody: {
+            policy: components["schemas"]["Named"];
+        };
         Pool: {
             /** @description pol_… */
             id: string;
@@ -12122,7 +12151,7 @@ export interface components {
              */
             ev: "chat_availability";
         };
-        /** @description To customers, with `conv`: the events of the conversation were read from the log. */
+        /** @description To customers, with `conv`: the conversation has changed without an event, or its events were read from the log. */
         PushConv: {
             body: components["schemas"]["ConvPush"];
             conv?: string;
