@@ -1,9 +1,12 @@
 package conversation
 
 import (
+	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
+	"parley/engine/centre"
 	"parley/engine/contactmask"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -25,7 +28,8 @@ const (
 func (d *draft) postSummary(text string) {
 	var changes, others string
 	for _, call := range slices.Backward(d.bot.Calls) {
-		line := "\n- " + SummarizeToolCall(call.Step, call.Arguments, call.Result)
+		tool := d.env.Config.Assistant(idOf(d.bot.Id)).Tool(call.Step.GetName())
+		line := "\n- " + SummarizeToolCall(tool, call.Step, call.Arguments, call.Result)
 		if isChange(call) {
 			changes += line
 		} else {
@@ -46,14 +50,9 @@ func (d *draft) postSummary(text string) {
 	}
 }
 
-// SummarizeToolCall returns a call as one line. step is its latest one.
-func SummarizeToolCall(step *conv.ToolStep, arguments, result string) string {
-	quote := func(data string) string {
-		if data == "" {
-			return ""
-		}
-		return " `" + toolExcerpt(data) + "`"
-	}
+// SummarizeToolCall returns a call as one line. step is its latest one. tool may be nil.
+func SummarizeToolCall(tool *centre.Tool, step *conv.ToolStep, arguments, result string) string {
+	tool = cmp.Or(tool, &centre.Tool{Name: step.Name})
 	outcome := toolOutcome(step)
 	switch step.State {
 	case conv.ToolState_TOOL_RUNNING: // a summary is read later
@@ -63,12 +62,69 @@ func SummarizeToolCall(step *conv.ToolStep, arguments, result string) string {
 	case conv.ToolState_TOOL_CANCELLED: // "cancel_order: cancelled" would read as a success
 		outcome = strings.Replace(outcome, "cancelled", "not done", 1)
 	}
-	line := step.Name + quote(arguments) + ": " + outcome
+	line := clip(tool.Title(), MaxChoiceLabel)
+	if values := labelledValues(arguments, tool.ParameterTitles()); values != "" {
+		line += " (" + values + ")"
+	}
+	line += ": " + outcome
 	// Other errors may show the company's internals.
 	if step.State == conv.ToolState_TOOL_DONE || step.Reason == ToolRefused {
-		line += quote(result)
+		line += " " + labelledValues(result, nil)
 	}
-	return line
+	return strings.TrimSpace(line)
+}
+
+// labelledValues returns the excerpt of arguments or of a result as a list of fields. Only labels
+// are outside of backticks, so the data cannot format the summary.
+func labelledValues(data string, labels map[string]string) string {
+	var values []string
+	for _, field := range excerptFields(toolExcerpt(data)) {
+		parts := jsonField.FindStringSubmatch(field)
+		switch {
+		case parts == nil:
+			values = append(values, "`"+field+"`")
+		case labels[parts[1]] == "":
+			values = append(values, "`"+parts[1]+": "+excerptValue(parts[2])+"`")
+		default:
+			values = append(values, labels[parts[1]]+": `"+excerptValue(parts[2])+"`")
+		}
+	}
+	return strings.Join(values, ", ")
+}
+
+// An excerpt may be cut or masked anywhere, so it is read without a JSON decoder.
+var (
+	jsonToken = regexp.MustCompile(`"(?:[^"\\]|\\.)*"?|[^"]`)
+	jsonField = regexp.MustCompile(`^"((?:[^"\\]|\\.)*)" ?: ?(.+)`)
+)
+
+// excerptFields splits an excerpt at the commas of its outermost object. Other text is one field.
+func excerptFields(excerpt string) []string {
+	fields, depth := []string{""}, 0
+	isObject := strings.HasPrefix(excerpt, "{")
+	for _, token := range jsonToken.FindAllString(excerpt, -1) {
+		if token == "}" || token == "]" {
+			depth--
+		}
+		outer := depth == 0 && (token == "{" || token == "}") || depth == 1 && token == ","
+		if isObject && outer {
+			fields = append(fields, "")
+		} else {
+			fields[len(fields)-1] = strings.TrimLeft(fields[len(fields)-1]+token, " ")
+		}
+		if token == "{" || token == "[" {
+			depth++
+		}
+	}
+	return slices.DeleteFunc(fields, func(field string) bool { return field == "" })
+}
+
+// excerptValue is shownValue for a value that may lack its end.
+func excerptValue(raw string) string {
+	if strings.HasSuffix(raw, "…") {
+		raw = strings.TrimPrefix(raw, `"`)
+	}
+	return shownValue([]byte(strings.TrimSpace(raw)))
 }
 
 // toolExcerpt returns the beginning of arguments or of a result as one line, without the contact

@@ -203,7 +203,8 @@ func (d *draft) toolVerdict(a *entity.Answered, sent *hook.Delivery) {
 	d.emitAs(toolNote(step, clip(result.Text, MaxToolResult)), event.Bot(idOf(call.Bot)), id.ID{})
 	switch {
 	case !d.withBot() && call.Changes && d.hasSummary(): // the summary precedes the result
-		line := SummarizeToolCall(step, call.Arguments, result.Text)
+		tool := d.env.Config.Assistant(idOf(call.Bot)).Tool(call.Name)
+		line := SummarizeToolCall(tool, step, call.Arguments, result.Text)
 		d.postSummary(d.resultFact(call, result.State) + "\n\n- " + line)
 	case !d.withBot():
 	case result.State == conv.ToolState_TOOL_UNKNOWN:

@@ -2,6 +2,7 @@ package conversation_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -102,6 +103,24 @@ func TestTheQuestionShowsEachArgumentAsOneLine(t *testing.T) {
 	want := "**Refund order**\nNote: `" + note + "`\nOrder id: `\"\"`\nAmount: `12.50`"
 	if text != want || label != "Refund order: Note "+note+`, Order id "", Amount 12.50` {
 		t.Errorf("%s\n%s", text, label)
+	}
+}
+
+func TestASummaryShowsTheTitleAndLabelledValues(t *testing.T) {
+	tool := &centre.Tool{Name: "pay", Parameters: `{"title":"Pay back","properties":{"sum":{"title":"Amount"},"why":{}}}`}
+	long := strings.Repeat("a", 200)
+	for _, tt := range []struct{ name, arguments, result, want string }{
+		{"nothing", `{}`, "", ": done"},
+		{"values", `{"sum":12.50,"why":"a,\"b\":{\n"}`, `{ "id": "R-1", "to": {"a":[1,2]} }`,
+			" (Amount: `12.50`, Why: `a,\"b\":{\\n`): done `id: R-1`, `to: {\"a\":[1,2]}`"},
+		{"a name that is not in the schema", `{"[x](y)":1}`, "", " (`[x](y): 1`): done"},
+		{"a long value", `{"why":"` + long + `"}`, "", " (Why: `" + long[:141] + "…`): done"},
+		{"no objects", "a, b", "[1,2]", " (`a, b`): done `[1,2]`"},
+	} {
+		step := &conv.ToolStep{State: conv.ToolState_TOOL_DONE}
+		if got := conversation.SummarizeToolCall(tool, step, tt.arguments, tt.result); got != "Pay back"+tt.want {
+			t.Errorf("%s: %s", tt.name, got)
+		}
 	}
 }
 

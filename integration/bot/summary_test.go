@@ -18,10 +18,10 @@ func (r *toolRig) requestAgent(c string) {
 }
 
 func TestEveryHandoverListsTheCallsOnce(t *testing.T) {
-	const lookup = "- track `" + order7 + "`: done `{\"status\":\"shipped\"}`"
+	const lookup = "- Track (Order: `7`): done `status: shipped`"
 	const unknown = "The customer has confirmed “Cancel”, but its result is unknown. " +
 		"Check in the other system whether it was done before you repeat it.\n\n" +
-		"- cancel `" + order7 + "`: unknown (no answer)"
+		"- Cancel (Order: `7`): unknown (no answer)"
 	const notDone = "The customer has confirmed “Refund”, but it is not done, and no longer waits for approval."
 	for _, tt := range []struct {
 		name     string
@@ -63,12 +63,12 @@ func TestEveryHandoverListsTheCallsOnce(t *testing.T) {
 		{"a change is not confirmed", func(r *toolRig, c string) {
 			r.write(c, "Cancel it", ot.Call("cancel", order7))
 			r.requestAgent(c)
-		}, "- cancel `" + order7 + "`: not done (not confirmed)\n" + lookup},
+		}, "- Cancel (Order: `7`): not done (not confirmed)\n" + lookup},
 		{"a change needs approval", func(r *toolRig, c string) {
 			r.write(c, "Refund it", ot.Call("refund", order7))
 			r.press(c, 0)
 		}, "The customer has confirmed “Refund”. It waits for your approval. They are not verified.\n\n" +
-			"- refund `" + order7 + "`: awaiting approval\n" + lookup},
+			"- Refund (Order: `7`): awaiting approval\n" + lookup},
 		{"a supervisor declines a change in the queue", func(r *toolRig, c string) {
 			r.write(c, "Refund it", ot.Call("refund", order7))
 			r.press(c, 0)
@@ -98,7 +98,7 @@ func TestEveryHandoverListsTheCallsOnce(t *testing.T) {
 				if got := r.row(c).Summary; got != tt.want {
 					t.Errorf("the summary is\n%s", got)
 				}
-				if history := r.history(r.admin, c); strings.Count(history, "- track") != 1 {
+				if history := r.history(r.admin, c); strings.Count(history, "- Track") != 1 {
 					t.Errorf("the team reads %s", history)
 				}
 				if history := r.history(r.customer, c); strings.Contains(history, "shipped") {
@@ -117,7 +117,7 @@ func TestASummaryHasTheLastFiveCalls(t *testing.T) {
 		}
 		r.requestAgent(c)
 		lines := strings.Split(r.row(c).Summary, "\n")
-		if len(lines) != 5 || !strings.Contains(lines[0], `"5"`) {
+		if len(lines) != 5 || !strings.Contains(lines[0], "`5`") {
 			t.Errorf("the summary is %q", lines)
 		}
 	})
@@ -134,7 +134,7 @@ func TestNeitherOtherCallsNorALongTextPushAChangeOutOfAnOffer(t *testing.T) {
 		}
 		r.write(c, "A person, please", ot.Say("[HANDOVER] "+strings.Repeat("Is upset. ", 60)))
 		got := r.row(c).Summary
-		if !strings.HasPrefix(got, "- cancel `"+order7+"`: done") || !strings.Contains(got, "Is upset.") {
+		if !strings.HasPrefix(got, "- Cancel (Order: `7`): done") || !strings.Contains(got, "Is upset.") {
 			t.Errorf("the summary is %s", got)
 		}
 	})
@@ -148,7 +148,7 @@ func TestASummaryDoesNotBringBackRemovedText(t *testing.T) {
 		done[any](r.rig, r.admin, "delete_message", map[string]any{"conv": c, "seq": all[1].Seq})
 		done[any](r.rig, r.admin, "redact_message", protocol.RedactMessage{Conv: c, Seq: all[2].Seq, Ranges: part})
 		r.requestAgent(c)
-		if got := r.row(c).Summary; got != "- track: done" || r.Keeps(refOf(c), "shipped") {
+		if got := r.row(c).Summary; got != "- Track: done" || r.Keeps(refOf(c), "shipped") {
 			t.Errorf("the summary is %s", got)
 		}
 

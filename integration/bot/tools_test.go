@@ -164,7 +164,7 @@ func TestALookupAnswersTheCustomer(t *testing.T) {
 
 		r.write(c, "A person, please", ot.Say("[HANDOVER] Wants a person."))
 		all := r.messages(r.admin, c)
-		if summary := all[len(all)-1].Text; !strings.HasPrefix(summary, "Wants a person.\n\n- track `"+order7+"`: done `{") {
+		if summary := all[len(all)-1].Text; !strings.HasPrefix(summary, "Wants a person.\n\n- Track (Order: `7`): done `") {
 			t.Errorf("the summary is %s", summary)
 		}
 	})

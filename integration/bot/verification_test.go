@@ -73,7 +73,7 @@ func TestACodeCountsBeforeAFurtherMessageAndReachesNoModel(t *testing.T) {
 		r.after(time.Minute)
 		r.shopGot(1)
 		done[any](r.rig, r.admin, "summarize", protocol.Summarize{Conv: c})
-		if !strings.Contains(r.prompt(), "Tool: orders") {
+		if !strings.Contains(r.prompt(), "Tool: Orders") {
 			t.Errorf("the summary is made of\n%s", r.prompt())
 		}
 		for _, request := range r.model.Requests() {

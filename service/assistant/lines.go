@@ -117,7 +117,7 @@ func transcript(lines []Line) string {
 	parts := make([]string, len(lines))
 	for i, l := range lines {
 		if l.Call != nil {
-			parts[i] = "Tool: " + conversation.SummarizeToolCall(l.Call.Step, l.Call.Arguments, l.Call.Result)
+			parts[i] = "Tool: " + conversation.SummarizeToolCall(nil, l.Call.Step, l.Call.Arguments, l.Call.Result)
 			continue
 		}
 		parts[i] = "Agent: "

@@ -64,7 +64,7 @@ export async function confirmRefund(place, boss, script) {
   await dots.waitFor({ state: 'detached' });
   await anna.say('Then I would like my money back.');
   await anna.frame.getByRole('button', { name: /^Refund an order/ }).click();
-  await marta.page.getByText('refund_order (amount: 49, order: 4711): awaiting approval').waitFor();
+  await marta.page.getByText('Refund an order (Amount: 49, Order: 4711): awaiting approval').waitFor();
   await marta.accept();
   await marta.page.getByRole('button', { name: 'Approve' }).waitFor();
   return { anna, marta };
