@@ -54,6 +54,11 @@ func ToolIsRunning(v *conv.View) bool {
 	return v.GetToolCall().GetState() == conv.ToolState_TOOL_RUNNING
 }
 
+// AwaitsApproval reports whether a change that the customer has confirmed waits for an agent.
+func AwaitsApproval(v *conv.View) bool {
+	return v.GetToolCall().GetState() == conv.ToolState_TOOL_AWAITING_APPROVAL
+}
+
 // applyToolStep applies a note with a step.
 func (c *core) applyToolStep(p *conv.Posted, e *event.Event, at int64) {
 	c.keepForSummary(p, e.Seq)

@@ -118,6 +118,9 @@ func (t *topic) opened(m event.Message) {
 		t.mu.pairs = nil
 	}
 	missed := t.missedMarks(v)
+	if t.mu.view != nil && conversation.AwaitsApproval(t.mu.view) != conversation.AwaitsApproval(v) {
+		missed = true // customers get no event for it
+	}
 	t.mu.view = v
 	t.customerRead(v.Marks.GetOf()[wire.CustomerMark])
 	t.mu.waiting.update(v)
@@ -261,6 +264,9 @@ func (t *topic) changed(before *conv.View) {
 		for _, f := range t.mu.follows {
 			f.sub.Changed(f)
 		}
+	}
+	if conversation.AwaitsApproval(before) != conversation.AwaitsApproval(v) {
+		t.resendToCustomers()
 	}
 	if before.CustomerConnected != v.CustomerConnected {
 		t.push(t.onlinePush(), func(f *Follow) bool { return f.agent })

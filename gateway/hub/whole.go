@@ -65,6 +65,19 @@ func (t *topic) conv(p positions) protocol.Conv {
 	return c
 }
 
+// resendToCustomers sends customers their complete object, after a change by a note, which they
+// do not get. The lock must be held.
+func (t *topic) resendToCustomers() {
+	for _, f := range t.mu.follows {
+		if !f.agent {
+			f.sub.Lock()
+			f.Stale = true
+			f.sub.Unlock()
+			t.settle(f)
+		}
+	}
+}
+
 // Resend sends the client its complete object again, because an earlier one may have been dropped. Resend may block.
 func (f *Follow) Resend(ctx context.Context) {
 	p, t := f.positions(ctx), f.topic

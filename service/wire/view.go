@@ -157,6 +157,7 @@ func fillConv(out *protocol.Conv, line *protocol.Line, v *conv.View, c *centre.C
 		EndedAt: v.EndedAt, Survey: v.Survey, Score: scores.at(v.Score), Last: last(line, v, c), Kind: kinds.at(v.Kind), Subject: v.Subject,
 	}
 	out.Unread = unread(v, own)
+	out.AwaitsApproval = conversation.AwaitsApproval(v)
 }
 
 // unread returns the number of public events that the customer has not seen. Before the first mark

@@ -152,19 +152,18 @@ test('a change is declined, withdrawn, fails or stays unknown, and the form keep
     await press.waitFor();
     if (name === 'masked') await look(anna, 'widget', press);
     await press.click();
-    if (name === 'withdrawn') {
-      const withdraw = anna.frame.getByRole('button', { name: 'Withdraw request' });
-      await withdraw.waitFor();
-      await look(anna, 'withdraw', withdraw);
-      await withdraw.click();
-      return anna.line('This change was not made.').waitFor();
-    }
+    if (name === 'withdrawn') return anna;
     await marta.accept();
     await anna.with('Marta Kowalczyk');
     await look(anna, `widget-${name}`, anna.box);
+    return anna;
   };
+  const withdrawButton = (anna) => anna.frame.getByRole('button', { name: 'Withdraw request' });
 
-  await confirm('masked');
+  const declined = await confirm('masked');
+  await marta.say('I am checking that.');
+  await declined.line('I am checking that.').waitFor();
+  await withdrawButton(declined).waitFor();
   const { page: supervisor } = await own.supervisor();
   await supervisor.goto(marta.page.url());
   await supervisor.locator('.tool-text').getByRole('button', { name: 'Mask text' }).click();
@@ -176,6 +175,7 @@ test('a change is declined, withdrawn, fails or stays unknown, and the form keep
   await change.getByRole('button', { name: 'Decline' }).click();
   await change.getByText('Declined by Marta Kowalczyk').waitFor();
   await look(marta, 'declined', change);
+  await withdrawButton(declined).waitFor({ state: 'detached' });
 
   await putRefund('/refuse', false);
   await confirm('failed');
@@ -189,7 +189,14 @@ test('a change is declined, withdrawn, fails or stays unknown, and the form keep
   await look(marta, 'unknown', change);
 
   await putRefund('/refund', true);
-  await confirm('withdrawn');
+  const anna = await confirm('withdrawn');
+  await withdrawButton(anna).waitFor();
+  await anna.say('Wait, the parcel has just come.');
+  await anna.frame.locator('.wo', { hasText: 'has just come' }).getByText('Kept for the agent').waitFor();
+  await look(anna, 'withdraw', withdrawButton(anna));
+  await withdrawButton(anna).click();
+  await anna.line('This change was not made.').waitFor();
+  await withdrawButton(anna).waitFor({ state: 'detached' });
   await putRefund('/refund', false);
 
   const state = await (await fetch(`${own.demo.base}/demo/state`)).json();

@@ -10,7 +10,7 @@ interface Props {
   choices: Choice[];
 }
 
-/** The buttons of the latest message. A press sends a message, which is then the latest one, so they disappear. */
+/** The buttons of a message. A press sends a message, and no button works while that is on its way. */
 export function Choices({ session, question, seq, choices }: Props) {
   function press(e: MouseEvent, { label, value = label }: Choice): void {
     const conv = session.current!;

@@ -2,7 +2,7 @@ import type { Who } from '@parley/client';
 import { Component, h } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { splitCard } from '../client/articleCard';
-import { takesChoice } from '../client/choices';
+import { takesChoice, withdraws } from '../client/choices';
 import { BLOCK } from '../client/masked';
 import { onlyEmoji } from '../kit/emoji';
 import { bot, check, checks, clock, down, oct } from '../kit/icons';
@@ -77,6 +77,7 @@ export function Log({ session }: { session: Session }) {
   const latest = messages.filter((m) => m.progress !== 'failed').at(-1);
   const offering =
     conv && latest?.from && !stream && takesChoice(conv, latest.from, latest.offer?.choices) ? latest : undefined;
+  const withdrawal = conv?.awaits_approval ? messages.filter((m) => withdraws(m.offer?.choices)).at(-1) : undefined;
   const typing = session.typing ?? answeringBot(session, latest);
 
   // oxlint-disable-next-line react/exhaustive-deps -- any render can change the height; state changes only with count
@@ -133,7 +134,7 @@ export function Log({ session }: { session: Session }) {
               {item.kind === 'note' ? (
                 <Centre note={item} />
               ) : (
-                <Bubble line={item} session={session} offers={item === offering} />
+                <Bubble line={item} session={session} offers={item === offering || item === withdrawal} />
               )}
             </RowBoundary>
           );

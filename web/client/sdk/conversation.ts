@@ -1,4 +1,4 @@
-import { takesChoice } from '../choices';
+import { takesChoice, withdraws } from '../choices';
 import type { Connection } from '../connection';
 import { Refusal } from '../errors';
 import { type FileAccess, upload } from '../files';
@@ -146,14 +146,18 @@ export class Conversation {
     return this.#thread.more;
   }
 
-  get #latest(): Message | undefined {
-    return this.messages.filter((m) => m.state !== 'failed').at(-1);
+  /** The message whose buttons are shown. There is none while a message is on its way. */
+  get #offering(): Message | undefined {
+    const messages = this.messages.filter((m) => m.state !== 'failed');
+    const latest = messages.at(-1);
+    if (latest?.seq == null) return undefined;
+    const offer = latest.choices.length > 0 ? latest : messages.filter((m) => withdraws(m.choices)).at(-1);
+    return offer && takesChoice(this.#view, offer.from, offer.choices) ? offer : undefined;
   }
 
-  /** The buttons to show: those of the latest message. */
+  /** The buttons to show: those of the latest message, or else the one that withdraws a change which awaits approval. */
   get choices(): readonly Choice[] {
-    const latest = this.#latest;
-    return latest && takesChoice(this.#view, latest.from, latest.choices) ? latest.choices : [];
+    return this.#offering?.choices ?? [];
   }
 
   /** The number of loaded messages of others that are not marked as seen. */
@@ -178,7 +182,7 @@ export class Conversation {
   async choose({ label, value = label }: Choice): Promise<Conversation> {
     if (!this.choices.some((c) => c.value === value))
       throw new Refusal({ code: 'invalid', message: 'The latest message has no such choice.' });
-    return this.#context.post(this.id, { text: label, choice: { seq: this.#latest!.seq!, value } });
+    return this.#context.post(this.id, { text: label, choice: { seq: this.#offering!.seq!, value } });
   }
 
   /** Sends a message again that has failed. */
