@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"parley/engine/centre"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/gateway/protocol"
@@ -19,10 +20,17 @@ func (svc *Service) putBot(ctx context.Context, x *service.Exec, b *protocol.Put
 	}
 	bot := &centre.Bot{TimeoutMs: b.TimeoutMS, Assistant: assistant}
 	p, err := svc.putIntegration(ctx, x, b.ID, &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Bot{Bot: bot}})
-	if err == nil {
-		p.Body.(*cfg.Command).Expect = b.Expect
+	if err != nil {
+		return p, err
 	}
-	return p, err
+	p.Body.(*cfg.Command).Expect = b.Expect
+	credentials := p.OK
+	p.OK = func(reply event.Message) any {
+		ok := credentials(reply).(*protocol.Credentials)
+		ok.Warnings = toolWarnings(assistant.GetTools())
+		return ok
+	}
+	return p, nil
 }
 
 func listBots(_ context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.BotsOK, *protocol.Error) {

@@ -2,6 +2,7 @@ package integrations
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"strings"
 
@@ -43,4 +44,17 @@ func (svc *Service) readTools(ctx context.Context, given []protocol.Tool) ([]*ce
 		read.Tools = append(read.Tools, tool)
 	}
 	return read.Tools, nil
+}
+
+// toolWarnings names the tools whose schemas are valid, but which OpenAI refuses.
+func toolWarnings(tools []*centre.Tool) (warnings []string) {
+	for _, tool := range tools {
+		var root struct{ OneOf, AnyOf, AllOf json.RawMessage }
+		_ = json.Unmarshal([]byte(tool.Parameters), &root) // readTools has checked it
+		if root.OneOf != nil || root.AnyOf != nil || root.AllOf != nil {
+			warnings = append(warnings, "The schema of "+tool.Name+" has oneOf, anyOf or allOf at its root, "+
+				"so OpenAI refuses every request. Put that inside a property.")
+		}
+	}
+	return warnings
 }

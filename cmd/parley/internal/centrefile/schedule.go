@@ -132,6 +132,11 @@ func (s *scheduler) write(ctx context.Context, c *change, o *object) *protocol.E
 		}
 		s.Notes = append(s.Notes, fmt.Sprintf("The %s is new. %s", s.title(o), advice))
 	}
+	if bot, isBot := ok.(*protocol.Credentials); isBot {
+		for _, warning := range bot.Warnings {
+			s.Notes = append(s.Notes, fmt.Sprintf("The %s may not work as intended. %s", s.title(o), warning))
+		}
+	}
 	if rule, isRule := ok.(*protocol.PutRuleOK); isRule {
 		for _, w := range rule.Warnings {
 			switch rules.MistakeKind(w.Code) { // later writes may remove the cause of other warnings
