@@ -99,7 +99,7 @@ func UnsettledState(v *conv.View, fingerprint []byte, now int64) conv.ToolState 
 		}
 	}
 	call := v.GetToolCall()
-	open := call.GetState() == conv.ToolState_TOOL_AWAITING_APPROVAL || ToolIsRunning(v)
+	open := AwaitsApproval(v) || ToolIsRunning(v)
 	if open && bytes.Equal(call.Fingerprint, fingerprint) {
 		return call.State
 	}
@@ -123,7 +123,7 @@ func (c *core) hasSent(fingerprint []byte) bool {
 func (c *core) keepSentChange(step *conv.ToolStep, at int64) {
 	sent := &conv.SentChange{Fingerprint: c.toolCall.GetFingerprint()}
 	switch {
-	case len(sent.Fingerprint) == 0:
+	case len(sent.Fingerprint) == 0, step.Reason == ToolRepeated: // another conversation sends it
 		return
 	case step.State == conv.ToolState_TOOL_UNKNOWN:
 		sent.UnknownAt = at

@@ -2,6 +2,7 @@ package bot_test
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"io"
 	"net/http"
@@ -12,6 +13,9 @@ import (
 	"testing/synctest"
 	"time"
 
+	"parley/actors"
+	"parley/engine/entity"
+	"parley/engine/event"
 	"parley/engine/id"
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
@@ -34,6 +38,8 @@ type rig struct {
 
 	// Values of the header Authorization.
 	admin, ana, robin, customer string
+
+	held sync.Map // by the id.Ref of a conversation: a channel for which its effects wait
 
 	mu       sync.Mutex
 	requests []request
@@ -61,7 +67,8 @@ func inRig(t *testing.T, play func(r *rig)) {
 		client := outgoingtest.Client(t, r)
 		hooks := webhook.New(webhook.Options{Client: client, Now: time.Now})
 		var assistants bot.Assistants
-		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: append(gatewaytest.DiscardMail(), (&bot.Bots{Hooks: hooks, Assistants: &assistants}).Handler()), Lists: true})
+		bots := r.holdable((&bot.Bots{Hooks: hooks, Assistants: &assistants}).Handler())
+		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: append(gatewaytest.DiscardMail(), bots), Lists: true})
 		hooks.Backend = r.Node
 		r.gateway = gateway.New(gateway.Options{Backend: r.Node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Outgoing: client, Hooks: hooks, PublicURL: "https://chat.test"})
 		assistants.Start(r.gateway.Service().Integrations)
@@ -74,6 +81,24 @@ func inRig(t *testing.T, play func(r *rig)) {
 		done[any](r, r.admin, "put_inbox", shop)
 		play(r)
 	})
+}
+
+func (r *rig) holdable(h actors.Handler) actors.Handler {
+	do := h.Do
+	h.Do = func(ctx context.Context, source id.Ref, seq uint64, e entity.Send) (event.Message, error) {
+		if released, ok := r.held.Load(source); ok {
+			<-released.(chan struct{})
+		}
+		return do(ctx, source, seq, e)
+	}
+	return h
+}
+
+// hold delays the effects of a conversation on its bot.
+func (r *rig) hold(c string) (release func()) {
+	released := make(chan struct{})
+	r.held.Store(refOf(c), released)
+	return func() { close(released) }
 }
 
 func (r *rig) inbox() protocol.InboxConfig {

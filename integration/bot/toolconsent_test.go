@@ -1,11 +1,13 @@
 package bot_test
 
 import (
+	"bytes"
 	"encoding/json"
 	"net/http"
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"parley/gateway/gatewaytest"
@@ -110,7 +112,7 @@ func TestAChangeIsSentOnceFromSeveralBrowsersWithOneAddress(t *testing.T) {
 		r.reads(r.customer, third, "You have asked for this before")
 
 		for _, c := range []string{first, second} {
-			done[any](r.rig, r.admin, "review_tool_call", protocol.ReviewToolCall{Conv: c, Call: r.firstStep(c).Seq, Approve: true})
+			r.approve(c)
 			r.after(10 * time.Second)
 		}
 		r.shopGot(3) // the attempts of the first one
@@ -118,24 +120,79 @@ func TestAChangeIsSentOnceFromSeveralBrowsersWithOneAddress(t *testing.T) {
 	})
 }
 
+// confirmInTwoChats returns two chats of one customer in which the same change awaits approval.
+func (r *toolRig) confirmInTwoChats() (chats []string) {
+	r.withPayment(false)
+	var customers []string
+	for browser := range byte(2) {
+		c := r.ask(browser+1, "Refund 20", pay("20"))
+		r.enterCode(c, pay("20"))
+		chats, customers = append(chats, c), append(customers, r.customer)
+	}
+	for i, c := range chats {
+		r.customer = customers[i]
+		r.press(c, 0)
+	}
+	return chats
+}
+
+func (r *toolRig) approve(c string) {
+	review := protocol.ReviewToolCall{Conv: c, Call: r.firstStep(c).Seq, Approve: true}
+	done[any](r.rig, r.admin, "review_tool_call", review)
+}
+
 func TestAChangeThatWasProposedInTwoChatsIsDoneOnce(t *testing.T) {
 	withTools(t, func(r *toolRig) {
-		r.withPayment(false)
-		r.shopAnswers(ot.JSON(200, "{}"))
-		var chats, customers []string
-		for browser := range byte(2) {
-			c := r.ask(browser+1, "Refund 20", pay("20"))
-			r.enterCode(c, pay("20"))
-			chats, customers = append(chats, c), append(customers, r.customer)
-		}
-		for i, c := range chats {
-			r.customer = customers[i]
-			r.press(c, 0)
-			done[any](r.rig, r.admin, "review_tool_call", protocol.ReviewToolCall{Conv: c, Call: r.firstStep(c).Seq, Approve: true})
+		chats := r.confirmInTwoChats()
+		for _, c := range chats {
+			r.approve(c)
 			r.after(10 * time.Second)
 		}
 		r.shopGot(1)
 		r.reads(r.admin, chats[1], `"state":"unknown","reason":"repeated"`)
+	})
+}
+
+func TestOfTwoChangesThatRunAtOnceTheEarlierOneIsSent(t *testing.T) {
+	for first := range 2 { // which one looks for the other first
+		withTools(t, func(r *toolRig) {
+			chats := r.confirmInTwoChats()
+			var release []func()
+			for _, c := range chats {
+				release = append(release, r.hold(c))
+				r.approve(c)
+				r.after(10 * time.Millisecond)
+			}
+			release[first]()
+			r.after(time.Second)
+			release[1-first]()
+			r.after(time.Second)
+			r.shopGot(1)
+			r.reads(r.admin, chats[0], `"state":"done"`)
+			r.reads(r.admin, chats[1], `"state":"unknown","reason":"repeated"`)
+		})
+	}
+}
+
+// Within one millisecond, the change that is approved second counts as the earlier one if its
+// conversation has the lower id. Clocks that differ have the same effect.
+func TestAnEarlierChangeYieldsToALaterOneThatIsSent(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		chats := r.confirmInTwoChats()
+		slices.SortFunc(chats, func(a, b string) int { return bytes.Compare(refOf(b).ID.Bytes(), refOf(a).ID.Bytes()) })
+		r.shopAnswers(func(http.ResponseWriter, *http.Request) { time.Sleep(time.Second) })
+		began := time.Now()
+		for _, c := range chats {
+			r.approve(c)
+			synctest.Wait()
+			r.shopGot(1)
+		}
+		if time.Since(began) > 0 {
+			t.Fatal("the approvals have different times")
+		}
+		r.after(10 * time.Second)
+		r.shopGot(1)
+		r.reads(r.admin, chats[0], `"state":"done"`)
 	})
 }
 
@@ -180,6 +237,23 @@ func TestTheCustomerIsToldOfAConfirmedChangeThatIsCancelled(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestASchemaThatOpenAIRefusesIsSavedWithAWarning(t *testing.T) {
+	withTools(t, func(r *toolRig) {
+		b := r.settings()
+		b.Tools = &[]protocol.Tool{
+			{Name: "root", Parameters: json.RawMessage(`{"type":"object","anyOf":[{"required":["a"]}]}`)},
+			{Name: "inside", Parameters: json.RawMessage(`{"type":"object","properties":{"a":{"anyOf":[true]}}}`)},
+		}
+		for i := range *b.Tools {
+			(*b.Tools)[i].Description, (*b.Tools)[i].URL = "Finds.", "http://shop.test/find"
+		}
+		got := done[protocol.Credentials](r.rig, r.admin, "put_bot", b).Warnings
+		if len(got) != 1 || !strings.Contains(got[0], "schema of root") {
+			t.Errorf("the warnings are %q", got)
+		}
+	})
 }
 
 func TestAKeyCannotOfferParleysOwnButtons(t *testing.T) {

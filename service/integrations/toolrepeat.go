@@ -19,6 +19,59 @@ import (
 // maxOtherConversations is in how many of a customer's newest conversations a change is looked for.
 const maxOtherConversations = 20
 
+// maySendChange reports whether the running change of a conversation is sent. It is not if the
+// customer has confirmed the same change in another conversation since this one was proposed. Of two
+// that run at once, the earlier one is sent, unless the later one has been first to claim its call.
+//
+// Errors: those of the backend.
+func (svc *Service) maySendChange(ctx context.Context, v *conv.View, email string) (bool, *protocol.Error) {
+	call := v.ToolCall
+	var later []*conv.View
+	twin, err := svc.findTwin(ctx, v, email, func(other *conv.View) bool {
+		state := conversation.UnsettledState(other, call.Fingerprint, svc.Now().UnixMilli())
+		switch {
+		case state == conv.ToolState_TOOL_UNKNOWN, conversation.IsDoneSince(other, call.Fingerprint, call.At):
+			return true
+		case state != conv.ToolState_TOOL_RUNNING:
+			return false
+		case cmp.Or(cmp.Compare(other.ToolCall.Since, call.Since), bytes.Compare(other.Id, v.Id)) < 0:
+			return true
+		}
+		later = append(later, other)
+		return false
+	})
+	if err != nil {
+		return false, err
+	}
+	if twin != nil {
+		return svc.claimCall(ctx, v, twin)
+	}
+	for _, other := range later {
+		sent, err := svc.claimCall(ctx, other, v)
+		if err != nil {
+			return false, err
+		}
+		if sent {
+			return svc.claimCall(ctx, v, other)
+		}
+	}
+	return svc.claimCall(ctx, v, v)
+}
+
+// claimCall claims the open call of v for a conversation, and reports whether that call is sent. It is
+// if the first claim was that of v itself, so all nodes and attempts get the same answer.
+//
+// Errors: those of the backend.
+func (svc *Service) claimCall(ctx context.Context, v, claimant *conv.View) (bool, *protocol.Error) {
+	key := id.Ref{Kind: id.Identity, ID: svc.Backend.Derive("identity:tool call", svc.callID(v).Bytes())}
+	claim := &idn.Command{Body: &idn.Command_Claim{Claim: &idn.Link{Contact: claimant.Id}}}
+	reply, err := svc.AskAsSystem(ctx, key, id.ID{}, claim)
+	if err != nil {
+		return false, err
+	}
+	return bytes.Equal(reply.(*idn.Reply).Contacts[0], v.Id), nil
+}
+
 // findTwin returns another conversation of the customer that has the same change according to
 // isTwin, or nil. email is the address that the customer has proven, or "". It reads the conversations, so
 // that nothing about a change is stored where an erasure of its conversation would miss it.

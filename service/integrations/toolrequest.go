@@ -48,18 +48,6 @@ func (svc *Service) SendToolCall(ctx context.Context, bot *centre.Integration, v
 	if err != nil {
 		return nil, err
 	}
-	var twin *conv.View // the customer has confirmed the same change there since this one was proposed
-	if len(call.Fingerprint) > 0 {
-		var bad *protocol.Error
-		twin, bad = svc.findTwin(ctx, v, customer.Email, func(other *conv.View) bool {
-			state := conversation.UnsettledState(other, call.Fingerprint, svc.Now().UnixMilli())
-			return state == conv.ToolState_TOOL_RUNNING || state == conv.ToolState_TOOL_UNKNOWN ||
-				conversation.IsDoneSince(other, call.Fingerprint, call.At)
-		})
-		if bad != nil {
-			return nil, bad
-		}
-	}
 	// An earlier node may have sent the call, so the result of one that is not sent here is unknown.
 	notSent := &conv.ToolResult{State: conv.ToolState_TOOL_UNKNOWN}
 	due := time.UnixMilli(call.Since)
@@ -72,15 +60,20 @@ func (svc *Service) SendToolCall(ctx context.Context, bot *centre.Integration, v
 		notSent.Reason = conversation.ToolCustomerChanged
 	case svc.Now().Sub(due) > toolDelay || fromBackup:
 		notSent.Reason = conversation.ToolInterrupted
-	case twin != nil:
-		notSent.Reason = conversation.ToolRepeated
+	case len(call.Fingerprint) > 0:
+		send, bad := svc.maySendChange(ctx, v, customer.Email)
+		if bad != nil {
+			return nil, bad
+		}
+		if !send {
+			notSent.Reason = conversation.ToolRepeated
+		}
 	}
 	if notSent.Reason != "" {
 		return notSent, nil
 	}
-	key := svc.Backend.Derive("tool call", fmt.Appendf(nil, "%x %d %d", v.Id, call.Id, call.At))
 	result := svc.requestTool(ctx, bot, tool, svc.Masker(v), due, protocol.ToolRequestData{
-		Key: toolKey(key), Arguments: json.RawMessage(call.Arguments), Customer: *customer,
+		Key: toolKey(svc.callID(v)), Arguments: json.RawMessage(call.Arguments), Customer: *customer,
 		Conversation: wire.PanelConversation(v, svc.Backend.Config()),
 	})
 	return result, ctx.Err()
@@ -104,6 +97,11 @@ func (svc *Service) toolCustomer(ctx context.Context, v *conv.View, codeEmail st
 		customer.Email = ""
 	}
 	return customer, nil
+}
+
+// callID identifies the open call of a conversation.
+func (svc *Service) callID(v *conv.View) id.ID {
+	return svc.Backend.Derive("tool call", fmt.Appendf(nil, "%x %d %d", v.Id, v.ToolCall.Id, v.ToolCall.At))
 }
 
 func toolKey(key id.ID) string { return "call_" + key.String() }
