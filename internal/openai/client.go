@@ -94,9 +94,7 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 	idle := time.AfterFunc(r.IdleTimeout, func() { cancel(context.DeadlineExceeded) })
 	defer idle.Stop()
 	giveUp := r.Now().Add(r.IdleTimeout)
-	name := Model{URL: m.URL, Name: m.Name}
-	known, _ := c.dialects.Load(name)
-	stored, _ := known.(dialect)
+	stored := c.dialectOf(m)
 	d, unsigned := stored, false
 
 	for retries := 0; ; {
@@ -106,13 +104,15 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 				r.Progress(text)
 			}
 		}}
-		err := s.request(ctx, out, m, d.body(m, &r), r.Now)
+		sent := r
+		sent.Messages = d.messages(r.Messages)
+		err := s.request(ctx, out, m, d.body(m, &sent), r.Now)
 		if err == nil {
 			d.answered, d.thinks = true, d.thinks || s.thoughtUnmarked()
 			if d != stored { // only now, because a refusal may have quoted the prompt
-				c.dialects.Store(name, d)
+				c.dialects.Store(Model{URL: m.URL, Name: m.Name}, d)
 			}
-			return s.completion(&r), nil
+			return s.completion(&sent), nil
 		}
 		cutOff := ctx.Err() != nil // the server has the prompt, and may reason without showing it
 		failed := explain(cmp.Or(context.Cause(ctx), err), m.Key)
@@ -134,13 +134,25 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 		}
 		var used Completion
 		if s.written > 0 || s.usage > 0 || cutOff {
-			used.Tokens = s.tokens(&r)
+			used.Tokens = s.tokens(&sent)
 		}
 		if errors.Is(context.Cause(ctx), context.Canceled) {
 			return used, context.Canceled
 		}
 		return used, failed
 	}
+}
+
+func (c *Client) dialectOf(m Model) dialect {
+	known, _ := c.dialects.Load(Model{URL: m.URL, Name: m.Name})
+	d, _ := known.(dialect)
+	return d
+}
+
+// Estimate returns about how many tokens a prompt has in the form in which a model gets it.
+func (c *Client) Estimate(m Model, r Request) int {
+	r.Messages = c.dialectOf(m).messages(r.Messages)
+	return r.Estimate()
 }
 
 // CheckExtraBody returns why a text cannot be the ExtraBody of a Model. It must be empty, or a JSON object without the fields on which the

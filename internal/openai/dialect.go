@@ -31,7 +31,7 @@ var (
 
 // body encodes a request. It has no temperature, because reasoning models refuse all but their default.
 func (d dialect) body(m Model, r *Request) []byte {
-	body := map[string]any{"model": m.Name, "messages": d.messages(r.Messages), "stream": !d.noStream}
+	body := map[string]any{"model": m.Name, "messages": r.Messages, "stream": !d.noStream}
 	var extra map[string]json.RawMessage
 	_ = json.Unmarshal([]byte(m.ExtraBody), &extra) // it fails only for the empty text
 	for name, value := range extra {

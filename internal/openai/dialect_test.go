@@ -68,6 +68,23 @@ func TestAClientLearnsWhatAModelNeedsForTools(t *testing.T) {
 	}
 }
 
+func TestReasoningCountsOnlyForAModelThatGetsIt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var server ot.Server
+		var client openai.Client
+		r := afterACall("")
+		r.Messages[1].Reasoning = strings.Repeat("Hm.", 1000)
+		without := client.Estimate(model, r)
+		server.Script(ot.NoReasoningContent, ot.Say("a"))
+		if _, err := client.Complete(t.Context(), outgoingtest.Client(t, &server), model, r); err != nil {
+			t.Fatal(err)
+		}
+		if with := client.Estimate(model, r); with < without+1000 {
+			t.Errorf("the prompt has %d tokens without reasoning, and %d with it", without, with)
+		}
+	})
+}
+
 func TestASignatureThatIsNotValidIsReplaced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var server ot.Server

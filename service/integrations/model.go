@@ -53,13 +53,14 @@ func (r *modelRun) complete(ctx context.Context, req openai.Request) (openai.Com
 	if e.Backend.Config().Paused() {
 		return openai.Completion{}, protocol.NewError(protocol.NoAssistant).Say("The centre was restored from a backup, and contacts no other system until an administrator ends the pause.")
 	}
-	estimate := int64(req.Estimate() + req.MaxTokens)
+	model := openai.Model{URL: a.Url, Name: a.Model, Key: a.Key, ExtraBody: a.ExtraBody}
+	estimate := int64(e.models.Estimate(model, req) + req.MaxTokens)
 	reserved, refused := e.AskAsSystem(ctx, counter, id.ID{}, &usg.Command{Body: &usg.Command_Reserve{Reserve: estimate}})
 	if refused != nil {
 		return openai.Completion{}, refused
 	}
 	req.Now, req.IdleTimeout = e.Now, r.silence
-	got, err := e.models.Complete(ctx, e.Outgoing, openai.Model{URL: a.Url, Name: a.Model, Key: a.Key, ExtraBody: a.ExtraBody}, req)
+	got, err := e.models.Complete(ctx, e.Outgoing, model, req)
 	r.tokens += got.Tokens
 
 	day, _ := reserved.(*usg.Day)
