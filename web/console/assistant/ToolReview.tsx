@@ -29,12 +29,14 @@ export function ToolReview({ call, conv, decided }: { call: ToolCallItem; conv: 
   return (
     <div className="tool-review">
       <span>{t(removed ? 'toolArgumentsRemoved' : 'toolCustomerConfirmed')}</span>
-      <button type="button" className="btn sm pri" disabled={busy || args === ''} onClick={() => setAsking(true)}>
-        {t('approveToolCall')}
-      </button>
-      <button type="button" className="btn sm" disabled={busy} onClick={() => review(false)}>
-        {t('declineToolCall')}
-      </button>
+      <div className="row">
+        <button type="button" className="btn sm pri" disabled={busy || args === ''} onClick={() => setAsking(true)}>
+          {t('approveToolCall')}
+        </button>
+        <button type="button" className="btn sm" disabled={busy} onClick={() => review(false)}>
+          {t('declineToolCall')}
+        </button>
+      </div>
       {asking && !removed && (
         <Confirm
           title={t('approveToolCallNamed', { name: call.step.title ?? call.step.name ?? '' })}

@@ -154,6 +154,13 @@ test('queues without a free slot, agents who missed offers or were cut off', () 
   ]);
 });
 
+test.each([
+  [1, '{name} is offline and has 1 open conversation.'],
+  [2, '{name} is offline and has 2 open conversations.'],
+])('an offline agent has %d conversations', (workload, words) => {
+  expect(hints([], [agent('a', { presence: 'offline', connected: false, workload })])[0]!.words).toBe(words);
+});
+
 test('a closed queue in which somebody waits is one line at the end, without an alarm', () => {
   const night = queue('night', {
     waiting: 8,

@@ -12,7 +12,7 @@ import {
   waitingIn,
   type WallSummary,
 } from '../session/me';
-import { t } from './locales';
+import { count, t } from './locales';
 
 /** What needs a supervisor now. It is computed from the current figures, so an entry disappears with its cause. */
 export interface Alert {
@@ -254,7 +254,7 @@ export function hints(
         tone: 'warn',
         icon: 'cutoff',
         about: a.name,
-        words: t(a.presence === 'offline' ? 'needOffline' : 'needCut', { name, n: inHand(a) }),
+        words: count(a.presence === 'offline' ? 'needOffline' : 'needCut', inHand(a), { name }),
         to: link(effectivePresence(a)),
         act: t('showAgents'),
         agent: a.presence === 'offline' ? undefined : a,

@@ -181,7 +181,7 @@ export const words = {
   waitedSoFar: 'مدة الانتظار {time}',
   needRatedBad: 'أعطى {name} تقييمًا سيئًا إلى {agent}.',
   needMissed: 'فاتت {name} طلبات ووُضع في استراحة.',
-  needCut: 'انقطع اتصال {name}، المحادثات المفتوحة: {n}.',
-  needOffline: '{name} غير متصل ولديه {n} من المحادثات المفتوحة.',
+  needCut: { other: 'انقطع اتصال {name}، المحادثات المفتوحة: {n}.' },
+  needOffline: { other: '{name} غير متصل ولديه {n} من المحادثات المفتوحة.' },
   needCallEnd: '{name}: لم يبلّغ أحد عن نهاية مكالمة، فانتهت بعد 4 ساعات.',
 };

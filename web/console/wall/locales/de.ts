@@ -186,7 +186,10 @@ export const words = {
   waitedSoFar: 'bisher {time}',
   needRatedBad: '{name} hat {agent} schlecht bewertet.',
   needMissed: '{name} hat Anfragen verpasst und ist jetzt in der Pause.',
-  needCut: '{name} hat die Verbindung verloren, offene Gespräche: {n}.',
-  needOffline: '{name} ist offline und hat {n} offene Gespräche.',
+  needCut: { other: '{name} hat die Verbindung verloren, offene Gespräche: {n}.' },
+  needOffline: {
+    one: '{name} ist offline und hat {n} offenes Gespräch.',
+    other: '{name} ist offline und hat {n} offene Gespräche.',
+  },
   needCallEnd: '{name}: Niemand hat das Ende eines Telefonats gemeldet, es wurde nach 4 Stunden beendet.',
 };

@@ -182,7 +182,13 @@ export const words = {
   waitedSoFar: '{time} so far',
   needRatedBad: '{name} gave {agent} a bad rating.',
   needMissed: '{name} missed offers and was put on a break.',
-  needCut: '{name} lost the connection with {n} open conversations.',
-  needOffline: '{name} is offline and has {n} open conversations.',
+  needCut: {
+    one: '{name} lost the connection with {n} open conversation.',
+    other: '{name} lost the connection with {n} open conversations.',
+  },
+  needOffline: {
+    one: '{name} is offline and has {n} open conversation.',
+    other: '{name} is offline and has {n} open conversations.',
+  },
   needCallEnd: '{name}: nobody reported the end of a phone call, so it ended after 4 hours.',
 };

@@ -185,7 +185,10 @@ export const words = {
   waitedSoFar: '{time} de espera',
   needRatedBad: '{name} dio una mala valoración a {agent}.',
   needMissed: '{name} ha perdido solicitudes y ahora está en pausa.',
-  needCut: '{name} ha perdido la conexión, conversaciones abiertas: {n}.',
-  needOffline: '{name} no está disponible y tiene {n} conversaciones abiertas.',
+  needCut: { other: '{name} ha perdido la conexión, conversaciones abiertas: {n}.' },
+  needOffline: {
+    one: '{name} no está disponible y tiene {n} conversación abierta.',
+    other: '{name} no está disponible y tiene {n} conversaciones abiertas.',
+  },
   needCallEnd: '{name}: nadie comunicó el final de una llamada, y terminó a las 4 horas.',
 };

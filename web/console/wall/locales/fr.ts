@@ -186,7 +186,10 @@ export const words = {
   waitedSoFar: '{time} d’attente',
   needRatedBad: '{name} a donné une mauvaise évaluation à {agent}.',
   needMissed: '{name} a manqué des demandes et est maintenant en pause.',
-  needCut: '{name} a perdu la connexion, conversations ouvertes : {n}.',
-  needOffline: '{name} est hors ligne avec {n} conversations ouvertes.',
+  needCut: { other: '{name} a perdu la connexion, conversations ouvertes : {n}.' },
+  needOffline: {
+    one: '{name} est hors ligne avec {n} conversation ouverte.',
+    other: '{name} est hors ligne avec {n} conversations ouvertes.',
+  },
   needCallEnd: '{name} : personne n’a signalé la fin d’un appel, il a pris fin au bout de 4 heures.',
 };

@@ -198,7 +198,7 @@ export const words = {
   waitedSoFar: 'dotąd {time}',
   needRatedBad: 'Zła ocena od {name} dla {agent}.',
   needMissed: '{name}: nieodebrane zapytania, włączono przerwę.',
-  needCut: '{name}: utracono połączenie, otwarte rozmowy: {n}.',
-  needOffline: '{name} jest offline i ma otwarte rozmowy: {n}.',
+  needCut: { other: '{name}: utracono połączenie, otwarte rozmowy: {n}.' },
+  needOffline: { other: '{name} jest offline i ma otwarte rozmowy: {n}.' },
   needCallEnd: '{name}: nikt nie zgłosił końca rozmowy telefonicznej, więc zakończono ją po 4 godzinach.',
 };
