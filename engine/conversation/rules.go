@@ -8,6 +8,7 @@ import (
 
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/act"
 	"parley/engine/msg/conv"
 	"parley/engine/rules"
 )
@@ -89,9 +90,13 @@ func (d *draft) recordSkipped(known int) {
 		return
 	}
 	for _, r := range d.budget.Skipped()[known:] {
-		refused := &conv.ActionRefused{Action: r.Actions[0], Code: rules.SkippedCode}
-		d.emitAs(&conv.Event{Body: &conv.Event_ActionRefused{ActionRefused: refused}}, event.Rule(r.ID), id.ID{})
+		d.recordSkip(r.ID, r.Actions[0])
 	}
+}
+
+func (d *draft) recordSkip(rule id.ID, first *act.Action) {
+	refused := &conv.ActionRefused{Action: first, Code: rules.SkippedCode}
+	d.emitAs(&conv.Event{Body: &conv.Event_ActionRefused{ActionRefused: refused}}, event.Rule(rule), id.ID{})
 }
 
 func (c *core) hasActed(rule id.ID) bool {

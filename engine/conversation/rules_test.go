@@ -459,3 +459,27 @@ func TestADelayedRuleIsSkippedToo(t *testing.T) {
 		t.Errorf("skipped %v", got)
 	}
 }
+
+func TestASkippedPolicyIsRecordedOnce(t *testing.T) {
+	for version, want := range map[uint32][]id.ID{6: nil, 7: {name("1")}} {
+		p := policy(nil, time.Minute, 0, 0)
+		p.Any = costly(rules.Trigger_POLICY, "attribute.serial").Any
+		k := promised(t)
+		k.version = version
+		k.cfg.Attributes = maps.Clone(k.cfg.Attributes)
+		k.cfg.Attributes[name("serial")] = &centre.Attribute{
+			Key: "serial", Type: centre.AttributeType_TEXT, Subject: centre.Subject_CONVERSATION,
+		}
+		k.rules(p, policy(nil, time.Hour, 0, 0))
+		k.do(event.Agent(ana), describe(textOf("serial", "1")))
+		k.do(event.Agent(ana), describe(textOf("serial", strings.Repeat("1", 1_000))))
+		if got := k.skipped(); !slices.Equal(got, want) {
+			t.Errorf("version %d records %v, want %v", version, got, want)
+		}
+		k.dueIn(k.s.View().Targets.Reply, time.Hour)
+		k.do(event.Agent(ana), say("Hello"))
+		if got := k.skipped(); got != nil {
+			t.Errorf("version %d records %v again", version, got)
+		}
+	}
+}

@@ -141,10 +141,35 @@ func (d *draft) policy(set *rules.Set) []byte {
 	if d.ended() {
 		return d.targets.GetPolicy()
 	}
+	policy, skipped := d.matchPolicy(set)
+	if len(skipped) > 0 && d.env.ClusterVersion >= RuleSkipsSince {
+		d.recordSkippedPolicies(set, policy, skipped)
+	}
+	return policy
+}
+
+// matchPolicy returns the first policy that matches, and those before it that the budget has skipped.
+func (d *draft) matchPolicy(set *rules.Set) (policy []byte, skipped []*rules.Compiled) {
 	facts := d.facts(cause{}, set)
 	var budget rules.Budget // not that of the rules, or the policy would depend on the length of a message
 	p, _ := set.Next(rules.Trigger_POLICY, &facts, &budget, 0)
-	return p.Stored().GetId()
+	return p.Stored().GetId(), budget.Skipped()
+}
+
+// recordSkippedPolicies records skips as those of rules, but without an action. Each decision tests
+// the policies again, so it leaves out the skips that have led to the same policy before.
+func (d *draft) recordSkippedPolicies(set *rules.Set, policy []byte, skipped []*rules.Compiled) {
+	var known []*rules.Compiled
+	if was := d.before.targets; was != nil && bytes.Equal(was.Policy, policy) {
+		before := draft{core: *d.before, env: d.env}
+		_, known = before.matchPolicy(set)
+	}
+	for _, p := range skipped {
+		if !slices.Contains(known, p) && !slices.Contains(d.skippedPolicies, p) {
+			d.skippedPolicies = append(d.skippedPolicies, p)
+			d.recordSkip(p.ID, nil)
+		}
+	}
 }
 
 // pauses returns the times in the status pending, with the present one begun or ended.

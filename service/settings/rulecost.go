@@ -43,7 +43,8 @@ func costWarnings(r *rules.Rule, c *centre.Config) []protocol.RuleProblem {
 	if steps > costlySteps {
 		return costWarning(steps)
 	}
-	if steps <= cheapSteps || r.Off {
+	// The skip of a proactive message is not recorded, so each one that can be skipped is warned of.
+	if steps <= cheapSteps && !r.IsProactive() || r.Off {
 		return nil
 	}
 	set, others := c.ActiveRules(), 0
@@ -52,6 +53,9 @@ func costWarnings(r *rules.Rule, c *centre.Config) []protocol.RuleProblem {
 	}
 	for _, other := range set.On(r.On) {
 		needs := other.Steps(longestText)
+		if r.IsProactive() { // a shorter address may let it take all that a rule can get
+			needs = min(needs, (rules.MaxSteps-others)/2)
+		}
 		if other.ID != compiled.ID && rules.Affords(needs, others) {
 			others += needs
 		}

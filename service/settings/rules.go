@@ -131,20 +131,25 @@ func ordered(c *centre.Config, policies bool) []*rules.Rule {
 	return slices.DeleteFunc(slices.SortedFunc(maps.Values(c.Rules), rules.Compare), func(r *rules.Rule) bool { return r.Deleted || r.IsPolicy() != policies })
 }
 
+// countByRule returns a metric within actedWithin. Its keys have the prefix of rules, also for
+// policies. It sets partial if a node has not answered.
+func countByRule(ctx context.Context, x *service.Exec, metric string, partial *bool) map[string]uint64 {
+	now, counts := x.Now(), map[string]uint64{}
+	counted, missing := index.Report.Ask(ctx, x.Backend, &report.Query{
+		Metric: metric, By: report.By_AGENT, Viewer: x.Caller.ID.Bytes(),
+		Bounds: []int64{now.Add(-actedWithin).UnixMilli(), now.Add(time.Hour).UnixMilli()},
+	})
+	for _, row := range counted.Rows {
+		counts[row.Key] = row.Count
+	}
+	*partial = *partial || missing
+	return counts
+}
+
 func (svc *Service) listRules(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.RulesOK, *protocol.Error) {
 	c := x.Backend.Config()
 	ok := &protocol.RulesOK{Version: c.Version, Rules: []protocol.ListedRule{}, Fields: wire.RuleFields(false)}
-	byRule := func(metric string) map[string]uint64 {
-		now, counts := x.Now(), map[string]uint64{}
-		counted, partial := index.Report.Ask(ctx, x.Backend, &report.Query{
-			Metric: metric, By: report.By_AGENT, Viewer: x.Caller.ID.Bytes(), Bounds: []int64{now.Add(-actedWithin).UnixMilli(), now.Add(time.Hour).UnixMilli()},
-		})
-		for _, row := range counted.Rows {
-			counts[row.Key] = row.Count
-		}
-		ok.Partial = ok.Partial || partial
-		return counts
-	}
+	byRule := func(metric string) map[string]uint64 { return countByRule(ctx, x, metric, &ok.Partial) }
 	all, acted := ordered(c, false), byRule("rule_runs")
 	var shown map[string]uint64
 	if slices.ContainsFunc(all, (*rules.Rule).IsProactive) {
@@ -165,12 +170,17 @@ func (svc *Service) listRules(ctx context.Context, x *service.Exec, _ *protocol.
 	return ok, nil
 }
 
-func listPolicies(_ context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.PoliciesOK, *protocol.Error) {
+func listPolicies(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.PoliciesOK, *protocol.Error) {
 	c := x.Backend.Config()
 	ok := &protocol.PoliciesOK{Version: c.Version, Policies: []protocol.ListedPolicy{}, Fields: wire.RuleFields(true)}
+	var skipped map[string]uint64
+	if x.Backend.ClusterVersion() >= conversation.RuleSkipsSince {
+		skipped = countByRule(ctx, x, report.RuleSkips.Name, new(bool))
+	}
 	for _, r := range ordered(c, true) {
-		policy := wire.Policy(r)
-		ok.Policies = append(ok.Policies, protocol.ListedPolicy{Policy: policy, Problems: problems(r, c)})
+		skips := skipWarnings(skipped[id.Format(id.Rule, id.FromBytes(r.Id))])
+		listed := protocol.ListedPolicy{Policy: wire.Policy(r), Problems: append(problems(r, c), skips...)}
+		ok.Policies = append(ok.Policies, listed)
 	}
 	return ok, nil
 }

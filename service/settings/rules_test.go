@@ -228,3 +228,55 @@ func TestASkippedRuleIsShownInTheList(t *testing.T) {
 		}
 	})
 }
+
+func costlyForPages(patterns int) conditions {
+	return slices.Repeat(conditions{{Field: "page", Op: "matches", Value: `(?i)a{990}b`}}, patterns)
+}
+
+func TestASkippedPolicyIsShownInTheListAndTheTimeline(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		costly := protocol.Policy{Name: "Costly", FirstReplyMS: 10_000, All: costlyForPages(20)}
+		policy := Do[protocol.PutRuleOK](admin, "put_policy", costly).ID
+		h.Pass(time.Second)
+		customer, first := h.Talk()
+		Do[json.RawMessage](customer, "end", protocol.OfConv{Conv: first})
+		h.Pass(time.Second)
+		start := protocol.Start{
+			Name: "Cy", Email: "cy@example.org", Text: "Hello", Page: "https://shop.test/" + strings.Repeat("a", 1_900),
+		}
+		conv := Do[protocol.StartOK](customer, "start", start).Conv
+		h.Pass(20 * time.Second)
+
+		problems := Do[protocol.PoliciesOK](admin, "policies", protocol.Empty{}).Policies[0].Problems
+		if len(problems) != 2 || problems[1].Code != protocol.SkippedRule || problems[1].Name != "1" {
+			t.Errorf("the policy has %+v", problems)
+		}
+		history := string(Do[json.RawMessage](admin, "history", protocol.History{Conv: conv}))
+		if strings.Count(history, `"policy_skipped"`) != 1 || !strings.Contains(history, `"policy":{"id":"`+policy) {
+			t.Errorf("the history is %s", history)
+		}
+	})
+}
+
+func TestEachProactiveMessageThatCanBeSkippedHasAWarning(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		warned := func(all conditions) bool {
+			defer h.Pass(time.Second)
+			rule := protocol.Rule{Name: "Offer", On: "visit", All: all, Actions: replyWith("Hi")}
+			warnings := Do[protocol.PutRuleOK](admin, "put_rule", rule).Warnings
+			return slices.ContainsFunc(warnings, func(w protocol.RuleProblem) bool { return w.Code == protocol.CostlyRule })
+		}
+		cheap := conditions{{Field: "page", Op: "matches", Value: `/(tents|packs)/\d+`}}
+		if warned(cheap) {
+			t.Error("a cheap message has a warning")
+		}
+		for range 12 { // for some length of the address, each takes half of what is left
+			warned(costlyForPages(4))
+		}
+		if !warned(cheap) {
+			t.Error("a message behind costly ones has no warning")
+		}
+	})
+}

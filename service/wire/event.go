@@ -5,6 +5,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/engine/rules"
 	"parley/gateway/protocol"
 )
 
@@ -109,6 +110,10 @@ func body(s *Scope, e *event.Event) (string, any) {
 		return "priority_set", protocol.PrioritySetBody{Priority: priorities.at(b.PrioritySet.Priority)}
 	case *conv.Event_ActionRefused:
 		r := b.ActionRefused
+		if r.Action == nil && r.Code == rules.SkippedCode {
+			policy := protocol.Named{ID: id.Format(id.Policy, e.By.ID), Name: s.Config.Rules[e.By.ID].GetName()}
+			return "policy_skipped", protocol.PolicyBody{Policy: policy}
+		}
 		return "action_refused", protocol.ActionRefusedBody{Action: Action(r.Action), Code: r.Code, Message: protocol.NewError(r.Code).Message}
 	case *conv.Event_RuleActed:
 		return "rule_acted", protocol.RuleBody{Rule: ruleNamed(id.FromBytes(b.RuleActed.Rule), s.Config)}

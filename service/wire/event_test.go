@@ -9,6 +9,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/msg/conv"
+	"parley/engine/rules"
 	"parley/gateway/protocol"
 	"parley/service/wire"
 )
@@ -21,17 +22,21 @@ func TestEventsAreInTheTable(t *testing.T) {
 	}
 	kinds := (&conv.Event{}).ProtoReflect().Descriptor().Oneofs().Get(0).Fields()
 	written := map[string]bool{}
+	all := []*conv.Event{{Body: &conv.Event_ActionRefused{ActionRefused: &conv.ActionRefused{Code: rules.SkippedCode}}}}
 	for i := range kinds.Len() {
 		m := &conv.Event{}
 		m.ProtoReflect().Set(kinds.Get(i), m.ProtoReflect().NewField(kinds.Get(i)))
+		all = append(all, m)
+	}
+	for _, m := range all {
 		e := wire.Event(&wire.Scope{Reader: centre.AgentReader, Config: &centre.Config{}}, &event.Event{Body: m})
 		if got := reflect.TypeOf(e.Body); got != bodies[e.Ev] {
-			t.Errorf("%s: %s has a body of type %v, the table says %v", kinds.Get(i).Name(), e.Ev, got, bodies[e.Ev])
+			t.Errorf("%T: %s has a body of type %v, the table says %v", m.Body, e.Ev, got, bodies[e.Ev])
 		}
 		written[e.Ev] = true
 		p, _ := wire.Public(&wire.Scope{Config: &centre.Config{}}, &event.Event{Pub: 1, Body: m})
 		if got, want := reflect.TypeOf(p.Body), reflect.TypeOf(protocol.PublicEvents[p.Ev]); got != want {
-			t.Errorf("%s: %s has a body of type %v for customers, the table says %v", kinds.Get(i).Name(), p.Ev, got, want)
+			t.Errorf("%T: %s has a body of type %v for customers, the table says %v", m.Body, p.Ev, got, want)
 		}
 		if protocol.PublicEvents[e.Ev] != nil && p.Ev != e.Ev {
 			t.Errorf("customers get %s as %s, but the table lists it", e.Ev, p.Ev)

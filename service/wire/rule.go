@@ -25,7 +25,7 @@ func RuleID(r *rules.Rule) string { return id.Format(RuleKind(r), id.FromBytes(r
 
 // ruleNamed is Named for a rule, which the configuration of this node may not have yet.
 func ruleNamed(rule id.ID, c *centre.Config) protocol.Named {
-	return protocol.Named{ID: id.Format(id.Rule, rule), Name: c.Rules[rule].GetName()}
+	return protocol.Named{ID: id.Format(RuleKind(c.Rules[rule]), rule), Name: c.Rules[rule].GetName()}
 }
 
 func policyName(v *conv.View, c *centre.Config) string {

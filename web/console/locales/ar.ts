@@ -504,6 +504,7 @@ export const words = {
   firstReplyMissed: 'تم خرق SLA للرد الأول.',
   nextReplyMissed: 'تم خرق SLA للرد التالي.',
   resolutionMissed: 'تم خرق SLA للحل.',
+  policySkipped: 'تم تخطي سياسة SLA {name} لأن أنماطها تحتاج إلى وقت طويل جدًا.',
   bulkReplyNamed: '{name} (رد جماعي)',
   programNamed: '{name} (API)',
   email: 'البريد الإلكتروني',

@@ -515,6 +515,7 @@ export const words = {
   firstReplyMissed: 'Das SLA für die erste Antwort wurde verletzt.',
   nextReplyMissed: 'Das SLA für die nächste Antwort wurde verletzt.',
   resolutionMissed: 'Das SLA für die Lösung wurde verletzt.',
+  policySkipped: 'Die SLA-Richtlinie {name} wurde übersprungen, weil ihre Muster zu viel Zeit brauchen.',
   bulkReplyNamed: '{name} (Sammelantwort)',
   programNamed: '{name} (API)',
   email: 'E-Mail',

@@ -378,6 +378,7 @@ export const words = {
   firstReplyMissed: 'The first reply SLA was breached.',
   nextReplyMissed: 'The next reply SLA was breached.',
   resolutionMissed: 'The resolution SLA was breached.',
+  policySkipped: 'The SLA policy {name} was skipped, because its patterns need too much time.',
   bulkReplyNamed: '{name} (bulk reply)',
   programNamed: '{name} (API)',
   email: 'E-mail',

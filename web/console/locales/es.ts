@@ -504,6 +504,7 @@ export const words = {
   firstReplyMissed: 'Se incumplió el SLA de primera respuesta.',
   nextReplyMissed: 'Se incumplió el SLA de siguiente respuesta.',
   resolutionMissed: 'Se incumplió el SLA de resolución.',
+  policySkipped: 'Se ha omitido la política de SLA {name} porque sus patrones necesitan demasiado tiempo.',
   bulkReplyNamed: '{name} (respuesta masiva)',
   programNamed: '{name} (API)',
   email: 'Correo electrónico',

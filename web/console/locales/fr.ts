@@ -510,6 +510,7 @@ export const words = {
   firstReplyMissed: 'Le SLA de première réponse a été enfreint.',
   nextReplyMissed: 'Le SLA de réponse suivante a été enfreint.',
   resolutionMissed: 'Le SLA de résolution a été enfreint.',
+  policySkipped: 'La politique SLA {name} a été ignorée, car ses motifs demandent trop de temps.',
   bulkReplyNamed: '{name} (réponse groupée)',
   programNamed: '{name} (API)',
   email: 'E-mail',

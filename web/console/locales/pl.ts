@@ -510,6 +510,7 @@ export const words = {
   firstReplyMissed: 'Naruszono SLA pierwszej odpowiedzi.',
   nextReplyMissed: 'Naruszono SLA kolejnej odpowiedzi.',
   resolutionMissed: 'Naruszono SLA rozwiązania.',
+  policySkipped: 'Zasada SLA {name} została pominięta, ponieważ jej wzorce potrzebują zbyt dużo czasu.',
   bulkReplyNamed: '{name} (odpowiedź zbiorcza)',
   programNamed: '{name} (API)',
   email: 'E-mail',

@@ -331,6 +331,8 @@ export function activity(
     }
     case 'action_refused':
       return { ...act('warn', undefined, []), tone: 'bad', event };
+    case 'policy_skipped':
+      return { ...act('warn', undefined, said('policySkipped', { name: body.policy.name })), tone: 'bad' };
     case 'message_redacted':
       return act('lock', by, by ? did(by, self, 'youMasked', 'nameMasked') : said('masked'));
     case 'message_deleted':

@@ -142,6 +142,12 @@ test('a rule has one line, unless the line of its action does not name it', () =
   expect(acts([acted(), event('action_refused', {}, NOON, by)])).toHaveLength(2);
 });
 
+test('a skipped policy has a line', () => {
+  expect(acts([event('policy_skipped', { policy: { id: 'pol_1', name: 'VIP' } })])).toEqual([
+    'The SLA policy VIP was skipped, because its patterns need too much time.',
+  ]);
+});
+
 describe('lines', () => {
   test('of one author within two minutes stand together', () => {
     const items = lines(
