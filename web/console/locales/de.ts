@@ -114,6 +114,7 @@ export const words = {
     queue_unstaffed: 'Diese Warteschlange bedient gerade niemand',
     queue_closed: 'Diese Warteschlange ist gerade geschlossen',
     queue_full: 'Diese Warteschlange ist gerade voll',
+    rule_skipped: 'Die Regel wurde übersprungen, weil ihre Muster für diesen Text zu viel Zeit brauchen',
     transfer_loop: 'Dieses Gespräch wurde schon einmal dorthin übergeben',
     to_oneself: 'Wählen Sie jemand anderen als sich selbst',
     already_invited: 'Diese Person wurde schon gefragt oder nimmt schon teil',

@@ -110,6 +110,7 @@ export const words = {
     queue_unstaffed: 'Nadie atiende esta cola en este momento',
     queue_closed: 'Esta cola está cerrada en este momento',
     queue_full: 'Esta cola está llena en este momento',
+    rule_skipped: 'Se ha omitido la regla porque sus patrones necesitan demasiado tiempo para este texto',
     transfer_loop: 'Esta conversación ya se transfirió allí',
     to_oneself: 'Elija a otra persona, no a usted',
     already_invited: 'Ya se ha preguntado a esta persona o ya participa',

@@ -112,6 +112,7 @@ export const words = {
     queue_unstaffed: 'Personne ne s’occupe de cette file en ce moment',
     queue_closed: 'Cette file est fermée en ce moment',
     queue_full: 'Cette file est pleine en ce moment',
+    rule_skipped: 'La règle a été ignorée, car ses motifs demandent trop de temps pour ce texte',
     transfer_loop: 'Cette conversation y a déjà été transférée',
     to_oneself: 'Choisissez une autre personne que vous-même',
     already_invited: 'Cette personne a déjà été sollicitée ou participe déjà',

@@ -109,6 +109,7 @@ export const words = {
     queue_unstaffed: 'Nikt nie obsługuje teraz tej kolejki',
     queue_closed: 'Ta kolejka jest teraz zamknięta',
     queue_full: 'Ta kolejka jest teraz pełna',
+    rule_skipped: 'Reguła została pominięta, ponieważ jej wzorce potrzebują zbyt dużo czasu dla tego tekstu',
     transfer_loop: 'Ta rozmowa była już tam przekazana',
     to_oneself: 'Wybierz inną osobę niż siebie',
     already_invited: 'Ta osoba została już zapytana lub bierze udział',
