@@ -164,6 +164,9 @@ func (w *writer) diffRow(a, b *Row) {
 	if len(a.Linked)+len(b.Linked) > 0 && !reflect.DeepEqual(a.Linked, b.Linked) && !w.null(`,"linked":`, b.Linked == nil) {
 		w.value(`,"linked":`, b.Linked)
 	}
+	if !reflect.DeepEqual(a.Recipient, b.Recipient) && !w.null(`,"recipient":`, reflect.ValueOf(b.Recipient).IsZero()) {
+		w.value(`,"recipient":`, b.Recipient)
+	}
 	if !reflect.DeepEqual(a.Messaging, b.Messaging) && !w.null(`,"messaging":`, reflect.ValueOf(b.Messaging).IsZero()) {
 		w.value(`,"messaging":`, b.Messaging)
 	}

@@ -94,6 +94,8 @@ type Row struct {
 	Copies  []string `json:"copies,omitempty" class:"contact" doc:"the other people of the last e-mail: cc of a reply to all"`
 	Linked  []Linked `json:"linked,omitempty" doc:"tickets that were created from it, or the conversation from which it was created"`
 
+	Recipient *Recipient `json:"recipient,omitempty" doc:"who gets its e-mails, if name and email are those of a record with another address, into which the customer's was merged"`
+
 	Messaging *Messaging `json:"messaging,omitempty" doc:"only in a messaging channel"`
 
 	Sides          []SideConversation `json:"sides,omitempty" doc:"side conversations, oldest first; left out for bots and in webhooks, as the next two"`
@@ -117,6 +119,12 @@ type Row struct {
 	MergedInto       string               `json:"merged_into,omitempty" class:"plain" doc:"the conversation into which it was merged"`
 	MergedIntoNumber uint64               `json:"merged_into_number,omitempty"`
 	Merged           []MergedConversation `json:"merged,omitempty" doc:"the conversations that were merged directly into it, oldest first"`
+}
+
+// Recipient is the customer as the conversation itself knows them.
+type Recipient struct {
+	Name  string `json:"name" class:"mixed"`
+	Email string `json:"email,omitempty" class:"contact" doc:"left out: no e-mails are sent"`
 }
 
 // Linked is a linked conversation.

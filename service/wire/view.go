@@ -69,7 +69,10 @@ func fillRow(r *protocol.Row, line *protocol.Line, v *conv.View, c *centre.Confi
 	r.EnteredCode = conversation.EnteredCode(v)
 	r.Messaging = messaging(v, c)
 	r.InboxMail = c.Mailboxes[id.FromBytes(v.Inbox)].GetSmtp() != nil
-	r.Mail = v.Kind == conv.Kind_KIND_TICKET && customer.Email != "" && r.InboxMail
+	r.Mail = v.Kind == conv.Kind_KIND_TICKET && v.Email != "" && r.InboxMail
+	if customer.Email != v.Email {
+		r.Recipient = &protocol.Recipient{Name: v.Name, Email: v.Email}
+	}
 	r.Unreachable = unreachable(v, c)
 	reply, resolution := conversation.Clocks(v, c, zone.OrUTC)
 	r.ReplyWarn, r.ReplyDue, r.ResolveDue, r.Policy = reply.Near, reply.Due, resolution.Due, policyName(v, c)

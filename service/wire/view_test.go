@@ -52,3 +52,28 @@ func TestUnreadEvents(t *testing.T) {
 		})
 	}
 }
+
+// E-mails go to the address of the conversation, whatever the merged record has.
+func TestRecipientOfAMergedRecord(t *testing.T) {
+	c := &centre.Config{Mailboxes: map[id.ID]*centre.Mailbox{{}: {Smtp: &centre.Smtp{}}}}
+	bea := &conv.Record{Name: "Bea", Email: "bea@post.example"}
+	for _, tt := range []struct {
+		name, email string
+		reader      centre.Reader
+		wantMail    bool
+		want        string
+	}{
+		{"the same address", bea.Email, centre.AgentReader, true, `null`},
+		{"another address", "a@b.example", centre.AgentReader, true, `{"name":"Anna","email":"a@b.example"}`},
+		{"masked", "a@b.example", centre.MaskedReader, true, `{"name":"Anna","email":"•••"}`},
+		{"no address", "", centre.AgentReader, false, `{"name":"Anna"}`},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			v := &conv.View{Kind: conv.Kind_KIND_TICKET, Name: "Anna", Email: tt.email, Record: bea}
+			row := wire.Project(tt.reader, c, wire.RowOf(v, c))
+			if got := encoded(t, row.Recipient); got != tt.want || row.Mail != tt.wantMail {
+				t.Errorf("recipient %s, mail %v; want %s, %v", got, row.Mail, tt.want, tt.wantMail)
+			}
+		})
+	}
+}

@@ -56,7 +56,7 @@ test('everyday: the agent is offered the customer who waits longest, and sees wh
   await marta.accept();
   const card = marta.page.getByRole('region', { name: 'Customer card' });
   await card.getByText(ANNA.email).waitFor();
-  await card.getByText('This is the first conversation').waitFor();
+  await card.getByText('No other conversation is visible').waitFor();
   await anna.with(MARTA);
   await marta.line('The pole set').waitFor();
   assert.deepEqual(await marta.lines(), ['The pole set is missing 😕']);

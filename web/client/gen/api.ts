@@ -13653,6 +13653,11 @@ export interface components {
             /** @description the conversation that has the message */
             conv: string;
         };
+        Recipient: {
+            /** @description left out: no e-mails are sent */
+            email?: string;
+            name: string;
+        };
         RecordTables: {
             /**
              * Format: int64
@@ -14264,6 +14269,8 @@ export interface components {
             queue: components["schemas"]["Named"];
             /** Format: int64 */
             queued_at?: number;
+            /** @description who gets its e-mails, if name and email are those of a record with another address, into which the customer's was merged */
+            recipient?: components["schemas"]["Recipient"];
             /**
              * Format: int64
              * @description by when the customer should have a reply

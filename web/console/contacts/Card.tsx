@@ -144,7 +144,7 @@ export const Card = memo(function Card({
       body: (
         <>
           {problem && <p className="meta t-bad">{t('notLoadedWhy', { why: problem })}</p>}
-          {card && earlier.length === 0 && <p className="meta">{t('firstForCustomer')}</p>}
+          {card && earlier.length === 0 && <p className="meta">{t('noOtherVisible')}</p>}
           {earlier.slice(0, FEW).map((r) => (
             <Past key={r.conv} row={r} open={open} />
           ))}

@@ -11,6 +11,7 @@ import { useActiveQueues } from '../session/useQueues';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Sheet } from '../ui/Sheet';
 import { withIds } from './mentions';
+import { recipientOf } from './rows';
 
 /** The button for a ticket without a conversation, for a customer who has telephoned, for example. */
 export function NewTicket({ customer }: { customer?: Customer }) {
@@ -39,12 +40,13 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
   const active = useActiveQueues();
   const inboxes = useInboxes();
   const draft = row?.conv ?? customer?.contact ?? 'new';
+  const address = row ? recipientOf(row).email : customer?.email;
   // A click beside the sheet or Escape closes it: what was typed is there when it is opened again.
   const empty = {
     subject: '',
     text: '',
     name: '',
-    email: masksContacts() ? '' : (row?.email ?? customer?.email ?? ''),
+    email: masksContacts() ? '' : (address ?? ''),
     inbox: '',
     queue: row?.queue.id ?? '',
     agent: '',
@@ -131,7 +133,7 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
             <input className="in" dir="auto" maxLength={200} {...field('name')} />
           </label>
         )}
-        {!masksContacts() && !row?.email && !customer?.email && (
+        {!masksContacts() && !address && (
           <label>
             {t('email')}
             <input className="in" type="email" dir="ltr" required={!row} {...field('email')} />

@@ -11,7 +11,7 @@ import type { Live } from '../session/live';
 import { masksContacts } from '../session/role';
 import { Sheet, SheetTitle } from '../ui/Sheet';
 import { When } from '../ui/When';
-import { nameOf } from './rows';
+import { nameOf, recipientOf } from './rows';
 import { Files } from './timeline/Files';
 import { transcript } from './transcript';
 
@@ -66,7 +66,8 @@ export function AttachmentsSheet({ row, close }: { row: Row; close: () => void }
 /** Sends the messages of a conversation by e-mail. The timeline says what became of it. */
 export function SendSheet({ row, close }: { row: Row; close: () => void }) {
   const live = useLive();
-  const [to, setTo] = useState(row.email || masksContacts() ? 'customer' : 'other');
+  const { email } = recipientOf(row);
+  const [to, setTo] = useState(email || masksContacts() ? 'customer' : 'other');
   const [address, setAddress] = useState('');
   const [problem, setProblem] = useState('');
   const [busy, setBusy] = useState(false);
@@ -93,7 +94,7 @@ export function SendSheet({ row, close }: { row: Row; close: () => void }) {
       <SheetTitle text={t('sendByMail')} close={close} />
       <p className="meta">{t('sendByMailMeans')}</p>
       <form onSubmit={(e) => (e.preventDefault(), void send())}>
-        {row.email && choice('customer', row.email)}
+        {email && choice('customer', email)}
         {!masksContacts() && row.owner && choice('agent', row.owner.name)}
         {!masksContacts() && choice('other', t('otherAddress'))}
         {to === 'other' && (

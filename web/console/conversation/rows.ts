@@ -7,6 +7,11 @@ export function nameOf(of: Pick<Row, 'name' | 'email'> | undefined): string {
   return of?.name || of?.email || t('anonymous');
 }
 
+/** Who gets the e-mails of a conversation. After a merge of records, the row names the one that remains. */
+export function recipientOf(row: Pick<Row, 'name' | 'email' | 'recipient'>): Pick<Row, 'name' | 'email'> {
+  return row.recipient ?? row;
+}
+
 /** `Greta Holm #371`: a conversation within a sentence. The direction of the name is isolated. */
 export function conversationLabel({ number, ...of }: Pick<Row, 'name' | 'email' | 'number'>): string {
   return `\u2068${nameOf(of)}\u2069 #${number}`;

@@ -655,7 +655,10 @@ export const words = {
   cmdMerge: 'Gespräche zusammenführen…',
   statusMerged: 'Zusammengeführt',
   writtenIn: 'Geschrieben in #{number}',
-  writtenInHidden: 'Eine neue Nachricht ist in #{number}. Sie haben darauf keinen Zugriff, oder es wurde gelöscht.',
+  writtenInHidden: 'Der Kunde hat in #{number} geschrieben. Sie haben darauf keinen Zugriff, oder es wurde gelöscht.',
+  answeredInHidden:
+    'Ein Dritter hat in #{number} geantwortet. Sie haben darauf keinen Zugriff, oder es wurde gelöscht.',
+  hiddenGoesBack: 'Wenn Sie ohne Zugriff hier antworten oder lösen, geht es an seine eigene Warteschlange zurück.',
   writtenInMerged: 'Geschrieben in einem zusammengeführten Gespräch',
   youMerged: 'Sie haben {number} in {into} zusammengeführt.',
   nameMerged: '{name} hat {number} in {into} zusammengeführt.',

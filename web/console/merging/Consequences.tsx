@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react';
+import { recipientOf } from '../conversation/rows';
 import { moment } from '../format/clock';
 import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
@@ -8,16 +9,13 @@ import { type Key, t } from './locales';
 interface Props extends Direction {
   /** The customer has more than one record, so two people may have written. */
   severalRecords: boolean;
-  /** The e-mail address of the target, if it is certain. */
-  address: string | undefined;
 }
 
-function replyDestination({ target, address }: Props): ReactNode {
+function replyDestination({ target }: Props): ReactNode {
   const { messaging, number } = target;
   if (target.unreachable) return t('mergeRepliesNowhere', { number });
   if (messaging) return rich(t('mergeRepliesChannel'), { channel: <bdi>{messaging.channel.name}</bdi> });
-  if (target.mail && !address) return t('mergeRepliesSender', { number });
-  if (target.mail) return rich(t('mergeRepliesEmail'), { address: <bdi>{address}</bdi> });
+  if (target.mail) return rich(t('mergeRepliesEmail'), { address: <bdi>{recipientOf(target).email}</bdi> });
   return t('mergeRepliesChat', { number });
 }
 

@@ -37,8 +37,6 @@ export function MergeForm({ row, card, chosen, back, close }: Props) {
   const [source, target] = keepsOwn ? [other, row] : [row, other];
   const [sourceCard, targetCard] = keepsOwn ? [otherCard, card] : [card, otherCard];
   const twoRecords = !records && sourceCard && targetCard && sourceCard.contact.id !== targetCard.contact.id;
-  // A row has the address of the record that stayed, but e-mails go to that of its own record.
-  const otherAddresses = targetCard?.merged?.some(({ email }) => email && email !== target.email);
   const obstacle = busy ? '' : obstacleText({ source, target }, mayEnd(source, agent));
   const ready = !busy && !obstacle && (otherCard || noOtherCard) && (samePerson || !twoRecords);
 
@@ -64,12 +62,7 @@ export function MergeForm({ row, card, chosen, back, close }: Props) {
         {t('mergeSwap')}
       </button>
       <Side label={t('mergeTarget')} row={target} kept />
-      <Consequences
-        source={source}
-        target={target}
-        address={otherAddresses ? undefined : target.email}
-        severalRecords={Boolean(twoRecords || card?.merged)}
-      />
+      <Consequences source={source} target={target} severalRecords={Boolean(twoRecords || card?.merged)} />
       {twoRecords &&
         (allows('contact.edit') ? (
           <label className="row">

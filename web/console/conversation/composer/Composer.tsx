@@ -36,6 +36,7 @@ import { touch, usePhone } from '../../ui/mediaQuery';
 import { PopItem, PopMenu } from '../../ui/PopMenu';
 import { rich } from '../../ui/rich';
 import { resolveAndContinue } from '../resolveAndContinue';
+import { recipientOf } from '../rows';
 import { useAwaited } from '../useReturning';
 import { whisper } from '../whisper';
 import type { Mode } from './drafts';
@@ -268,12 +269,15 @@ export function Composer({ row, own, ref }: Props) {
     at.setRangeText(text, at.selectionStart, at.selectionEnd, 'end');
     draft.change(at.value);
   };
+  const { name, email } = recipientOf(row);
+  // The card of such a chat shows an address, to which no reply goes.
+  const lacksAddress = Boolean(row.email) && !email && !row.messaging;
   const text = (
     <textarea
       ref={box}
       rows={1}
       dir={draft.text === '' ? undefined : 'auto'}
-      aria-label={note ? t('noteForTeam') : row.name ? t('replyTo', { name: row.name }) : t('replyToCustomer')}
+      aria-label={note ? t('noteForTeam') : name ? t('replyTo', { name }) : t('replyToCustomer')}
       placeholder={
         note
           ? only
@@ -281,9 +285,9 @@ export function Composer({ row, own, ref }: Props) {
             : phone
               ? t('noteForTeam')
               : t('onlyTeamReads')
-          : phone || row.name === '' || row.name.length > 28
+          : phone || name === '' || name.length > 28
             ? t('writeMessage')
-            : t('writeTo', { name: row.name })
+            : t('writeTo', { name })
       }
       value={draft.text}
       onChange={(e) => {
@@ -320,7 +324,7 @@ export function Composer({ row, own, ref }: Props) {
       {!note && row.unreachable && (
         <div className="bar warn ro" role="status" style={{ marginBottom: 8 }}>
           <Icon name="warn" className="sm" />
-          <span>{t(row.email ? 'unreachableNoMail' : 'unreachableNoAddress')}</span>
+          <span>{t(email ? 'unreachableNoMail' : 'unreachableNoAddress')}</span>
         </div>
       )}
       {other && <RivalStrip name={other.name} at={other.at} />}
@@ -368,7 +372,7 @@ export function Composer({ row, own, ref }: Props) {
               {t('teamOnly')}
             </span>
           )}
-          {!note && row.kind === 'ticket' && !row.unreachable && draft.saved === '' && (
+          {!note && (row.kind === 'ticket' || lacksAddress) && !row.unreachable && draft.saved === '' && (
             <span className="meta cut" title={t(row.mail ? 'alsoByMail' : 'onlyInChat')}>
               {t(row.mail ? 'alsoByMail' : 'onlyInChat')}
             </span>
@@ -385,6 +389,11 @@ export function Composer({ row, own, ref }: Props) {
             </span>
           )}
         </div>
+        {!note && row.recipient && email && (
+          <p className="recipient">
+            {t('mailHeaderTo')} <bdi className="meta">{email}</bdi>
+          </p>
+        )}
         {copies && !note && <ReplyToAll copies={copies} on={toAll} set={setToAll} />}
         {assisted && own && !note && (
           <Suspense>

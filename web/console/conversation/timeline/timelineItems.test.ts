@@ -252,7 +252,12 @@ test('a message of a merged conversation that the reader does not get is named, 
   const reference = { from: customer, text: '', note: true, merged_from: 7, merged_from_conv: 'source' };
   const shown = timeline([event('message', reference)], look);
   expect(lines(shown)).toEqual([]);
-  expect(shown.at(-1)).toMatchObject({ kind: 'act', parts: [expect.stringContaining('#7')] });
+  expect(shown.at(-1)).toMatchObject({ kind: 'act', parts: [expect.stringContaining('customer has written in #7')] });
+  const row = { merged: [{ conv: 'source', number: 7 }] } as Look['row'];
+  const answer = event('message', { ...reference, from: { kind: 'system', id: '', name: '' } });
+  expect(timeline([answer], { ...look, row }).at(-1)).toMatchObject({
+    parts: [expect.stringContaining('third party has answered in #7'), expect.stringContaining('its own queue')],
+  });
 });
 
 test('an imported message finds the number of its merged conversation', () => {

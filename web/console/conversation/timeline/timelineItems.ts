@@ -154,7 +154,8 @@ function itemOf(
     // What a customer writes to a merged conversation may be stored as a note, but needs an answer.
     const mergedFrom = sourceNumber(body, look.row);
     if (mergedFrom && isWithheld(body)) {
-      const parts = [t('writtenInHidden', { number: mergedFrom })];
+      const parts = [t(from.kind === 'customer' ? 'writtenInHidden' : 'answeredInHidden', { number: mergedFrom })];
+      if (look.row?.merged && !body.notice) parts.push(` ${t('hiddenGoesBack')}`);
       return [{ kind: 'act', key: `e${seq}`, at, icon: 'lock', apart: true, parts }];
     }
     const passedOn = mergedFrom !== undefined && from.kind === 'customer' && !people?.in_copy;

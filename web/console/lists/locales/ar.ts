@@ -393,7 +393,7 @@ export const words = {
   inThisConv: 'الموظفون المشاركون',
   earlier: 'محادثات سابقة',
   notLoadedWhy: 'لم تُحمّل: {why}',
-  firstForCustomer: 'هذه أول محادثة.',
+  noOtherVisible: 'لا تظهر لك أي محادثة أخرى.',
   sameEmail: 'البريد الإلكتروني نفسه',
   maybeSame: 'قد يكون الشخص نفسه: البريد الإلكتروني غير مؤكد',
   closeCard: 'إغلاق البطاقة',

@@ -391,7 +391,7 @@ export const words = {
   inThisConv: 'Beteiligte Agenten',
   earlier: 'Frühere Gespräche',
   notLoadedWhy: 'Nicht geladen: {why}',
-  firstForCustomer: 'Das ist das erste Gespräch.',
+  noOtherVisible: 'Für Sie ist kein anderes Gespräch sichtbar.',
   sameEmail: 'Gleiche E-Mail-Adresse',
   maybeSame: 'Vielleicht dieselbe Person: Die E-Mail-Adresse ist nicht bestätigt',
   closeCard: 'Kundenkarte schließen',

@@ -389,7 +389,7 @@ export const words = {
   inThisConv: 'Agents',
   earlier: 'Earlier conversations',
   notLoadedWhy: 'Not loaded: {why}',
-  firstForCustomer: 'This is the first conversation.',
+  noOtherVisible: 'No other conversation is visible to you.',
   sameEmail: 'Same e-mail address',
   maybeSame: 'May be the same person: the e-mail address is not verified',
   closeCard: 'Close the customer card',

@@ -391,7 +391,7 @@ export const words = {
   inThisConv: 'Agentes',
   earlier: 'Conversaciones anteriores',
   notLoadedWhy: 'No se ha cargado: {why}',
-  firstForCustomer: 'Es la primera conversación.',
+  noOtherVisible: 'No hay otra conversación visible para ti.',
   sameEmail: 'Mismo correo',
   maybeSame: 'Puede ser la misma persona: el correo no está verificado',
   closeCard: 'Cerrar la ficha',

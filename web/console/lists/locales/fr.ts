@@ -394,7 +394,7 @@ export const words = {
   inThisConv: 'Conseillers',
   earlier: 'Conversations précédentes',
   notLoadedWhy: 'Non chargé : {why}',
-  firstForCustomer: 'C’est la première conversation.',
+  noOtherVisible: 'Aucune autre conversation ne vous est visible.',
   sameEmail: 'Même adresse e-mail',
   maybeSame: 'Peut-être la même personne : l’adresse e-mail n’est pas vérifiée',
   closeCard: 'Fermer la fiche client',

@@ -394,7 +394,7 @@ export const words = {
   inThisConv: 'Konsultanci w rozmowie',
   earlier: 'Wcześniejsze rozmowy',
   notLoadedWhy: 'Nie wczytano: {why}',
-  firstForCustomer: 'To pierwsza rozmowa.',
+  noOtherVisible: 'Żadna inna rozmowa nie jest dla Ciebie widoczna.',
   sameEmail: 'Ten sam adres e-mail',
   maybeSame: 'Może to ta sama osoba: adres e-mail nie jest potwierdzony',
   closeCard: 'Zamknij kartę klienta',

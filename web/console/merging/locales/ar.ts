@@ -16,7 +16,6 @@ export const words = {
   mergeSwap: 'تبديل',
   mergeRepliesChat: 'تذهب الردود إلى دردشة #{number}.',
   mergeRepliesEmail: 'تُرسل الردود بالبريد إلى {address}.',
-  mergeRepliesSender: 'تُرسل الردود بالبريد إلى مرسل #{number}.',
   mergeRepliesChannel: 'تُرسل الردود عبر {channel}.',
   mergeRepliesNowhere: 'الردود في #{number} لا تصل إلى العميل.',
   mergeExplained: 'يرى فريقك رسائل #{number} في #{into}. يمكنك التراجع حتى إغلاق #{into}.',

@@ -16,7 +16,6 @@ export const words = {
   mergeSwap: 'Tauschen',
   mergeRepliesChat: 'Antworten gehen in den Chat von #{number}.',
   mergeRepliesEmail: 'Antworten gehen per E-Mail an {address}.',
-  mergeRepliesSender: 'Antworten gehen per E-Mail an den Absender von #{number}.',
   mergeRepliesChannel: 'Antworten gehen über {channel}.',
   mergeRepliesNowhere: 'Antworten in #{number} erreichen den Kunden nicht.',
   mergeExplained:

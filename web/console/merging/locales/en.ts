@@ -16,7 +16,6 @@ export const words = {
   mergeSwap: 'Swap',
   mergeRepliesChat: 'Replies go to the chat of #{number}.',
   mergeRepliesEmail: 'Replies go by e-mail to {address}.',
-  mergeRepliesSender: 'Replies go by e-mail to the sender of #{number}.',
   mergeRepliesChannel: 'Replies go through {channel}.',
   mergeRepliesNowhere: 'Replies in #{number} do not reach the customer.',
   mergeExplained: 'Your team sees the messages of #{number} in #{into}. You can undo this until #{into} is closed.',

@@ -16,7 +16,6 @@ export const words = {
   mergeSwap: 'Intercambiar',
   mergeRepliesChat: 'Las respuestas van al chat de #{number}.',
   mergeRepliesEmail: 'Las respuestas van por correo a {address}.',
-  mergeRepliesSender: 'Las respuestas van por correo al remitente de #{number}.',
   mergeRepliesChannel: 'Las respuestas van por {channel}.',
   mergeRepliesNowhere: 'Las respuestas en #{number} no llegan al cliente.',
   mergeExplained: 'Tu equipo ve los mensajes de #{number} en #{into}. Puedes deshacerlo hasta que se cierre #{into}.',

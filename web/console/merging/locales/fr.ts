@@ -16,7 +16,6 @@ export const words = {
   mergeSwap: 'Inverser',
   mergeRepliesChat: 'Les réponses vont dans le chat de #{number}.',
   mergeRepliesEmail: 'Les réponses partent par e-mail à {address}.',
-  mergeRepliesSender: 'Les réponses partent par e-mail à l’expéditeur de #{number}.',
   mergeRepliesChannel: 'Les réponses passent par {channel}.',
   mergeRepliesNowhere: 'Les réponses dans #{number} ne parviennent pas au client.',
   mergeExplained:

@@ -16,7 +16,6 @@ export const words = {
   mergeSwap: 'Zamień',
   mergeRepliesChat: 'Odpowiedzi trafią na czat #{number}.',
   mergeRepliesEmail: 'Odpowiedzi trafią e-mailem na {address}.',
-  mergeRepliesSender: 'Odpowiedzi trafią e-mailem do nadawcy #{number}.',
   mergeRepliesChannel: 'Odpowiedzi pójdą kanałem {channel}.',
   mergeRepliesNowhere: 'Odpowiedzi w #{number} nie docierają do klienta.',
   mergeExplained: 'Zespół zobaczy wiadomości z #{number} w #{into}. Możesz to cofnąć do zamknięcia #{into}.',
