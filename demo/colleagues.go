@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"context"
 	"slices"
 
 	"parley/engine/centre"
@@ -17,6 +18,11 @@ var Colleagues = []Person{
 	{named("agent kwame"), "Kwame Mensah", centre.Role_AGENT},
 	{named("agent mateo"), "Mateo Ruiz", centre.Role_AGENT},
 	{named("agent sanna"), "Sanna Virtanen", centre.Role_AGENT},
+}
+
+// AddColleague creates one of the Colleagues in a centre without a history.
+func AddColleague(ctx context.Context, to Asker, p Person) error {
+	return Configure(ctx, to, p.put(2, []id.ID{support, sales}))
 }
 
 func isColleague(agent id.ID) bool {

@@ -15,8 +15,8 @@ import (
 const (
 	MostAnHour = 600 // customers who come in an hour
 	mostHere   = 100 // who are here at once; who comes beyond goes away again
-	// PerCustomer converts a number of customers into a rate: each of them comes about every five minutes.
-	PerCustomer = 12
+	// perCustomer converts a number of customers into a rate: each of them comes about every five minutes.
+	perCustomer = 12
 	firstAfter  = 2 * time.Second // until a customer enters an empty shop; agents sign in meanwhile
 )
 
@@ -26,6 +26,9 @@ type Rate struct {
 	Paused bool `json:"paused"`
 	Here   int  `json:"here"` // of those, in the shop at the moment; read-only
 }
+
+// RateOf returns the rate at which about so many customers keep coming.
+func RateOf(customers int) Rate { return Rate{AnHour: min(customers*perCustomer, MostAnHour)} }
 
 // arriving reports whether new customers come.
 func (r Rate) arriving() bool { return r.AnHour > 0 && !r.Paused }
@@ -67,9 +70,9 @@ func (c *Crowd) Rate() Rate {
 	return c.mu.rate
 }
 
-// Run lets them come until ctx ends, and waits until all have gone. base is where the server is.
+// Run lets them come until ctx ends, and waits until all have gone. base returns a running node.
 // work is called when the first customers are due, and its context ends when the last have gone.
-func (c *Crowd) Run(ctx context.Context, base string, work func(context.Context, []bench.Dialogue)) error {
+func (c *Crowd) Run(ctx context.Context, base func() string, work func(context.Context, []bench.Dialogue)) error {
 	corpus, err := bench.Corpus("")
 	if err != nil {
 		return err
@@ -90,7 +93,7 @@ func (c *Crowd) Run(ctx context.Context, base string, work func(context.Context,
 		if !c.next(ctx, dice) {
 			return nil
 		}
-		c.comes(ctx, base, somebody(dice, corpus))
+		c.comes(ctx, base(), somebody(dice, corpus))
 	}
 }
 

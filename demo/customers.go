@@ -52,8 +52,8 @@ func (c customer) visit(ctx context.Context, base string) error {
 	defer cancel()
 	answered, ended := make(chan struct{}, 1), make(chan struct{}, 1)
 	inbox := inboxes[c.dice.IntN(len(inboxes))]
-	conn, err := client.Dial(ctx, base, map[string]any{"role": "customer", "inbox": id.Format(id.Inbox, inbox),
-		"secret": client.NewSecret()}, nil, func(f client.Frame) {
+	hello := map[string]any{"role": "customer", "inbox": id.Format(id.Inbox, inbox), "secret": client.NewSecret()}
+	events := func(f client.Frame) {
 		switch f.Ev {
 		case "message":
 			var m protocol.PublicMessage
@@ -63,48 +63,45 @@ func (c customer) visit(ctx context.Context, base string) error {
 		case "resolved", "closed":
 			signal(ended)
 		}
-	})
+	}
+	session, err := client.Open(ctx, client.SessionOptions{Gateways: []string{base}, Hello: hello, Events: events}, nil)
 	if err != nil {
 		return err
 	}
-	defer conn.Close()
+	defer session.Close()
 	var started struct {
 		Conv string `json:"conv"`
 	}
-	if err := conn.Do(ctx, "start", map[string]any{"name": c.name, "email": c.email, "text": c.lines.Turns[0].Text}, &started); err != nil {
+	if err := session.Do(ctx, "start", map[string]any{"name": c.name, "email": c.email, "text": c.lines.Turns[0].Text}, &started); err != nil {
 		return err
 	}
 	for _, turn := range c.lines.Turns[1:] {
 		if turn.By != "customer" {
 			continue
 		}
-		if !next(ctx, conn, answered, ended) {
+		if !next(ctx, answered, ended) {
 			return nil
 		}
-		if err := conn.Tell("typing", map[string]any{"conv": started.Conv, "on": true}); err != nil {
-			return err
-		}
+		session.Tell("typing", map[string]any{"conv": started.Conv, "on": true})
 		if !pause(ctx, longestTyping-seconds(c.dice, 0, 6)) {
 			return nil
 		}
-		if err := conn.Do(ctx, "send", map[string]any{"conv": started.Conv, "text": turn.Text}, nil); err != nil {
+		if err := session.Do(ctx, "send", map[string]any{"conv": started.Conv, "text": turn.Text}, nil); err != nil {
 			return err
 		}
 	}
-	if !next(ctx, conn, ended, nil) {
+	if !next(ctx, ended, nil) {
 		return nil
 	}
-	return conn.Do(ctx, "rate", protocol.Rate{Conv: started.Conv, Score: scores[c.dice.IntN(len(scores))]}, nil)
+	return session.Do(ctx, "rate", protocol.Rate{Conv: started.Conv, Score: scores[c.dice.IntN(len(scores))]}, nil)
 }
 
-// next waits for what is to come and reports whether it came: not when something ended, the connection is gone or the
-// visit is over.
-func next(ctx context.Context, conn *client.Conn, comes, ended <-chan struct{}) bool {
+// next waits for what is to come and reports whether it came: not when something ended or the visit is over.
+func next(ctx context.Context, comes, ended <-chan struct{}) bool {
 	select {
 	case <-comes:
 		return true
 	case <-ended:
-	case <-conn.Done():
 	case <-ctx.Done():
 	}
 	return false

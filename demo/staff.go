@@ -12,8 +12,6 @@ import (
 
 	"parley/bench"
 	"parley/client"
-	"parley/engine/centre"
-	"parley/engine/id"
 	"parley/gateway/protocol"
 )
 
@@ -22,12 +20,8 @@ const signOutWithin = 2 * time.Second
 // Staff plays the Colleagues through the public protocol. They answer simulated customers, and
 // decline all other offers, which so reach the people who try the demo.
 type Staff struct {
-	Centre interface {
-		Asker
-		Config() *centre.Config
-	}
-	URL        string
-	SignInLink func(ctx context.Context, agent id.ID) (string, error)
+	URL        func() string                                       // of a running node
+	SignInLink func(ctx context.Context, p Person) (string, error) // "" for a deactivated agent
 	Log        *slog.Logger
 }
 
@@ -61,26 +55,18 @@ func repliesOf(dialogues []bench.Dialogue) map[string]string {
 
 // play signs an agent in, and out again when ctx ends.
 func (s Staff) play(ctx context.Context, p Person, replies map[string]string) error {
-	known := s.Centre.Config().Agent(p.ID)
-	if known.GetDeactivated() {
-		return nil
-	}
-	if known == nil { // the centre has no history
-		if err := Configure(ctx, s.Centre, p.put(2, []id.ID{support, sales})); err != nil {
-			return err
-		}
-	}
-	link, err := s.SignInLink(ctx, p.ID)
-	if err != nil {
+	link, err := s.SignInLink(ctx, p)
+	if link == "" {
 		return err
 	}
-	token, err := bench.Administrator(ctx, s.URL, link) // it redeems the link of any role
+	base := s.URL()
+	token, err := bench.Administrator(ctx, base, link) // it redeems the link of any role
 	if err != nil {
 		return err
 	}
 	pushed := make(chan json.RawMessage, 1) // the newest state of the agent
 	session, err := client.Open(context.WithoutCancel(ctx), client.SessionOptions{
-		Gateways: []string{s.URL},
+		Gateways: []string{base},
 		Hello:    map[string]any{"role": "agent", "token": token},
 		Events: func(f client.Frame) {
 			if f.Ev != "me" {

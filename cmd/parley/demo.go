@@ -26,7 +26,7 @@ type demoCmd struct {
 	Port      *int   `help:"Port for browsers; 0 takes any free one. Default: 8080, or the next free one."`
 	OpsPort   *int   `help:"Port of metrics and health; 0 takes any free one. Default: 9090, or the next free one."`
 	Nodes     int    `default:"1" help:"1, or 3 for a cluster of three processes and a page on which to kill one of them." enum:"1,3"`
-	Customers int    `default:"0" help:"Number of simulated customers who chat repeatedly with simulated agents. It can be changed on the start page."`
+	Customers int    `default:"0" help:"Simulated customers who chat with simulated agents, up to 50. Each comes 12 times an hour. The start page shows and changes the total rate."`
 	History   bool   `default:"true" negatable:"" help:"Begin a new centre on one node with two to three weeks of simulated conversations."`
 	Mail      bool   `default:"true" negatable:"" help:"Give the inboxes e-mail accounts on a server inside the demo, whose page shows what they send."`
 	LogLevel  string `default:"warn" enum:"debug,info,warn,error" help:"debug, info, warn or error."`
@@ -145,6 +145,13 @@ func printPeople(w io.Writer, at demoOutput) {
 	}
 }
 
+func (c *demoCmd) printData(w io.Writer, dir string) {
+	if c.Data == "" {
+		dir += " (removed at the end; keep it with --data DIR)"
+	}
+	fmt.Fprintf(w, "  Data                  %s\n", dir)
+}
+
 func (c *demoCmd) tell(w io.Writer, at demoOutput, conf config.Config, history bool) error {
 	if c.JSON {
 		return writeJSON(w, at)
@@ -157,11 +164,7 @@ func (c *demoCmd) tell(w io.Writer, at demoOutput, conf config.Config, history b
 	fmt.Fprintf(w, "  Start here            %s\n", at.DemoURL)
 	printPeople(w, at)
 	fmt.Fprintf(w, "  Metrics               %s/metrics\n", at.OpsURL)
-	if c.Data == "" {
-		fmt.Fprintf(w, "  Data                  %s (removed at the end; keep it with --data DIR)\n", at.Data)
-	} else {
-		fmt.Fprintf(w, "  Data                  %s\n", at.Data)
-	}
+	c.printData(w, at.Data)
 	if history {
 		fmt.Fprintf(w, "\nThe centre has over two weeks of simulated conversations. Reports and search have all of them in a few seconds.")
 	}

@@ -35,7 +35,7 @@ func (c *demoCmd) runNodes(ctx context.Context, s streams) (err error) {
 	}
 	defer l.Close()
 	cluster := server.NewCluster(conf.Data, c.LogLevel, s.Err)
-	cluster.Customers = c.Customers
+	cluster.URL, cluster.Temporary = listen.URL(l.Addr()), c.Data == ""
 	cluster.Mail, err = c.startMail(ctx, slog.New(slog.NewTextHandler(s.Err, nil)), cluster.NodeURL)
 	if err != nil {
 		return err
@@ -53,14 +53,14 @@ func (c *demoCmd) runNodes(ctx context.Context, s streams) (err error) {
 	if err := cluster.AwaitReplicas(ctx, progress); err != nil {
 		return err
 	}
-	at := nodesOutput{cluster.Links(), listen.URL(l.Addr()) + "/", cluster.Nodes()}
+	at := nodesOutput{cluster.Links(), cluster.URL + "/", cluster.Nodes()}
 	if c.Mail {
-		at.MailURL = listen.URL(l.Addr()) + server.MailPath
+		at.MailURL = cluster.URL + server.MailPath
 	}
 	if err := c.tellNodes(s.Out, at); err != nil {
 		return err
 	}
-	return cluster.Serve(ctx, l)
+	return cluster.Serve(ctx, l, c.Customers)
 }
 
 func (c *demoCmd) tellNodes(w io.Writer, at nodesOutput) error {
@@ -73,6 +73,7 @@ func (c *demoCmd) tellNodes(w io.Writer, at nodesOutput) error {
 	for _, n := range at.Nodes {
 		fmt.Fprintf(w, "  Node %-15s  %s  (process %d, operations %s)\n", n.Name, n.URL, n.PID, n.OpsURL)
 	}
-	fmt.Fprintf(w, "  Data                  %s\n\nEach sign-in link works once, within 30 minutes. Stop the demo with Ctrl+C.\n\n", at.Data)
+	c.printData(w, at.Data)
+	fmt.Fprintf(w, "\nEach sign-in link works once, within 30 minutes. Stop the demo with Ctrl+C.\n\n")
 	return nil
 }

@@ -31,7 +31,7 @@ type serveCmd struct {
 
 	DemoMailPort   int    `hidden:"" help:"With --demo: the port of the demo's mail server."`
 	DemoMailSecret string `hidden:"" help:"With --demo: the secret with which that server delivers e-mails."`
-	DemoCustomers  int    `hidden:"" help:"With --demo: the number of simulated customers."`
+	DemoCluster    string `hidden:"" help:"With --demo: the address of the process that has the start page."`
 }
 
 // serveOutput is the output of serve --json when the node serves.
@@ -100,7 +100,7 @@ func (c *serveCmd) serve(ctx context.Context, s streams, n *node.Node, site *ser
 		at.Demo = new(demoOutput)
 		mail := demo.MailAccount{Port: c.DemoMailPort, Secret: c.DemoMailSecret}
 		*at.Demo, err = site.Open(ctx, n, server.SiteOptions{
-			Customers: c.DemoCustomers, Mail: mail, Elapsed: since(wallClock()),
+			ClusterURL: c.DemoCluster, Mail: mail, Elapsed: since(wallClock()),
 		})
 	} else {
 		at.AdminURL, err = n.FirstAdministrator(ctx)

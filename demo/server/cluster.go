@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"net"
 	"net/http"
 	"os"
@@ -17,6 +18,7 @@ import (
 	"time"
 
 	"parley/cluster/rebalancer"
+	"parley/demo"
 	"parley/node/admin"
 	"parley/node/datadir"
 	"parley/node/keystore"
@@ -37,16 +39,22 @@ type Cluster struct {
 	logLevel string
 	stderr   io.Writer
 	nodes    []*process
+	log      *slog.Logger
+	crowd    *demo.Crowd
 
 	// Mail is the mail server of the nodes, or nil. It is set before Start.
 	Mail *Mail
-	// Customers is the number of customers that the first node simulates. It is set before Start.
-	Customers int
+	// URL is the address of the listener for Serve. It is set before Start.
+	URL string
+	// Temporary reports that the folder is deleted at the end.
+	Temporary bool
 }
 
 // NewCluster returns a cluster whose nodes have their data folders in dir, and write their logs to stderr.
 func NewCluster(dir, logLevel string, stderr io.Writer) *Cluster {
 	c := &Cluster{dir: dir, logLevel: logLevel, stderr: stderr}
+	c.log = slog.New(slog.NewTextHandler(stderr, nil))
+	c.crowd = demo.NewCrowd(c.log)
 	for _, name := range NodeNames {
 		c.nodes = append(c.nodes, &process{name: name})
 	}
@@ -81,14 +89,22 @@ func (c *Cluster) Links() Links {
 	return at
 }
 
-// Serve serves the page that shows the nodes, until ctx ends.
-func (c *Cluster) Serve(ctx context.Context, l net.Listener) error {
-	s := &http.Server{Handler: c.pages(), ReadHeaderTimeout: 5 * time.Second}
-	defer context.AfterFunc(ctx, func() { _ = s.Close() })()
-	if err := s.Serve(l); !errors.Is(err, http.ErrServerClosed) {
+// Serve serves the cluster's pages and simulates so many customers, until ctx ends.
+func (c *Cluster) Serve(ctx context.Context, l net.Listener, customers int) error {
+	if err := c.crowd.Set(demo.RateOf(customers)); err != nil {
 		return err
 	}
-	return nil
+	ctx, cancel := context.WithCancel(ctx)
+	simulated := make(chan error)
+	go func() { simulated <- c.simulate(ctx) }()
+	s := &http.Server{Handler: c.pages(), ReadHeaderTimeout: 5 * time.Second}
+	defer context.AfterFunc(ctx, func() { _ = s.Close() })()
+	err := s.Serve(l)
+	if errors.Is(err, http.ErrServerClosed) {
+		err = nil
+	}
+	cancel()
+	return errors.Join(err, <-simulated)
 }
 
 // Start starts nodes that have data at the same time, because none serves before most replicas of each shard exist. In a
@@ -154,14 +170,11 @@ func (c *Cluster) start(ctx context.Context, n *process) error {
 		return err
 	}
 	args := []string{"serve", "--demo", "--json", "--name", n.name, "--data", filepath.Join(c.dir, n.name), "--log-level", c.logLevel,
-		"--link-port", "0"}
+		"--link-port", "0", "--demo-cluster", c.URL}
 	args = append(args, n.serves().ports()...) // browsers and nodes know its old ports
 	if c.Mail != nil {
 		account := c.Mail.Account()
 		args = append(args, "--demo-mail-port", strconv.Itoa(account.Port), "--demo-mail-secret", account.Secret)
-	}
-	if n == c.nodes[0] {
-		args = append(args, "--demo-customers="+strconv.Itoa(c.Customers))
 	}
 	others := c.gossip(n)
 	args = append(args, "--join", strings.Join(others, ","))

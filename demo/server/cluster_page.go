@@ -6,13 +6,15 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"strings"
 	"sync"
 	"time"
 
 	"parley/node/admin"
 	"parley/web"
 )
+
+// nodesPath is the page that shows the nodes.
+const nodesPath = "/demo/nodes/"
 
 // nodesState is the state of the page that shows the nodes.
 type nodesState struct {
@@ -61,19 +63,27 @@ func (c *Cluster) state(ctx context.Context) nodesState {
 	return s
 }
 
-// pages serves the page that shows the nodes and handles its requests, from this machine only.
+// pages serves the start page and the page that shows the nodes, to this machine only.
 func (c *Cluster) pages() http.Handler {
 	mux := http.NewServeMux()
-	mux.Handle("/", http.RedirectHandler("/demo/nodes/", http.StatusFound))
+	mux.Handle("/{$}", http.RedirectHandler(nodesPath, http.StatusFound))
+	mux.HandleFunc("/", c.redirectToNode)
+	mux.HandleFunc("/demo/side-by-side/", c.redirectToNode) // it needs the origin of the console
 	mux.Handle("/demo/", web.Handler())
+	mux.HandleFunc("GET /demo/state", c.serveState)
+	mux.HandleFunc("GET /demo/now", c.serveProgress)
+	mux.HandleFunc("POST /demo/customers", func(w http.ResponseWriter, r *http.Request) {
+		if setRate(w, r, c.crowd) {
+			c.serveProgress(w, r)
+		}
+	})
 	if c.Mail != nil {
 		mux.Handle(MailPath, c.Mail)
 	}
 	mux.HandleFunc("GET /nodes/state", func(w http.ResponseWriter, r *http.Request) { writeJSON(w, c.state(r.Context())) })
 	order := func(do func(context.Context, *process) error) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {
-			if !strings.HasPrefix(r.Header.Get("Content-Type"), "application/json") {
-				http.Error(w, "the Content-Type must be application/json", http.StatusUnsupportedMediaType)
+			if !requireJSON(w, r) {
 				return
 			}
 			name, _ := io.ReadAll(http.MaxBytesReader(w, r.Body, 64))

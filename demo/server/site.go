@@ -31,12 +31,13 @@ func NewSite(log *slog.Logger) *Site { return &Site{log: log} }
 
 // SiteOptions configures Site.Open.
 type SiteOptions struct {
-	Customers int                  // simulated customers who chat repeatedly
-	History   bool                 // WriteHistory has just created the centre
-	Temporary bool                 // the data folder is deleted at the end
-	Elapsed   func() time.Duration // since the demo began to start
-	Mail      demo.MailAccount     // zero: the inboxes get no e-mail accounts
-	MailPage  *Mail                // nil if the mail server is in another process, or there is none
+	Customers  int                  // simulated customers who chat repeatedly
+	ClusterURL string               // of the process that has started this node as one of three, or ""
+	History    bool                 // WriteHistory has just created the centre
+	Temporary  bool                 // the data folder is deleted at the end
+	Elapsed    func() time.Duration // since the demo began to start
+	Mail       demo.MailAccount     // zero: the inboxes get no e-mail accounts
+	MailPage   *Mail                // nil if the mail server is in another process, or there is none
 }
 
 // Open seeds the centre, unless that was done before or by another node, and returns the addresses for people.
@@ -54,13 +55,13 @@ func (s *Site) Open(ctx context.Context, n *node.Node, o SiteOptions) (Links, er
 	s.connectBot(ctx, n)
 	s.connectMail(ctx, n, o.Mail)
 	crowd := demo.NewCrowd(s.log)
-	rate := demo.Rate{AnHour: min(o.Customers*demo.PerCustomer, demo.MostAnHour)}
-	if err := crowd.Set(rate); err != nil {
+	if err := crowd.Set(demo.RateOf(o.Customers)); err != nil {
 		return Links{}, err
 	}
 	tour := demo.NewTour(actors, seeded && !o.History)
 	s.page.Store(&startPage{
 		node: n, temporary: o.Temporary, crowd: crowd, tour: tour, mail: o.MailPage, ready: o.Elapsed(),
+		clusterURL: o.ClusterURL,
 	})
 	at, err := linksOf(ctx, n)
 	if o.MailPage != nil {
@@ -86,8 +87,8 @@ func (s *Site) Run(ctx context.Context) error {
 	page := s.page.Load()
 	defer page.tour.Close()
 	n := page.node
-	staff := demo.Staff{Centre: n.Core().Actors, URL: n.LocalURL(), SignInLink: n.SignInLink, Log: s.log}
-	return page.crowd.Run(ctx, n.LocalURL(), staff.Work)
+	staff := demo.Staff{URL: n.LocalURL, SignInLink: page.colleagueLink, Log: s.log}
+	return page.crowd.Run(ctx, n.LocalURL, staff.Work)
 }
 
 // mostRate bounds the body of POST /demo/customers.
@@ -97,7 +98,8 @@ const mostRate = 1 << 10
 // machine under a loopback name get it; a foreign page whose name resolves to this machine does not.
 func (s *Site) Middleware(gateway http.Handler) http.Handler {
 	mux := http.NewServeMux()
-	mux.Handle("/", s.framed(gateway))
+	pages := s.framed(gateway)
+	mux.Handle("/", pages)
 	mux.HandleFunc("GET /demo/state", s.localOnly(func(w http.ResponseWriter, r *http.Request, page *startPage) {
 		state, err := page.state(r.Context())
 		if err != nil {
@@ -124,23 +126,47 @@ func (s *Site) Middleware(gateway http.Handler) http.Handler {
 		http.Redirect(w, r, shopPath(inbox), http.StatusFound)
 	}))
 	mux.HandleFunc("POST /demo/customers", s.localOnly(func(w http.ResponseWriter, r *http.Request, page *startPage) {
-		// A form of a foreign page cannot send this type without a preflight request, which is not answered.
-		if !strings.HasPrefix(r.Header.Get("Content-Type"), "application/json") {
-			http.Error(w, "the Content-Type must be application/json", http.StatusUnsupportedMediaType)
-			return
+		if setRate(w, r, page.crowd) {
+			writeJSON(w, page.now())
 		}
-		var want demo.Rate
-		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, mostRate)).Decode(&want); err != nil {
-			http.Error(w, "invalid number of customers", http.StatusBadRequest)
-			return
-		}
-		if err := page.crowd.Set(want); err != nil {
-			http.Error(w, err.Error(), http.StatusUnprocessableEntity)
-			return
-		}
-		writeJSON(w, page.now())
 	}))
+	mux.HandleFunc("POST "+colleaguePath+"{name}", s.localOnly(serveColleagueLink))
+	mux.HandleFunc("GET /demo/{$}", func(w http.ResponseWriter, r *http.Request) {
+		page := s.page.Load()
+		if page == nil || page.clusterURL == "" {
+			pages.ServeHTTP(w, r)
+			return
+		}
+		http.Redirect(w, r, page.clusterURL+"/demo/", http.StatusFound)
+	})
 	return mux
+}
+
+// requireJSON refuses a request of another type. A form of a foreign page cannot send this type
+// without a preflight request, which is not answered.
+func requireJSON(w http.ResponseWriter, r *http.Request) (ok bool) {
+	ok = strings.HasPrefix(r.Header.Get("Content-Type"), "application/json")
+	if !ok {
+		http.Error(w, "the Content-Type must be application/json", http.StatusUnsupportedMediaType)
+	}
+	return ok
+}
+
+// setRate sets the rate in the body of POST /demo/customers, or refuses the request.
+func setRate(w http.ResponseWriter, r *http.Request, crowd *demo.Crowd) (ok bool) {
+	if !requireJSON(w, r) {
+		return false
+	}
+	var want demo.Rate
+	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, mostRate)).Decode(&want); err != nil {
+		http.Error(w, "invalid number of customers", http.StatusBadRequest)
+		return false
+	}
+	if err := crowd.Set(want); err != nil {
+		http.Error(w, err.Error(), http.StatusUnprocessableEntity)
+		return false
+	}
+	return true
 }
 
 // localOnly answers only when the site is open, and only to this machine under a loopback name.

@@ -77,6 +77,8 @@ type startPage struct {
 	tour      *demo.Tour
 	mail      *Mail // may be nil
 	ready     time.Duration
+
+	clusterURL string // as in SiteOptions
 }
 
 // State is the shape of web/demo/state.ts.
@@ -93,6 +95,7 @@ type State struct {
 	History    bool         `json:"history,omitempty"`   // the centre began with simulated conversations
 	Temporary  bool         `json:"temporary,omitempty"` // the folder is deleted at the end
 	Mail       bool         `json:"mail,omitempty"`      // this node has the page with the e-mails
+	NodesURL   string       `json:"nodes_url,omitempty"` // the page that shows three nodes
 	Progress
 }
 
@@ -118,6 +121,9 @@ func (p *startPage) state(ctx context.Context) (State, error) {
 		Inbox: id.Format(id.Inbox, demo.ShopInbox), Centre: c.Settings.GetName(), Queues: len(c.Queues), Address: p.node.Addresses().URL,
 		Metrics: p.node.Addresses().OpsURL + "/metrics", Data: p.node.Addresses().Data, Temporary: p.temporary, ReadyMS: p.ready.Milliseconds(), Progress: p.now(),
 		History: demo.HasHistory(c), Mail: p.mail != nil, QuickInbox: id.Format(id.Inbox, demo.QuickInbox(c)),
+	}
+	if p.clusterURL != "" {
+		s.NodesURL = p.clusterURL + nodesPath
 	}
 	for _, person := range activePeople(p.node) {
 		url, err := p.node.SignInLink(ctx, person.ID)

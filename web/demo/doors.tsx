@@ -42,14 +42,16 @@ export function Doors({ live }: { live: Live }) {
       {live.state!.people.map((person) => (
         <Seat key={person.id} person={person} live={live} />
       ))}
-      <Door
-        plain
-        icon={file}
-        title="Help centre"
-        text="The shop’s articles, as its customers read and search them."
-        go="Open"
-        href={`../articles/${live.state!.inbox}`}
-      />
+      {live.state!.history && (
+        <Door
+          plain
+          icon={file}
+          title="Help centre"
+          text="The shop’s articles, as its customers read and search them."
+          go="Open"
+          href={`../articles/${live.state!.inbox}`}
+        />
+      )}
       <Door
         plain
         icon={help}

@@ -32,7 +32,7 @@ function Demo() {
             )}
           </p>
         </div>
-        {state?.ready_ms !== undefined && !away && (
+        {state?.ready_ms !== undefined && !state.nodes_url && !away && (
           <span class="chip ok">
             <Icon of={check} small />
             ready in {(state.ready_ms / 1000).toFixed(1)} s

@@ -45,6 +45,8 @@ export interface State extends Now {
   history?: boolean;
   /** This server has the page with the e-mails that were sent. */
   mail?: boolean;
+  /** The page that shows the nodes, if there are three. */
+  nodes_url?: string;
   /** The folder is deleted at the end. */
   temporary?: boolean;
   /** Time from the start until the server was ready. */

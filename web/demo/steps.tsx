@@ -46,7 +46,12 @@ export function Tour({ live, of }: { live: Live; of: TourName }) {
                 </b>
                 <p>{text}</p>
               </div>
-              {step === 'plug' && !done && <Copy what="the command" text={`kill -9 ${state!.pid}`} />}
+              {step === 'plug' &&
+                (state!.nodes_url ? (
+                  <Open href={state!.nodes_url} opened={() => live.tick('plug')} />
+                ) : (
+                  !done && <Copy what="the command" text={`kill -9 ${state!.pid}`} />
+                ))}
               {step === 'paste' && <Copy what="the line" text={snippet(state!)} copied={() => live.tick('paste')} />}
               {step === 'watch' && (
                 <Open href={`${origin(state!.metrics)}/readyz?verbose`} opened={() => live.tick('watch')} />
@@ -93,6 +98,12 @@ function Folder({ state }: { state: State }) {
 
 /** Shown while the server is not running: how to start it again with all data. */
 export function Again({ state }: { state: State | null }) {
+  if (state?.nodes_url)
+    return (
+      <>
+        <a href={state.nodes_url}>The page of the nodes</a> shows whether others are running.
+      </>
+    );
   return (
     <>
       Start it again with the same command{state && <Folder state={state} />}:{' '}
@@ -132,6 +143,7 @@ export function words(
           : 'Write as another customer, from a private window, and do nothing for 30 seconds: the next free agent is asked.',
       };
     case 'plug':
+      if (state.nodes_url) return { title: 'Pull the plug', text: 'Kill one of the three nodes while people talk.' };
       return {
         title: 'Pull the plug',
         text: done ? (
@@ -163,8 +175,12 @@ export function words(
         title: 'Set it up for good',
         text: (
           <>
-            A package, a container or one file. <span class="cmd">parley demo --nodes 3</span> shows a cluster that
-            loses a node.
+            A package, a container or one file.{' '}
+            {!state.nodes_url && (
+              <>
+                <span class="cmd">parley demo --nodes 3</span> shows a cluster that loses a node.
+              </>
+            )}
           </>
         ),
       };

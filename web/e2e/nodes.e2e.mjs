@@ -107,3 +107,19 @@ test('the agent’s own node is killed: the console goes on', async () => {
   await said(marta, anna, 'And mine.');
   await said(anna, marta, 'Yet nothing is lost.');
 });
+
+test('the start page and the simulated people outlive the first node', async () => {
+  for (const { name } of place.demo.nodes) {
+    const start = node(name).getByRole('button', { name: 'Start again' });
+    if (await start.count()) await start.click();
+  }
+  await nodes.page.getByText('any one may fail').waitFor({ timeout: 90_000 });
+  const { page } = await person(place.browser);
+  await page.goto(place.demo.demo_url);
+  await page.getByRole('button', { name: 'Black Friday' }).click();
+  await page.getByText(/[1-9] (is|are) here now/).waitFor();
+  await node('a').getByRole('button', { name: 'Kill' }).click();
+  await page.getByText(place.demo.nodes[1].url, { exact: true }).waitFor();
+  await page.getByRole('button', { name: 'Black Friday', pressed: true }).waitFor();
+  await page.getByText(/[2-9] are here now/).waitFor({ timeout: 60_000 });
+});

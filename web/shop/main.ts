@@ -13,7 +13,8 @@ async function key(): Promise<string> {
   // Requested only once for each tab, because each request creates sign-in links, which this page does not need.
   const kept = sessionStorage.getItem('inbox');
   if (kept) return kept;
-  const state = (await (await fetch('../demo/state')).json()) as { inbox: string };
+  const state = (await (await fetch('../demo/state')).json()) as { inbox: string; history?: boolean };
+  if (!state.history) sessionStorage.setItem('no-articles', 'true');
   sessionStorage.setItem('inbox', state.inbox);
   return state.inbox;
 }
@@ -23,6 +24,9 @@ const paint = () => (document.documentElement.dataset.theme = dark.matches ? 'da
 dark.addEventListener('change', paint);
 paint();
 
+// Side by side, the agent is online already.
+if (window !== top) document.getElementById('promo')!.textContent = 'Free returns within 60 days';
+
 document.getElementById('buy')!.addEventListener('click', () => {
   const cart = document.getElementById('cart')!;
   cart.textContent = String(Number(cart.textContent) + 1);
@@ -30,7 +34,9 @@ document.getElementById('buy')!.addEventListener('click', () => {
 
 key().then(
   (inbox) => {
-    document.getElementById('help')!.setAttribute('href', `../articles/${encodeURIComponent(inbox)}`);
+    const help = document.getElementById('help')!;
+    help.setAttribute('href', `../articles/${encodeURIComponent(inbox)}`);
+    if (sessionStorage.getItem('no-articles')) help.remove();
     const script = document.createElement('script');
     script.async = true;
     script.src = new URL('../widget.js', location.href).href;

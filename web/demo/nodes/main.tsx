@@ -71,7 +71,7 @@ function Nodes() {
             <a class="btn" href={cluster.shop} target="_blank" rel="noopener">
               Open the shop
             </a>{' '}
-            <a class="btn" href={cluster.shop.replace('/shop/', '/demo/')} target="_blank" rel="noopener">
+            <a class="btn" href="../" target="_blank" rel="noopener">
               Sign in as somebody
             </a>
           </p>
