@@ -18,23 +18,7 @@ import (
 )
 
 // This file removes the copies that an erased customer has left with others by a merge of records
-// that was undone. It compares no values: only the present copies of the others stay.
-
-// copyHolder is what differs between cards and conversations.
-type copyHolder struct {
-	hasCopy  func(*event.Event) bool
-	outdated func([]event.Event) []event.Event
-	erase    event.Message
-}
-
-var copyHolders = map[id.Kind]copyHolder{
-	id.Contact: {contact.HasCopy, contact.Outdated, &ctc.Command{
-		Body: &ctc.Command_EraseOutdated{EraseOutdated: &conv.EraseOutdated{}},
-	}},
-	id.Conversation: {conversation.HasCopy, conversation.Outdated, &conv.Command{
-		Body: &conv.Command_EraseOutdated{EraseOutdated: &conv.EraseOutdated{}},
-	}},
-}
+// that was undone. The other card's log has these values, so it is masked after its conversations.
 
 // eraseCopies follows the merges of erased records. Errors: as redact.
 func (x *Eraser) eraseCopies(ctx context.Context, erased []id.Ref) error {
@@ -53,7 +37,7 @@ func (x *Eraser) eraseCopies(ctx context.Context, erased []id.Ref) error {
 			}
 		}
 		if i < len(erased) {
-			err = x.leaveMerge(ctx, records[i], links.into)
+			err = x.leaveMerges(ctx, records[i], links.followed)
 		} else {
 			err = x.eraseOutdated(ctx, records[i], links.conversations)
 		}
@@ -68,7 +52,7 @@ func (x *Eraser) eraseCopies(ctx context.Context, erased []id.Ref) error {
 type cardLinks struct {
 	records       []id.Ref // that it was merged with, or has joined
 	conversations []id.Ref
-	into          id.ID // the record that it has followed last
+	followed      []id.Ref // into which it was merged
 }
 
 func (x *Eraser) linksOf(ctx context.Context, card id.Ref) (links cardLinks, _ error) {
@@ -88,22 +72,17 @@ func (x *Eraser) linksOf(ctx context.Context, card id.Ref) (links cardLinks, _ e
 		for _, l := range body.GetTakenOver().GetConversations() {
 			add(&links.conversations, id.Conversation, l.Conversation)
 		}
-		if followed != nil {
-			links.into = id.FromBytes(followed.Into)
-		}
+		add(&links.followed, id.Contact, followed.GetInto())
 	})
 	return links, ignoreUnknown(err)
 }
 
-// leaveMerge ends the merge of an erased record. The record has done so itself, unless its customer
-// had signed in as somebody else.
-func (x *Eraser) leaveMerge(ctx context.Context, record id.Ref, into id.ID) error {
-	if into.IsZero() {
-		return nil
-	}
+// leaveMerges ends the merges of an erased record. The record has done so itself, unless one of the
+// two customers has signed in.
+func (x *Eraser) leaveMerges(ctx context.Context, record id.Ref, followed []id.Ref) error {
 	forget := &ctc.Forget{Contact: record.ID.Bytes(), OnRequest: true}
 	command := &ctc.Command{Body: &ctc.Command_Forget{Forget: forget}}
-	return x.eraseAll(ctx, command, id.Ref{Kind: id.Contact, ID: into})
+	return x.eraseAll(ctx, command, slices.Compact(followed)...)
 }
 
 // eraseOutdated has the outdated copies removed from a card and its conversations.
@@ -117,10 +96,13 @@ func (x *Eraser) eraseOutdated(ctx context.Context, card id.Ref, conversations [
 	}
 	var group errgroup.Group
 	group.SetLimit(eraseAtOnce)
-	for _, r := range append(conversations, card) {
-		group.Go(func() error { return ignoreUnknown(x.eraseOutdatedOf(ctx, r)) })
+	for _, r := range conversations {
+		group.Go(func() error { return x.eraseOutdatedOf(ctx, r) })
 	}
-	return group.Wait()
+	if err := group.Wait(); err != nil {
+		return err
+	}
+	return x.eraseOutdatedOf(ctx, card)
 }
 
 func mayReplaceCopy(e actors.PendingEffect) bool {
@@ -132,23 +114,57 @@ func (x *Eraser) eraseOutdatedOf(ctx context.Context, r id.Ref) error {
 	if err := x.redacted(ctx, r); err != nil {
 		return err
 	}
-	masked, err := x.outdated(ctx, r)
+	masked, erase, err := x.outdated(ctx, r)
 	if err != nil || len(masked) == 0 {
-		return err
+		return ignoreUnknown(err)
 	}
-	return x.eraseAll(ctx, copyHolders[r.Kind].erase, r)
+	return x.eraseAll(ctx, erase, r)
 }
 
-// outdated returns the events of an entity that have outdated copies, without these.
-func (x *Eraser) outdated(ctx context.Context, r id.Ref) ([]event.Event, error) {
-	holder := copyHolders[r.Kind]
+// outdated returns the events of a card or a conversation that have outdated copies, without these,
+// and the command that removes them.
+func (x *Eraser) outdated(ctx context.Context, r id.Ref) ([]event.Event, event.Message, error) {
+	if r.Kind == id.Contact {
+		log, card, err := x.readCard(ctx, r)
+		if err != nil {
+			return nil, nil, err
+		}
+		erase := &ctc.Command_EraseOutdated{EraseOutdated: &conv.EraseOutdated{}}
+		return contact.Outdated(log, card), &ctc.Command{Body: erase}, nil
+	}
+	view, err := x.node.View(ctx, r)
+	if err != nil || view.(*conv.View).ErasedAt != 0 {
+		return nil, nil, err
+	}
+	v := view.(*conv.View)
+	log, card, err := x.readCard(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Contact)})
+	if err != nil {
+		return nil, nil, err
+	}
+	old := conversation.OutdatedIn(v, contact.OutdatedValues(log, card))
 	var events []event.Event
-	err := x.eachEvent(ctx, r, func(e *event.Event) {
-		if !e.IsTombstone() && holder.hasCopy(e) {
+	err = x.eachEvent(ctx, r, func(e *event.Event) {
+		if conversation.HasCopy(e) {
 			events = append(events, *e)
 		}
 	})
-	return holder.outdated(events), err
+	erase := &conv.Command_EraseOutdated{EraseOutdated: old}
+	return conversation.Outdated(events, old), &conv.Command{Body: erase}, err
+}
+
+// readCard returns the events of a card that are not erased, and its view.
+func (x *Eraser) readCard(ctx context.Context, r id.Ref) (log []event.Event, _ *ctc.View, _ error) {
+	err := x.eachEvent(ctx, r, func(e *event.Event) {
+		if !e.IsTombstone() {
+			log = append(log, *e)
+		}
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	view, err := x.node.View(ctx, r) // after the log, so that it knows of every merge there
+	card, _ := view.(*ctc.View)
+	return log, card, err
 }
 
 // maskOutdated rewrites the events that have outdated copies.
@@ -157,9 +173,9 @@ func (r *redaction) maskOutdated() error {
 	if err != nil {
 		return err
 	}
-	masked, err := r.eraser.outdated(r.ctx, r.source)
+	masked, _, err := r.eraser.outdated(r.ctx, r.source)
 	if err != nil {
-		return err
+		return ignoreUnknown(err)
 	}
 	r.batch = &journal.Batch{Version: state.Version}
 	for part := range slices.Chunk(masked, erasedEvents) {

@@ -1,10 +1,13 @@
 package contact
 
 import (
+	"bytes"
 	"slices"
+	"strings"
 
 	"google.golang.org/protobuf/proto"
 
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/entity"
 	"parley/engine/event"
@@ -50,39 +53,88 @@ func eraseOutdated(in entity.Input, env *entity.Env) (entity.Outcome, error) {
 	return entity.Outcome{Effects: []entity.Send{erase}}, nil
 }
 
-// HasCopy reports whether Outdated needs an event.
-func HasCopy(e *event.Event) bool {
-	body, _ := e.Body.(*ctc.Event)
-	return body.GetMerged() != nil || body.GetSeparated() != nil || body.GetFollowed() != nil
+// OutdatedValues returns the values that undone merges have brought to a card and its conversations.
+// It leaves out those that the card shows, and those that its customer has ever had. log is the
+// card's, before Outdated has masked it.
+func OutdatedValues(log []event.Event, card *ctc.View) *conv.EraseOutdated {
+	var brought []*centre.Value
+	own := append(namesOf(card, card.Into), card.Attributes...)
+	for _, e := range log {
+		body, _ := e.Body.(*ctc.Event)
+		merged := body.GetMerged()
+		if merged != nil && isSeparated(card, merged.Contact) {
+			brought = append(brought, valuesOf(merged)...)
+		}
+		brought = append(brought, namesOf(body.GetFollowed())...)
+		for _, m := range body.GetTakenOver().GetMerged() {
+			for _, t := range m.Taken {
+				own = append(own, t.Before)
+				if isSeparated(card, m.Contact) {
+					brought = append(brought, t.Value)
+				}
+			}
+		}
+		own = append(own, namesOf(body.GetStarting(), body.GetUpdated(), body.GetSignedIn())...)
+		own = append(own, body.GetAttributesSet().GetValues()...)
+	}
+	old := &conv.EraseOutdated{}
+	for _, v := range (&conv.EraseOutdated{Attributes: own}).Current(brought) {
+		switch {
+		case v.Value == nil:
+		case v.Key == nameKey || v.Key == emailKey:
+			old.Texts = append(old.Texts, v.GetText())
+		case !strings.HasPrefix(v.Key, labelKey):
+			old.Attributes = append(old.Attributes, v)
+		}
+	}
+	return old
 }
 
-// Outdated returns the events that have values of a separated record, or a replaced name of the
-// record that this one follows, without these. Both lists are in the order of the log.
-func Outdated(events []event.Event) (masked []event.Event) {
-	separated := map[id.ID]bool{}
-	followed := false
-	for _, e := range slices.Backward(events) {
+// named is a message with a name and an e-mail address.
+type named interface {
+	GetName() string
+	GetEmail() string
+}
+
+func namesOf(messages ...named) (values []*centre.Value) {
+	for _, m := range messages {
+		values = append(values, valuesOf(&ctc.Merge{Name: m.GetName(), Email: m.GetEmail()})...)
+	}
+	return values
+}
+
+func isSeparated(card *ctc.View, record []byte) bool {
+	return !slices.ContainsFunc(card.Merged, func(m *ctc.Merged) bool {
+		return bytes.Equal(m.Contact, record)
+	})
+}
+
+// Outdated returns the events of a card's log that have values of undone merges, without these.
+func Outdated(log []event.Event, card *ctc.View) (masked []event.Event) {
+	old := OutdatedValues(log, card)
+	for _, e := range log {
 		stored, _ := e.Body.(*ctc.Event)
-		outdated := false
-		switch b := stored.GetBody().(type) {
-		case *ctc.Event_Separated:
-			separated[id.FromBytes(b.Separated.Contact)] = true
-		case *ctc.Event_Merged:
-			outdated = separated[id.FromBytes(b.Merged.Contact)]
-		case *ctc.Event_Followed:
-			outdated = followed
-			followed = true
-		}
-		if !outdated {
-			continue
-		}
 		body := event.Clone(stored)
-		entity.Redact(body)
+		switch b := body.GetBody().(type) {
+		case *ctc.Event_Merged:
+			if isSeparated(card, b.Merged.Contact) {
+				entity.Redact(body)
+			}
+		case *ctc.Event_Followed:
+			old.Clear(&b.Followed.Name, &b.Followed.Email)
+		case *ctc.Event_TakenOver:
+			old.Clear(&b.TakenOver.Name, &b.TakenOver.Email)
+			b.TakenOver.Attributes = old.Current(b.TakenOver.Attributes)
+			for _, m := range b.TakenOver.Merged {
+				if isSeparated(card, m.Contact) {
+					m.Taken = nil
+				}
+			}
+		}
 		if !proto.Equal(stored, body) {
 			e.Body = body
 			masked = append(masked, e)
 		}
 	}
-	slices.Reverse(masked)
 	return masked
 }

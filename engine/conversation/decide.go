@@ -230,7 +230,7 @@ func (d *draft) effect(cmd *conv.Command) error {
 	case *conv.Command_Erase:
 		return d.eraseFor(c.Erase.Why)
 	case *conv.Command_EraseOutdated:
-		return d.eraseOutdated()
+		return d.eraseOutdated(c.EraseOutdated)
 	case *conv.Command_RedactMessage:
 		return d.redactForCluster(c.RedactMessage)
 	case *conv.Command_Announce:

@@ -105,7 +105,7 @@ func (c *core) eraseDeadline() int64 {
 func bringsText(c *conv.Command) bool {
 	switch c.Body.(type) {
 	case *conv.Command_SetContact, *conv.Command_Link, *conv.Command_MailFailed, *conv.Command_Banned, *conv.Command_Ticket, *conv.Command_KeepOriginal,
-		*conv.Command_CustomerAttributes:
+		*conv.Command_CustomerAttributes, *conv.Command_EraseOutdated:
 		return true
 	}
 	return false

@@ -42,8 +42,20 @@ func (d *draft) releaseOthers(chosen func(*conv.MergeSource) bool) {
 // releaseUnlessOwn asks a source to leave unless it has the same contact, which only it knows.
 func (d *draft) releaseUnlessOwn(s *conv.MergeSource) { d.askToLeave(s, d.contact, id.ID{}) }
 
+// releaseUnreadBySender is releaseUnread for an agent who replies or resolves.
+func (d *draft) releaseUnreadBySender() {
+	agent := d.in.By.ID
+	switch {
+	case len(d.merged) == 0 || !d.in.By.IsAgent():
+	case d.assignee() == agent || d.takesPart(agent):
+		d.releaseUnread(agent, d.contact)
+	default:
+		d.releaseUnread(agent, id.ID{})
+	}
+}
+
 // releaseUnread asks the sources with a later message to leave if an agent cannot read it. contact is
-// that of the conversation in which the agent replies, or which the agent resolves.
+// the one that the agent serves, or zero.
 func (d *draft) releaseUnread(agent, contact id.ID) {
 	for _, s := range d.merged {
 		if s.OnlyShown || s.SideAnswered {
@@ -81,9 +93,7 @@ func (d *draft) endSources(by conv.CloseReason) {
 		d.releaseSources(awaitsReaction)
 	case !d.muted && !programReplied:
 		d.releaseSources(isOnlyShown)
-		if d.in.By.IsAgent() {
-			d.releaseUnread(d.in.By.ID, d.contact)
-		}
+		d.releaseUnreadBySender()
 	}
 }
 
@@ -129,9 +139,8 @@ func (d *draft) separateMerges(byAgent bool) {
 	if d.env.ClusterVersion < ReferencesSince {
 		return
 	}
-	if byAgent || d.status != conv.Status_CLOSED || d.isMerged() {
-		d.releaseOthers(func(*conv.MergeSource) bool { return true })
-	}
+	goesOn := d.status != conv.Status_CLOSED || d.isMerged()
+	d.releaseOthers(func(s *conv.MergeSource) bool { return goesOn || byAgent && d.undoesClosed(s) })
 	switch {
 	case d.isMerged():
 		remove := &conv.Command_RemoveSource{RemoveSource: &conv.MergeSource{
@@ -143,3 +152,7 @@ func (d *draft) separateMerges(byAgent bool) {
 		d.failMerge()
 	}
 }
+
+// undoesClosed reports whether separated records take a source from a closed target. An imported
+// merge may be one of different customers, whatever their records were.
+func (d *draft) undoesClosed(s *conv.MergeSource) bool { return s.Attempt != 0 && d.erasedAt == 0 }

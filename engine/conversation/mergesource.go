@@ -211,7 +211,7 @@ func (d *draft) releasedByTarget(c *conv.MergeSource) {
 		d.releaseUnread(idOf(c.By), idOf(c.Contact))
 	case d.isMerged() && len(c.By) == 0 && idOf(c.Contact) == d.contact:
 		d.releaseOthers(isUnfinished)
-	case d.isMerged() && len(c.Contact) > 0: // the target has left the decision to this conversation
+	case d.isMerged() && len(c.Contact)+len(c.By) > 0: // the target has left the decision to this one
 		d.leaveTarget(d.mergedInto, c.Attempt, id.ID{})
 		d.resume(c)
 	case d.isMerged():

@@ -184,7 +184,9 @@ func (d *draft) removeSource(c *conv.MergeSource) error {
 		return nil
 	case idOf(c.Contact) == d.contact:
 		return ErrMerged
-	case len(c.Contact) > 0 && !c.Separated && d.status == conv.Status_CLOSED && !d.isMerged():
+	case c.Separated && d.undoesClosed(known):
+		d.actor = event.System
+	case len(c.Contact) > 0 && d.status == conv.Status_CLOSED && !d.isMerged():
 		return ErrTargetClosed
 	case len(c.By) == 0:
 		d.actor = event.System

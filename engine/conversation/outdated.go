@@ -12,70 +12,85 @@ import (
 )
 
 // A conversation has copies of its customer's name, address and attributes. While records are
-// merged, these may be another person's. That person's erasure removes the replaced copies.
+// merged, these may be another person's. They are outdated once that merge is undone, and that
+// person's erasure removes them.
 
 // OutdatedSince is the cluster version from which copies of a separated record are removed.
 const OutdatedSince = 7
 
-// eraseOutdated has the log masked by an effect. A closed conversation is told of no later
-// attributes, so it gives up those that it has.
+// OutdatedIn returns those of a card's outdated values that a conversation gives up. A ticket keeps
+// its name and address, because its e-mails have gone there.
+func OutdatedIn(v *conv.View, old *conv.EraseOutdated) *conv.EraseOutdated {
+	old = event.Clone(old)
+	if v.Kind == conv.Kind_KIND_TICKET {
+		old.Texts = slices.DeleteFunc(old.Texts, func(s string) bool { return s == v.Name || s == v.Email })
+	}
+	return old
+}
+
+// eraseOutdated removes values from the state by events, and from the log by an effect. It always
+// states the customer again, which replaces the head row.
 //
 // Errors: entity.ErrForbidden.
-func (d *draft) eraseOutdated() error {
+func (d *draft) eraseOutdated(old *conv.EraseOutdated) error {
 	if d.in.By != event.System {
 		return entity.ErrForbidden
 	}
-	closed := d.status == conv.Status_CLOSED && !d.isMerged()
-	if closed && len(d.ruleState.GetCustomerAttributes()) > 0 {
-		rest := &conv.CustomerAttributes{Labels: d.ruleState.CustomerLabels}
+	had := d.ruleState.GetCustomerAttributes()
+	rest := &conv.CustomerAttributes{Values: old.Current(had), Labels: d.ruleState.GetCustomerLabels()}
+	if len(rest.Values) < len(had) {
 		d.emit(&conv.Event{Body: &conv.Event_CustomerAttributesSet{CustomerAttributesSet: rest}})
-		d.examined = len(d.out.Events) // no rule reacts
 	}
-	d.send(id.Erasure, d.env.Self.ID, &entity.Erase{Reason: event.Outdated})
+	set := &conv.SetContact{
+		Contact: d.contact.Bytes(), Verified: d.verified, Record: event.Clone(d.record),
+		Name: d.name, Email: d.email, ReplacesName: true, ReplacesEmail: true,
+	}
+	clearContact(set, old)
+	d.emit(&conv.Event{Body: &conv.Event_ContactSet{ContactSet: set}})
+	d.examined = len(d.out.Events) // no rule reacts
+	d.send(id.Erasure, d.env.Self.ID, &entity.Erase{Reason: event.Outdated, Passed: d.passed()})
 	return nil
+}
+
+func clearContact(set *conv.SetContact, old *conv.EraseOutdated) {
+	old.Clear(&set.Name, &set.Email)
+	if set.Record != nil {
+		old.Clear(&set.Record.Name, &set.Record.Email)
+	}
 }
 
 // HasCopy reports whether Outdated needs an event.
 func HasCopy(e *event.Event) bool {
 	body, _ := e.Body.(*conv.Event)
-	return body.GetStarted() != nil || body.GetContactSet() != nil || body.GetBanned() != nil ||
-		body.GetCustomerAttributesSet() != nil || body.GetClosed() != nil || body.GetReopened() != nil
+	switch body.GetBody().(type) {
+	case *conv.Event_Started, *conv.Event_KindSet, *conv.Event_ContactSet, *conv.Event_Mail,
+		*conv.Event_CustomerAttributesSet, *conv.Event_Banned:
+		return true
+	}
+	return false
 }
 
-// Outdated returns the events that have outdated copies, without these. Both lists are in the order
-// of the log.
-func Outdated(events []event.Event) (masked []event.Event) {
-	var record, attributes, name, email, reopened bool // a later event has replaced it
-	for i, e := range slices.Backward(events) {
+// Outdated returns the events that have outdated values, without these. The reason of a ban during
+// an undone merge goes too, because it may be about the other person.
+func Outdated(events []event.Event, old *conv.EraseOutdated) (masked []event.Event) {
+	for i, e := range events {
 		stored, _ := e.Body.(*conv.Event)
 		body := event.Clone(stored)
 		switch b := body.GetBody().(type) {
-		case *conv.Event_Reopened:
-			reopened = true
-		case *conv.Event_Closed:
-			attributes = attributes || !reopened
-		case *conv.Event_CustomerAttributesSet:
-			if attributes {
-				b.CustomerAttributesSet.Values = nil
-			}
-			attributes = true
-		case *conv.Event_ContactSet:
-			set := b.ContactSet
-			if record && set.Record != nil {
-				set.Record.Name, set.Record.Email = "", ""
-			}
-			record = record || set.Record != nil
-			name, email = name || set.ReplacesName, email || set.ReplacesEmail
-		case *conv.Event_Banned:
-			if record && showsRecord(events[:i]) { // it may be the other person's ban
-				b.Banned.Reason = ""
-			}
 		case *conv.Event_Started:
-			if name {
-				b.Started.Name = ""
-			}
-			if email {
-				b.Started.Email = ""
+			old.Clear(&b.Started.Name, &b.Started.Email)
+		case *conv.Event_KindSet:
+			old.Clear(&b.KindSet.Name, &b.KindSet.Email)
+		case *conv.Event_ContactSet:
+			clearContact(b.ContactSet, old)
+		case *conv.Event_Mail:
+			old.Clear(&b.Mail.To)
+		case *conv.Event_CustomerAttributesSet:
+			b.CustomerAttributesSet.Values = old.Current(b.CustomerAttributesSet.Values)
+		case *conv.Event_Banned:
+			during := recordAfter(events[:i])
+			if !during.IsZero() && during != recordAfter(events) {
+				b.Banned.Reason = ""
 			}
 		}
 		if !proto.Equal(stored, body) {
@@ -83,17 +98,17 @@ func Outdated(events []event.Event) (masked []event.Event) {
 			masked = append(masked, e)
 		}
 	}
-	slices.Reverse(masked)
 	return masked
 }
 
-// showsRecord reports whether the customer's record is merged with another one after some events.
-func showsRecord(events []event.Event) bool {
+// recordAfter returns the merged record under which agents see the customer, or zero.
+func recordAfter(events []event.Event) id.ID {
 	for _, e := range slices.Backward(events) {
 		body, _ := e.Body.(*conv.Event)
-		if record := body.GetContactSet().GetRecord(); record != nil {
-			return len(record.Contact) > 0
+		record := body.GetContactSet().GetRecord()
+		if record != nil {
+			return idOf(record.Contact)
 		}
 	}
-	return false
+	return id.ID{}
 }

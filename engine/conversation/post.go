@@ -139,8 +139,8 @@ func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 		return refusal
 	}
 	d.auditAddedCopies(copies)
-	if !p.Note && !program {
-		d.releaseUnread(me, d.contact)
+	if !p.Note {
+		d.releaseUnreadBySender()
 	}
 	d.emit(e)
 	d.answer()

@@ -5,7 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
 	. "parley/service/internal/servicetest"
 )
@@ -31,6 +33,8 @@ func (r *sideRig) mergeRecordsByMistake() *mistake {
 	m.first = Do[protocol.StartOK](ben, "start", protocol.Start{Name: "Ben Zorn", Text: "Tent"}).Conv
 	m.anna, m.ben = r.admin.Row(m.annasChat).Contact, r.admin.Row(m.first).Contact
 	plan := map[string]any{"contact": m.anna, "values": map[string]any{"plan": "annas-plan"}}
+	Do[any](r.admin, "set_attributes", plan)
+	plan = map[string]any{"contact": m.ben, "values": map[string]any{"plan": "bens-plan"}}
 	Do[any](r.admin, "set_attributes", plan)
 	Do[any](r.admin, "merge_contacts", protocol.MergeContacts{
 		Contact: m.ben, With: m.anna, Email: true, Attributes: []string{"plan"},
@@ -95,8 +99,10 @@ func TestAnErasureRemovesWhatAnUndoneMergeHasCopied(t *testing.T) {
 				t.Errorf("Ben keeps %q", text)
 			}
 		}
-		if !m.anyKeeps("Ben Zorn", m.ben) || !m.keeps(m.first, "Tent") || !m.keeps(m.late, "Ben Zorn") {
-			t.Error("Ben has lost something")
+		for _, text := range []string{"Ben Zorn", "bens-plan"} {
+			if !m.anyKeeps(text, m.ben) || !m.keeps(m.first, text) || !m.keeps(m.late, text) {
+				t.Errorf("Ben has lost %q", text)
+			}
 		}
 		started := protocol.ReadEvents{Types: []string{"conversation.started"}}
 		stream := r.admin.Call("events", started).String()
@@ -120,12 +126,37 @@ func TestAnErasureRemovesTheNameThatASeparatedRecordHasShown(t *testing.T) {
 			t.Error("Anna keeps his name, or the reason of his ban")
 		}
 		for _, text := range []string{"Anna Quist", "anna@example.org", "annas-plan"} {
-			if !m.anyKeeps(text, m.anna) {
+			if !m.anyKeeps(text, m.anna) || !m.keeps(m.annasChat, text) {
 				t.Errorf("Anna has lost %q", text)
 			}
 		}
-		if !m.keeps(m.annasChat, "Anna Quist") {
-			t.Error("her chat has lost her name")
+	})
+}
+
+func TestAnErasureFollowsTheCopiesThroughASignIn(t *testing.T) {
+	withSides(t, func(t *testing.T, r *sideRig) {
+		m := r.mergeRecordsByMistake()
+		visitor, account := m.ben, id.ID{1: 77}
+		as := func(record id.ID, c *ctc.Command) {
+			r.Node.Do(event.Customer(record), id.Ref{Kind: id.Contact, ID: record}, c)
+		}
+		as(account, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: &ctc.SignIn{
+			Browser: account.Bytes(), Token: []byte("token"), Name: "Ben Zorn",
+			TokenUntil: time.Now().Add(time.Hour).UnixMilli(), ValidMs: time.Hour.Milliseconds(),
+		}}})
+		anonymous, _ := id.Parse(id.Contact, visitor)
+		as(anonymous, &ctc.Command{Body: &ctc.Command_Join{Join: &ctc.Join{Into: account.Bytes()}}})
+		r.Pass(time.Second)
+		m.ben = id.Format(id.Contact, account)
+		m.separate()
+		m.erase(m.anna)
+		for _, text := range []string{"anna@example.org", "annas-plan"} {
+			if m.anyKeeps(text, visitor) || m.anyKeeps(text, m.ben, m.first, m.late) {
+				t.Errorf("Ben keeps %q", text)
+			}
+		}
+		if !m.anyKeeps("bens-plan", m.ben) || !m.keeps(m.first, "Ben Zorn") {
+			t.Error("Ben has lost his own values")
 		}
 	})
 }

@@ -39,7 +39,7 @@ func Hook(source id.Ref, e *event.Event, view event.Message, c *centre.Config) *
 	case *ctc.View:
 		data := protocol.ContactData{Contact: source.String(), Seq: e.Seq}
 		if h.Type != webhook.ContactErased {
-			if e.Erased != "" {
+			if e.IsTombstone() {
 				return nil
 			}
 			data.Card = new(Contact(v))

@@ -7556,9 +7556,11 @@ func (x *Erase) GetWhy() EraseWhy {
 	return EraseWhy_ON_REQUEST
 }
 
-// EraseOutdated removes the copies of a customer's values that later ones have replaced.
+// EraseOutdated removes the values that an undone merge of records has brought. A card knows them itself.
 type EraseOutdated struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Texts         []string               `protobuf:"bytes,1,rep,name=texts,proto3" json:"texts,omitempty"` // names and e-mail addresses
+	Attributes    []*centre.Value        `protobuf:"bytes,2,rep,name=attributes,proto3" json:"attributes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7591,6 +7593,20 @@ func (x *EraseOutdated) ProtoReflect() protoreflect.Message {
 // Deprecated: Use EraseOutdated.ProtoReflect.Descriptor instead.
 func (*EraseOutdated) Descriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+}
+
+func (x *EraseOutdated) GetTexts() []string {
+	if x != nil {
+		return x.Texts
+	}
+	return nil
+}
+
+func (x *EraseOutdated) GetAttributes() []*centre.Value {
+	if x != nil {
+		return x.Attributes
+	}
+	return nil
 }
 
 type Assign struct {
@@ -16875,8 +16891,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Delete\"\t\n" +
 	"\aRestore\"0\n" +
 	"\x05Erase\x12'\n" +
-	"\x03why\x18\x01 \x01(\x0e2\x15.parley.conv.EraseWhyR\x03why\"\x0f\n" +
-	"\rEraseOutdated\"6\n" +
+	"\x03why\x18\x01 \x01(\x0e2\x15.parley.conv.EraseWhyR\x03why\"a\n" +
+	"\rEraseOutdated\x12\x1a\n" +
+	"\x05texts\x18\x01 \x03(\tB\x04\x80\xb5\x18\x03R\x05texts\x124\n" +
+	"\n" +
+	"attributes\x18\x02 \x03(\v2\x14.parley.centre.ValueR\n" +
+	"attributes\"6\n" +
 	"\x06Assign\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x16\n" +
 	"\x06forced\x18\x02 \x01(\bR\x06forced\"\n" +
@@ -18216,191 +18236,192 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	186, // 135: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
 	161, // 136: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
 	10,  // 137: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 138: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	180, // 139: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 140: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 141: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	186, // 142: parley.conv.Reply.action:type_name -> parley.act.Action
-	46,  // 143: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
-	132, // 144: parley.conv.Event.started:type_name -> parley.conv.Started
-	137, // 145: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	138, // 146: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	140, // 147: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	141, // 148: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	142, // 149: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	143, // 150: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	144, // 151: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	145, // 152: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	146, // 153: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	147, // 154: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	148, // 155: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	149, // 156: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	150, // 157: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	151, // 158: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	152, // 159: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	153, // 160: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	155, // 161: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	156, // 162: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	166, // 163: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	157, // 164: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	158, // 165: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	181, // 166: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	182, // 167: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	159, // 168: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	160, // 169: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	161, // 170: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	99,  // 171: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	162, // 172: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	167, // 173: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	168, // 174: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	170, // 175: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	171, // 176: parley.conv.Event.left:type_name -> parley.conv.Left
-	112, // 177: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	113, // 178: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	172, // 179: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	55,  // 180: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	163, // 181: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	164, // 182: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	106, // 183: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	133, // 184: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	169, // 185: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	105, // 186: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	63,  // 187: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	27,  // 188: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	40,  // 189: parley.conv.Event.linked:type_name -> parley.conv.Link
-	134, // 190: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	136, // 191: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	135, // 192: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	43,  // 193: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	43,  // 194: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	47,  // 195: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	47,  // 196: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	46,  // 197: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	51,  // 198: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	87,  // 199: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	88,  // 200: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	89,  // 201: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	37,  // 202: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	126, // 203: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	127, // 204: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	131, // 205: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 206: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 207: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	115, // 208: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
-	116, // 209: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
-	14,  // 210: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
-	15,  // 211: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
-	14,  // 212: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
-	118, // 213: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
-	14,  // 214: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
-	22,  // 215: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
-	23,  // 216: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
-	126, // 217: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	184, // 218: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	16,  // 219: parley.conv.Clock.target:type_name -> parley.conv.Target
-	17,  // 220: parley.conv.Clock.result:type_name -> parley.conv.Result
-	129, // 221: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	129, // 222: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	130, // 223: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	129, // 224: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	185, // 225: parley.conv.Started.style:type_name -> parley.centre.Style
-	154, // 226: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 227: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	40,  // 228: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 229: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	18,  // 230: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 231: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	185, // 232: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	26,  // 233: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	59,  // 234: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	60,  // 235: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	50,  // 236: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	52,  // 237: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	61,  // 238: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	67,  // 239: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	68,  // 240: parley.conv.Posted.side:type_name -> parley.conv.Side
-	116, // 241: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
-	118, // 242: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
-	124, // 243: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
-	58,  // 244: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	28,  // 245: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	139, // 246: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 247: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 248: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 249: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 250: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 251: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 252: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	24,  // 253: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	153, // 254: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 255: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	186, // 256: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	163, // 257: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	165, // 258: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	25,  // 259: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 260: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 261: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	179, // 262: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	185, // 263: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 264: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 265: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 266: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 267: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	46,  // 268: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	43,  // 269: parley.conv.View.merging:type_name -> parley.conv.Merging
-	34,  // 270: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	137, // 271: parley.conv.View.last:type_name -> parley.conv.Posted
-	154, // 272: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 273: parley.conv.View.kind:type_name -> parley.conv.Kind
-	40,  // 274: parley.conv.View.links:type_name -> parley.conv.Link
-	28,  // 275: parley.conv.View.rank:type_name -> parley.conv.Rank
-	173, // 276: parley.conv.View.marks:type_name -> parley.conv.Marks
-	184, // 277: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 278: parley.conv.View.channel:type_name -> parley.conv.Channel
-	66,  // 279: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	114, // 280: parley.conv.View.bot:type_name -> parley.conv.BotState
-	119, // 281: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
-	117, // 282: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
-	125, // 283: parley.conv.View.verification:type_name -> parley.conv.Verification
-	167, // 284: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	56,  // 285: parley.conv.View.record:type_name -> parley.conv.Record
-	70,  // 286: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	130, // 287: parley.conv.View.targets:type_name -> parley.conv.Targets
-	185, // 288: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 289: parley.conv.State.kind:type_name -> parley.conv.Kind
-	40,  // 290: parley.conv.State.links:type_name -> parley.conv.Link
-	46,  // 291: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	43,  // 292: parley.conv.State.merging:type_name -> parley.conv.Merging
-	34,  // 293: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 294: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 295: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 296: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 297: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	28,  // 298: parley.conv.State.rank:type_name -> parley.conv.Rank
-	143, // 299: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	154, // 300: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	137, // 301: parley.conv.State.last:type_name -> parley.conv.Posted
-	184, // 302: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 303: parley.conv.State.channel:type_name -> parley.conv.Channel
-	66,  // 304: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	114, // 305: parley.conv.State.bot:type_name -> parley.conv.BotState
-	119, // 306: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
-	117, // 307: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
-	125, // 308: parley.conv.State.verification:type_name -> parley.conv.Verification
-	167, // 309: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	56,  // 310: parley.conv.State.record:type_name -> parley.conv.Record
-	177, // 311: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	70,  // 312: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	19,  // 313: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	130, // 314: parley.conv.State.targets:type_name -> parley.conv.Targets
-	128, // 315: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	178, // 316: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	174, // 317: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	318, // [318:318] is the sub-list for method output_type
-	318, // [318:318] is the sub-list for method input_type
-	318, // [318:318] is the sub-list for extension type_name
-	318, // [318:318] is the sub-list for extension extendee
-	0,   // [0:318] is the sub-list for field type_name
+	184, // 138: parley.conv.EraseOutdated.attributes:type_name -> parley.centre.Value
+	0,   // 139: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	180, // 140: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 141: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 142: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	186, // 143: parley.conv.Reply.action:type_name -> parley.act.Action
+	46,  // 144: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
+	132, // 145: parley.conv.Event.started:type_name -> parley.conv.Started
+	137, // 146: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	138, // 147: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	140, // 148: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	141, // 149: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	142, // 150: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	143, // 151: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	144, // 152: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	145, // 153: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	146, // 154: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	147, // 155: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	148, // 156: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	149, // 157: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	150, // 158: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	151, // 159: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	152, // 160: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	153, // 161: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	155, // 162: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	156, // 163: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	166, // 164: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	157, // 165: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	158, // 166: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	181, // 167: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	182, // 168: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	159, // 169: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	160, // 170: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	161, // 171: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	99,  // 172: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	162, // 173: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	167, // 174: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	168, // 175: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	170, // 176: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	171, // 177: parley.conv.Event.left:type_name -> parley.conv.Left
+	112, // 178: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	113, // 179: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	172, // 180: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	55,  // 181: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	163, // 182: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	164, // 183: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	106, // 184: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	133, // 185: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	169, // 186: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	105, // 187: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	63,  // 188: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	27,  // 189: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	40,  // 190: parley.conv.Event.linked:type_name -> parley.conv.Link
+	134, // 191: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	136, // 192: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	135, // 193: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	43,  // 194: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	43,  // 195: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	47,  // 196: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	47,  // 197: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	46,  // 198: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	51,  // 199: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	87,  // 200: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	88,  // 201: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	89,  // 202: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	37,  // 203: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	126, // 204: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	127, // 205: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	131, // 206: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 207: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 208: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	115, // 209: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
+	116, // 210: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
+	14,  // 211: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
+	15,  // 212: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
+	14,  // 213: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
+	118, // 214: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
+	14,  // 215: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
+	22,  // 216: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
+	23,  // 217: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
+	126, // 218: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	184, // 219: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	16,  // 220: parley.conv.Clock.target:type_name -> parley.conv.Target
+	17,  // 221: parley.conv.Clock.result:type_name -> parley.conv.Result
+	129, // 222: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	129, // 223: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	130, // 224: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	129, // 225: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	185, // 226: parley.conv.Started.style:type_name -> parley.centre.Style
+	154, // 227: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 228: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	40,  // 229: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 230: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	18,  // 231: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 232: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	185, // 233: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	26,  // 234: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	59,  // 235: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	60,  // 236: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	50,  // 237: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	52,  // 238: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	61,  // 239: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	67,  // 240: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	68,  // 241: parley.conv.Posted.side:type_name -> parley.conv.Side
+	116, // 242: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
+	118, // 243: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
+	124, // 244: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
+	58,  // 245: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	28,  // 246: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	139, // 247: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 248: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 249: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 250: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 251: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 252: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 253: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	24,  // 254: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	153, // 255: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 256: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	186, // 257: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	163, // 258: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	165, // 259: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	25,  // 260: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 261: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 262: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	179, // 263: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	185, // 264: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 265: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 266: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 267: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 268: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	46,  // 269: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	43,  // 270: parley.conv.View.merging:type_name -> parley.conv.Merging
+	34,  // 271: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	137, // 272: parley.conv.View.last:type_name -> parley.conv.Posted
+	154, // 273: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 274: parley.conv.View.kind:type_name -> parley.conv.Kind
+	40,  // 275: parley.conv.View.links:type_name -> parley.conv.Link
+	28,  // 276: parley.conv.View.rank:type_name -> parley.conv.Rank
+	173, // 277: parley.conv.View.marks:type_name -> parley.conv.Marks
+	184, // 278: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 279: parley.conv.View.channel:type_name -> parley.conv.Channel
+	66,  // 280: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	114, // 281: parley.conv.View.bot:type_name -> parley.conv.BotState
+	119, // 282: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
+	117, // 283: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
+	125, // 284: parley.conv.View.verification:type_name -> parley.conv.Verification
+	167, // 285: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	56,  // 286: parley.conv.View.record:type_name -> parley.conv.Record
+	70,  // 287: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	130, // 288: parley.conv.View.targets:type_name -> parley.conv.Targets
+	185, // 289: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 290: parley.conv.State.kind:type_name -> parley.conv.Kind
+	40,  // 291: parley.conv.State.links:type_name -> parley.conv.Link
+	46,  // 292: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	43,  // 293: parley.conv.State.merging:type_name -> parley.conv.Merging
+	34,  // 294: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 295: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 296: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 297: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 298: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	28,  // 299: parley.conv.State.rank:type_name -> parley.conv.Rank
+	143, // 300: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	154, // 301: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	137, // 302: parley.conv.State.last:type_name -> parley.conv.Posted
+	184, // 303: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 304: parley.conv.State.channel:type_name -> parley.conv.Channel
+	66,  // 305: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	114, // 306: parley.conv.State.bot:type_name -> parley.conv.BotState
+	119, // 307: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
+	117, // 308: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
+	125, // 309: parley.conv.State.verification:type_name -> parley.conv.Verification
+	167, // 310: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	56,  // 311: parley.conv.State.record:type_name -> parley.conv.Record
+	177, // 312: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	70,  // 313: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	19,  // 314: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	130, // 315: parley.conv.State.targets:type_name -> parley.conv.Targets
+	128, // 316: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	178, // 317: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	174, // 318: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	319, // [319:319] is the sub-list for method output_type
+	319, // [319:319] is the sub-list for method input_type
+	319, // [319:319] is the sub-list for extension type_name
+	319, // [319:319] is the sub-list for extension extendee
+	0,   // [0:319] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
