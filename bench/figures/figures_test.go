@@ -148,7 +148,7 @@ func TestInterruptedSearchKeepsItsFinishedSteps(t *testing.T) {
 		t.Error("no error")
 	}
 	contains(t, readmeFile, "**1,000 agents")
-	contains(t, pageFile, "More agents were not tried.")
+	contains(t, pageFile, "The run ended at this size.")
 }
 
 func TestWrongOptionsMeasureNothing(t *testing.T) {
