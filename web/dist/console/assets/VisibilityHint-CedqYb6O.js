@@ -1,1 +1,0 @@
-import{Di as e,Oi as t,f as n,h as r}from"./first-D6gyDM17.js";import{n as i}from"./locales-BdxRLlJz.js";function a(){let a=e();r();let o=t(e=>e.queues!==null&&e.queues.length<n(e).length),s=a.session.customRole?.scope;return s===`own`?i(`youSeeOwn`):s===`team`?i(`youSeeTeam`):o?i(`whichYouSee`):null}export{a as t};

@@ -1,1 +1,0 @@
-import{_ as e}from"./i18n-BLjYRkK_.js";var{t}=e();export{t};

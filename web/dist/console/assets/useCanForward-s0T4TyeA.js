@@ -1,1 +1,0 @@
-import{Di as e,Oi as t,Tr as n,bi as r,wr as i}from"./first-D6gyDM17.js";function a(a){let{id:o,role:s}=e().session.agent;return t(({current:e,rows:t,queues:c})=>{let l=t.get(a);return!l||l.deleted_at||e!==a||!r(`conversation.forward`)?!1:s!==`agent`||l.owner?.id===o||n(l,o)||i(c,l)})}export{a as t};

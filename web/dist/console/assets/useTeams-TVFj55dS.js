@@ -1,1 +1,0 @@
-import{Oi as e}from"./first-D6gyDM17.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};

@@ -1,1 +1,0 @@
-import{tt as e}from"./index-BdRxR-pX.js";function t(t){let n=e(t);return n.current=t,()=>n.current()}export{t};
