@@ -1,11 +1,10 @@
 package privacy
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
-
-	"golang.org/x/sync/errgroup"
 
 	"parley/actors"
 	"parley/cluster/journal"
@@ -94,15 +93,14 @@ func (x *Eraser) eraseOutdated(ctx context.Context, card id.Ref, conversations [
 	if slices.ContainsFunc(status.Effects, mayReplaceCopy) {
 		return errIncomplete
 	}
-	var group errgroup.Group
-	group.SetLimit(eraseAtOnce)
+	read := cards{}
 	for _, r := range conversations {
-		group.Go(func() error { return x.eraseOutdatedOf(ctx, r) })
+		err = cmp.Or(err, x.eraseOutdatedOf(ctx, r, read))
 	}
-	if err := group.Wait(); err != nil {
+	if err != nil {
 		return err
 	}
-	return x.eraseOutdatedOf(ctx, card)
+	return x.eraseOutdatedOf(ctx, card, read)
 }
 
 func mayReplaceCopy(e actors.PendingEffect) bool {
@@ -110,11 +108,11 @@ func mayReplaceCopy(e actors.PendingEffect) bool {
 		strings.HasPrefix(e.Target, id.Conversation.Prefix()))
 }
 
-func (x *Eraser) eraseOutdatedOf(ctx context.Context, r id.Ref) error {
+func (x *Eraser) eraseOutdatedOf(ctx context.Context, r id.Ref, read cards) error {
 	if err := x.redacted(ctx, r); err != nil {
 		return err
 	}
-	masked, erase, err := x.outdated(ctx, r)
+	masked, erase, err := x.outdated(ctx, r, read)
 	if err != nil || len(masked) == 0 {
 		return ignoreUnknown(err)
 	}
@@ -123,48 +121,91 @@ func (x *Eraser) eraseOutdatedOf(ctx context.Context, r id.Ref) error {
 
 // outdated returns the events of a card or a conversation that have outdated copies, without these,
 // and the command that removes them.
-func (x *Eraser) outdated(ctx context.Context, r id.Ref) ([]event.Event, event.Message, error) {
+func (x *Eraser) outdated(
+	ctx context.Context, r id.Ref, read cards,
+) ([]event.Event, event.Message, error) {
 	if r.Kind == id.Contact {
-		log, card, err := x.readCard(ctx, r)
+		c, err := x.readCard(ctx, r.ID, read)
 		if err != nil {
 			return nil, nil, err
 		}
 		erase := &ctc.Command_EraseOutdated{EraseOutdated: &conv.EraseOutdated{}}
-		return contact.Outdated(log, card), &ctc.Command{Body: erase}, nil
+		return contact.Outdated(c.log, c.view), &ctc.Command{Body: erase}, nil
 	}
 	view, err := x.node.View(ctx, r)
 	if err != nil || view.(*conv.View).ErasedAt != 0 {
 		return nil, nil, err
 	}
-	v := view.(*conv.View)
-	log, card, err := x.readCard(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Contact)})
-	if err != nil {
-		return nil, nil, err
-	}
-	old := conversation.OutdatedIn(v, contact.OutdatedValues(log, card))
 	var events []event.Event
 	err = x.eachEvent(ctx, r, func(e *event.Event) {
 		if conversation.HasCopy(e) {
 			events = append(events, *e)
 		}
 	})
-	erase := &conv.Command_EraseOutdated{EraseOutdated: old}
-	return conversation.Outdated(events, old), &conv.Command{Body: erase}, err
-}
-
-// readCard returns the events of a card that are not erased, and its view.
-func (x *Eraser) readCard(ctx context.Context, r id.Ref) (log []event.Event, _ *ctc.View, _ error) {
-	err := x.eachEvent(ctx, r, func(e *event.Event) {
-		if !e.IsTombstone() {
-			log = append(log, *e)
-		}
-	})
 	if err != nil {
 		return nil, nil, err
 	}
-	view, err := x.node.View(ctx, r) // after the log, so that it knows of every merge there
-	card, _ := view.(*ctc.View)
-	return log, card, err
+	values, err := x.outdatedValues(ctx, events, read)
+	if err != nil {
+		return nil, nil, err
+	}
+	old := conversation.OutdatedIn(view.(*conv.View), values)
+	erase := &conv.Command_EraseOutdated{EraseOutdated: old}
+	return conversation.Outdated(events, old), &conv.Command{Body: erase}, nil
+}
+
+// outdatedValues returns the outdated values of all cards that a conversation has belonged to.
+func (x *Eraser) outdatedValues(
+	ctx context.Context, events []event.Event, read cards,
+) (*conv.EraseOutdated, error) {
+	var log []event.Event
+	present := &ctc.View{}
+	var last id.ID
+	for _, e := range events {
+		body, _ := e.Body.(*conv.Event)
+		record := cmp.Or(
+			id.FromBytes(body.GetStarted().GetContact()), id.FromBytes(body.GetContactSet().GetContact()), last)
+		if record == last {
+			continue
+		}
+		last = record
+		c, err := x.readCard(ctx, record, read)
+		if err != nil {
+			return nil, err
+		}
+		log, present = append(log, c.log...), c.view
+	}
+	return contact.OutdatedValues(log, present), nil
+}
+
+// cards has the cards that one attempt has read.
+type cards map[id.ID]*storedCard
+
+type storedCard struct {
+	log  []event.Event // without tombstones
+	view *ctc.View
+}
+
+func (x *Eraser) readCard(ctx context.Context, record id.ID, read cards) (*storedCard, error) {
+	if read[record] != nil {
+		return read[record], nil
+	}
+	c, ref := &storedCard{}, id.Ref{Kind: id.Contact, ID: record}
+	err := x.eachEvent(ctx, ref, func(e *event.Event) {
+		if !e.IsTombstone() {
+			c.log = append(c.log, *e)
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	view, err := x.node.View(ctx, ref)
+	if err != nil {
+		return nil, err
+	}
+	c.view = view.(*ctc.View)
+	read[record] = c
+	return c, nil
 }
 
 // maskOutdated rewrites the events that have outdated copies.
@@ -173,7 +214,7 @@ func (r *redaction) maskOutdated() error {
 	if err != nil {
 		return err
 	}
-	masked, _, err := r.eraser.outdated(r.ctx, r.source)
+	masked, _, err := r.eraser.outdated(r.ctx, r.source, cards{})
 	if err != nil {
 		return ignoreUnknown(err)
 	}

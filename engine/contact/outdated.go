@@ -54,22 +54,22 @@ func eraseOutdated(in entity.Input, env *entity.Env) (entity.Outcome, error) {
 }
 
 // OutdatedValues returns the values that undone merges have brought to a card and its conversations.
-// It leaves out those that the card shows, and those that its customer has ever had. log is the
-// card's, before Outdated has masked it.
+// It leaves out those that the card shows, and those that its customer has ever had. log has the
+// events of the cards that have joined it and then its own, before Outdated has masked them.
 func OutdatedValues(log []event.Event, card *ctc.View) *conv.EraseOutdated {
 	var brought []*centre.Value
 	own := append(namesOf(card, card.Into), card.Attributes...)
-	for _, e := range log {
+	for i, e := range log {
 		body, _ := e.Body.(*ctc.Event)
 		merged := body.GetMerged()
-		if merged != nil && isSeparated(card, merged.Contact) {
+		if merged != nil && separates(log[i:], merged.Contact) {
 			brought = append(brought, valuesOf(merged)...)
 		}
 		brought = append(brought, namesOf(body.GetFollowed())...)
 		for _, m := range body.GetTakenOver().GetMerged() {
 			for _, t := range m.Taken {
 				own = append(own, t.Before)
-				if isSeparated(card, m.Contact) {
+				if separates(log[i:], m.Contact) {
 					brought = append(brought, t.Value)
 				}
 			}
@@ -103,21 +103,22 @@ func namesOf(messages ...named) (values []*centre.Value) {
 	return values
 }
 
-func isSeparated(card *ctc.View, record []byte) bool {
-	return !slices.ContainsFunc(card.Merged, func(m *ctc.Merged) bool {
-		return bytes.Equal(m.Contact, record)
+func separates(log []event.Event, record []byte) bool {
+	return slices.ContainsFunc(log, func(e event.Event) bool {
+		body, _ := e.Body.(*ctc.Event)
+		return bytes.Equal(body.GetSeparated().GetContact(), record)
 	})
 }
 
 // Outdated returns the events of a card's log that have values of undone merges, without these.
 func Outdated(log []event.Event, card *ctc.View) (masked []event.Event) {
 	old := OutdatedValues(log, card)
-	for _, e := range log {
+	for i, e := range log {
 		stored, _ := e.Body.(*ctc.Event)
 		body := event.Clone(stored)
 		switch b := body.GetBody().(type) {
 		case *ctc.Event_Merged:
-			if isSeparated(card, b.Merged.Contact) {
+			if separates(log[i:], b.Merged.Contact) {
 				entity.Redact(body)
 			}
 		case *ctc.Event_Followed:
@@ -126,7 +127,7 @@ func Outdated(log []event.Event, card *ctc.View) (masked []event.Event) {
 			old.Clear(&b.TakenOver.Name, &b.TakenOver.Email)
 			b.TakenOver.Attributes = old.Current(b.TakenOver.Attributes)
 			for _, m := range b.TakenOver.Merged {
-				if isSeparated(card, m.Contact) {
+				if separates(log[i:], m.Contact) {
 					m.Taken = nil
 				}
 			}

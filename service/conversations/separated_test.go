@@ -133,30 +133,56 @@ func TestAnErasureRemovesTheNameThatASeparatedRecordHasShown(t *testing.T) {
 	})
 }
 
+// signIn joins a visitor's record to a new account, and returns that.
+func (m *mistake) signIn(visitor, name string) string {
+	account := id.ID{1: 77}
+	as := func(record id.ID, c *ctc.Command) {
+		m.Node.Do(event.Customer(record), id.Ref{Kind: id.Contact, ID: record}, c)
+	}
+	as(account, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: &ctc.SignIn{
+		Browser: account.Bytes(), Token: []byte("token"), Name: name,
+		TokenUntil: time.Now().Add(time.Hour).UnixMilli(), ValidMs: time.Hour.Milliseconds(),
+	}}})
+	anonymous, _ := id.Parse(id.Contact, visitor)
+	as(anonymous, &ctc.Command{Body: &ctc.Command_Join{Join: &ctc.Join{Into: account.Bytes()}}})
+	m.Pass(time.Second)
+	return id.Format(id.Contact, account)
+}
+
 func TestAnErasureFollowsTheCopiesThroughASignIn(t *testing.T) {
-	withSides(t, func(t *testing.T, r *sideRig) {
-		m := r.mergeRecordsByMistake()
-		visitor, account := m.ben, id.ID{1: 77}
-		as := func(record id.ID, c *ctc.Command) {
-			r.Node.Do(event.Customer(record), id.Ref{Kind: id.Contact, ID: record}, c)
-		}
-		as(account, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: &ctc.SignIn{
-			Browser: account.Bytes(), Token: []byte("token"), Name: "Ben Zorn",
-			TokenUntil: time.Now().Add(time.Hour).UnixMilli(), ValidMs: time.Hour.Milliseconds(),
-		}}})
-		anonymous, _ := id.Parse(id.Contact, visitor)
-		as(anonymous, &ctc.Command{Body: &ctc.Command_Join{Join: &ctc.Join{Into: account.Bytes()}}})
-		r.Pass(time.Second)
-		m.ben = id.Format(id.Contact, account)
-		m.separate()
-		m.erase(m.anna)
-		for _, text := range []string{"anna@example.org", "annas-plan"} {
-			if m.anyKeeps(text, visitor) || m.anyKeeps(text, m.ben, m.first, m.late) {
-				t.Errorf("Ben keeps %q", text)
+	for _, when := range []string{"before the undo", "after the undo"} {
+		check := func(t *testing.T, r *sideRig) {
+			m := r.mergeRecordsByMistake()
+			visitor := m.ben
+			if when == "before the undo" {
+				m.ben = m.signIn(visitor, "Ben Zorn")
+				m.separate()
+			} else {
+				m.separate()
+				m.ben = m.signIn(visitor, "Ben Zorn")
+			}
+			m.erase(m.anna)
+			for _, text := range []string{"anna@example.org", "annas-plan"} {
+				if m.anyKeeps(text, visitor) || m.anyKeeps(text, m.ben, m.first, m.late) {
+					t.Errorf("Ben keeps %q", text)
+				}
+			}
+			if !m.anyKeeps("bens-plan", m.ben) || !m.keeps(m.first, "Ben Zorn") {
+				t.Error("Ben has lost his own values")
 			}
 		}
-		if !m.anyKeeps("bens-plan", m.ben) || !m.keeps(m.first, "Ben Zorn") {
-			t.Error("Ben has lost his own values")
+		t.Run(when, func(t *testing.T) { withSides(t, check) })
+	}
+}
+
+func TestAnErasureFollowsAShownNameThroughASignIn(t *testing.T) {
+	withSides(t, func(t *testing.T, r *sideRig) {
+		m := r.mergeRecordsByMistake()
+		m.separate()
+		m.signIn(m.anna, "Anna Quist")
+		m.erase(m.ben)
+		if m.anyKeeps("Ben Zorn", m.anna, m.annasChat) || !m.keeps(m.annasChat, "Anna Quist") {
+			t.Error("her chat has his name, or lacks hers")
 		}
 	})
 }

@@ -82,7 +82,10 @@ func body(s *Scope, e *event.Event) (string, any) {
 		if r := c.Record; len(r.GetContact()) > 0 {
 			return "contact_set", protocol.ContactSetBody{Contact: id.Format(id.Contact, id.FromBytes(r.Contact)), Name: r.Name, Email: r.Email}
 		}
-		return "contact_set", protocol.ContactSetBody{Contact: id.Format(id.Contact, id.FromBytes(c.Contact)), Name: c.Name, Email: c.Email, Verified: c.Verified && c.Record == nil}
+		signedIn := c.Verified && c.Record == nil && !c.ReplacesName && !c.ReplacesEmail
+		return "contact_set", protocol.ContactSetBody{
+			Contact: id.Format(id.Contact, id.FromBytes(c.Contact)), Name: c.Name, Email: c.Email, Verified: signedIn,
+		}
 	case *conv.Event_ReturnWaits:
 		return "return_waits", protocol.UntilBody{Until: b.ReturnWaits.Until}
 	case *conv.Event_ResolveScheduled:
