@@ -43,6 +43,8 @@ const (
 // Errors: those of the backend and of the context, after which it has to be called again.
 func (svc *Service) SendToolCall(ctx context.Context, bot *centre.Integration, v *conv.View) (*conv.ToolResult, error) {
 	call := v.ToolCall
+	due := time.UnixMilli(call.Since)
+	late := svc.Now().Sub(due) > toolRepeatedAfter // before the reads and claims, which take time
 	tool := bot.GetBot().GetAssistant().Tool(call.Name)
 	customer, err := svc.toolCustomer(ctx, v, call.Email)
 	if err != nil {
@@ -50,7 +52,6 @@ func (svc *Service) SendToolCall(ctx context.Context, bot *centre.Integration, v
 	}
 	// An earlier node may have sent the call, so the result of one that is not sent here is unknown.
 	notSent := &conv.ToolResult{State: conv.ToolState_TOOL_UNKNOWN}
-	due := time.UnixMilli(call.Since)
 	// The original of a restored centre may have sent or declined it.
 	fromBackup := call.At <= svc.Backend.Config().Settings.GetPause().GetSince()
 	switch {
@@ -76,6 +77,9 @@ func (svc *Service) SendToolCall(ctx context.Context, bot *centre.Integration, v
 		Key: toolKey(svc.callID(v)), Arguments: json.RawMessage(call.Arguments), Customer: *customer,
 		Conversation: wire.PanelConversation(v, svc.Backend.Config()),
 	})
+	if late && tool.Changes && result.State == conv.ToolState_TOOL_FAILED { // another node's may have worked
+		result.State = conv.ToolState_TOOL_UNKNOWN
+	}
 	return result, ctx.Err()
 }
 
@@ -145,8 +149,7 @@ func (svc *Service) requestTool(
 		answer, err := svc.postSigned(ctx, bot, tool.Url, data.Key, body)
 		result = readToolAnswer(answer, err, masker)
 		if result.State != conv.ToolState_TOOL_UNKNOWN {
-			repeated := attempt > 0 || began.Sub(due) > toolRepeatedAfter
-			if repeated && result.State == conv.ToolState_TOOL_FAILED { // an earlier attempt may have worked
+			if attempt > 0 && result.State == conv.ToolState_TOOL_FAILED { // an earlier attempt may have worked
 				result.State = conv.ToolState_TOOL_UNKNOWN
 			}
 			break
