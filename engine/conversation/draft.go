@@ -40,15 +40,12 @@ type draft struct {
 	examinedAttributes []*centre.Value // the customer's attributes that they saw last
 	examinedLabels     [][]byte        // and the customer's labels
 
-	budget          rules.Budget      // for the patterns of rules
-	skippedPolicies []*rules.Compiled // those that this decision has recorded
-	before          *core             // the state before the decision
+	budget rules.Budget // for the patterns of rules
 }
 
 func (s *State) draft(in entity.Input, env *entity.Env) draft {
 	d := draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env, sender: in.By, examinedStatus: cmp.Or(s.status, conv.Status_NEW)}
 	d.examinedAttributes, d.examinedLabels = s.ruleState.GetCustomerAttributes(), s.ruleState.GetCustomerLabels()
-	d.before = &s.core
 	d.wasWoken = s.wokenBy != conv.WokenBy_WOKEN_BY_UNSET
 	if d.queuedN != 0 && !d.had && !d.ticket() && env.ClusterVersion >= 3 {
 		d.overdue = d.now()-d.rank.GetSinceMs() > env.Config.Queue(d.queue).ServiceLevelThreshold().Milliseconds()

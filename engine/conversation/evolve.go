@@ -93,6 +93,8 @@ func (c *core) apply(e *event.Event) {
 		c.attributes = b.AttributesSet.Apply(c.attributes)
 	case *conv.Event_RuleScheduled, *conv.Event_RuleActed, *conv.Event_CustomerAttributesSet:
 		c.applyRule(body)
+	case *conv.Event_ActionRefused:
+		c.applyActionRefused(b.ActionRefused, e.By.ID)
 	case *conv.Event_TargetsSet:
 		c.targets = b.TargetsSet.Targets
 	default:

@@ -160,6 +160,7 @@ func (c *core) changeRuleState(change func(*conv.RuleState)) {
 	s := &conv.RuleState{
 		Timers: old.GetTimers(), Acted: old.GetActed(), Replies: old.GetReplies(),
 		CustomerAttributes: old.GetCustomerAttributes(), CustomerLabels: old.GetCustomerLabels(),
+		SkippedPolicies: old.GetSkippedPolicies(),
 	}
 	change(s)
 	if c.ruleState = s; s.SizeVT() == 0 {

@@ -141,34 +141,25 @@ func (d *draft) policy(set *rules.Set) []byte {
 	if d.ended() {
 		return d.targets.GetPolicy()
 	}
-	policy, skipped := d.matchPolicy(set)
-	if len(skipped) > 0 && d.env.ClusterVersion >= RuleSkipsSince {
-		d.recordSkippedPolicies(set, policy, skipped)
-	}
-	return policy
-}
-
-// matchPolicy returns the first policy that matches, and those before it that the budget has skipped.
-func (d *draft) matchPolicy(set *rules.Set) (policy []byte, skipped []*rules.Compiled) {
 	facts := d.facts(cause{}, set)
 	var budget rules.Budget // not that of the rules, or the policy would depend on the length of a message
 	p, _ := set.Next(rules.Trigger_POLICY, &facts, &budget, 0)
-	return p.Stored().GetId(), budget.Skipped()
+	for _, skipped := range budget.Skipped() {
+		known := slices.Contains(id.ListFromBytes(d.ruleState.GetSkippedPolicies()), skipped.ID)
+		if !known && d.env.ClusterVersion >= RuleSkipsSince {
+			d.recordSkip(skipped.ID, nil)
+		}
+	}
+	return p.Stored().GetId()
 }
 
-// recordSkippedPolicies records skips as those of rules, but without an action. Each decision tests
-// the policies again, so it leaves out the skips that have led to the same policy before.
-func (d *draft) recordSkippedPolicies(set *rules.Set, policy []byte, skipped []*rules.Compiled) {
-	var known []*rules.Compiled
-	if was := d.before.targets; was != nil && bytes.Equal(was.Policy, policy) {
-		before := draft{core: *d.before, env: d.env}
-		_, known = before.matchPolicy(set)
-	}
-	for _, p := range skipped {
-		if !slices.Contains(known, p) && !slices.Contains(d.skippedPolicies, p) {
-			d.skippedPolicies = append(d.skippedPolicies, p)
-			d.recordSkip(p.ID, nil)
-		}
+// applyActionRefused remembers a skipped policy, which has no action. Each decision tests the
+// policies again, and the skip is recorded once.
+func (c *core) applyActionRefused(b *conv.ActionRefused, rule id.ID) {
+	if b.Action == nil && b.Code == rules.SkippedCode {
+		c.changeRuleState(func(s *conv.RuleState) {
+			s.SkippedPolicies = append(slices.Clip(s.SkippedPolicies), rule.Bytes())
+		})
 	}
 }
 

@@ -11185,6 +11185,7 @@ type RuleState struct {
 	CustomerAttributes []*centre.Value        `protobuf:"bytes,3,rep,name=customer_attributes,json=customerAttributes,proto3" json:"customer_attributes,omitempty"`
 	Replies            uint32                 `protobuf:"varint,4,opt,name=replies,proto3" json:"replies,omitempty"` // of rules, since an agent last wrote
 	CustomerLabels     [][]byte               `protobuf:"bytes,5,rep,name=customer_labels,json=customerLabels,proto3" json:"customer_labels,omitempty"`
+	SkippedPolicies    [][]byte               `protobuf:"bytes,2810,rep,name=skipped_policies,json=skippedPolicies,proto3" json:"skipped_policies,omitempty"` // those whose skip is recorded. Since cluster version 7
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -11250,6 +11251,13 @@ func (x *RuleState) GetReplies() uint32 {
 func (x *RuleState) GetCustomerLabels() [][]byte {
 	if x != nil {
 		return x.CustomerLabels
+	}
+	return nil
+}
+
+func (x *RuleState) GetSkippedPolicies() [][]byte {
+	if x != nil {
+		return x.SkippedPolicies
 	}
 	return nil
 }
@@ -17199,13 +17207,14 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\fany_by_cause\x18\x03 \x01(\bR\n" +
 	"anyByCause\"\x1f\n" +
 	"\tRuleActed\x12\x12\n" +
-	"\x04rule\x18\x01 \x01(\fR\x04rule\"\xdb\x01\n" +
+	"\x04rule\x18\x01 \x01(\fR\x04rule\"\x87\x02\n" +
 	"\tRuleState\x12.\n" +
 	"\x06timers\x18\x01 \x03(\v2\x16.parley.conv.RuleTimerR\x06timers\x12\x14\n" +
 	"\x05acted\x18\x02 \x03(\fR\x05acted\x12E\n" +
 	"\x13customer_attributes\x18\x03 \x03(\v2\x14.parley.centre.ValueR\x12customerAttributes\x12\x18\n" +
 	"\areplies\x18\x04 \x01(\rR\areplies\x12'\n" +
-	"\x0fcustomer_labels\x18\x05 \x03(\fR\x0ecustomerLabels\"\xa2\x01\n" +
+	"\x0fcustomer_labels\x18\x05 \x03(\fR\x0ecustomerLabels\x12*\n" +
+	"\x10skipped_policies\x18\xfa\x15 \x03(\fR\x0fskippedPolicies\"\xa2\x01\n" +
 	"\x05Clock\x12+\n" +
 	"\x06target\x18\x01 \x01(\x0e2\x13.parley.conv.TargetR\x06target\x12\x14\n" +
 	"\x05since\x18\x02 \x01(\x03R\x05since\x12\x17\n" +

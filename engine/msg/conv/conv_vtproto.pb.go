@@ -11020,6 +11020,19 @@ func (m *RuleState) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.SkippedPolicies) > 0 {
+		for iNdEx := len(m.SkippedPolicies) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.SkippedPolicies[iNdEx])
+			copy(dAtA[i:], m.SkippedPolicies[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.SkippedPolicies[iNdEx])))
+			i--
+			dAtA[i] = 0x1
+			i--
+			dAtA[i] = 0xaf
+			i--
+			dAtA[i] = 0xd2
+		}
+	}
 	if len(m.CustomerLabels) > 0 {
 		for iNdEx := len(m.CustomerLabels) - 1; iNdEx >= 0; iNdEx-- {
 			i -= len(m.CustomerLabels[iNdEx])
@@ -21196,6 +21209,12 @@ func (m *RuleState) SizeVT() (n int) {
 		for _, b := range m.CustomerLabels {
 			l = len(b)
 			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
+	if len(m.SkippedPolicies) > 0 {
+		for _, b := range m.SkippedPolicies {
+			l = len(b)
+			n += 3 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
 	}
 	n += len(m.unknownFields)
@@ -47196,6 +47215,38 @@ func (m *RuleState) UnmarshalVT(dAtA []byte) error {
 			}
 			m.CustomerLabels = append(m.CustomerLabels, make([]byte, postIndex-iNdEx))
 			copy(m.CustomerLabels[len(m.CustomerLabels)-1], dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
+		case 2810:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field SkippedPolicies", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.SkippedPolicies = append(m.SkippedPolicies, make([]byte, postIndex-iNdEx))
+			copy(m.SkippedPolicies[len(m.SkippedPolicies)-1], dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
