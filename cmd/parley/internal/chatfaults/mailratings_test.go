@@ -15,6 +15,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/integration/mail/receive"
 	"parley/internal/testlevel"
+	"parley/internal/testport"
 )
 
 var ratingPath = regexp.MustCompile(`/rate/\w+`)
