@@ -209,21 +209,22 @@ func (h *history) settledInTarget(source *thread, message event.Event) bool {
 	shownSince := map[id.ID]time.Time{source.Self.ID: message.At}
 	for range h.all { // each round reaches one conversation further along a chain
 		for _, c := range h.all {
-			var by id.ID // the source by which c shows the message
-			isReferenced := false
+			isReferenced := map[id.ID]bool{} // of each source by which c shows the message
 			for _, e := range c.Log {
 				body := e.Body.(*conv.Event)
 				if from := showsFrom(&e, source, message, shownSince); !from.IsZero() {
-					by, isReferenced = from, body.GetPosted() != nil
+					isReferenced[from] = body.GetPosted() != nil
 					if _, known := shownSince[c.Self.ID]; !known {
 						shownSince[c.Self.ID] = e.At
 					}
 				}
-				if body.GetUnmerged().GetSource() != nil && id.FromBytes(body.GetUnmerged().Conversation) == by {
-					by = id.ID{}
+				if body.GetUnmerged().GetSource() != nil {
+					delete(isReferenced, id.FromBytes(body.GetUnmerged().Conversation))
 				}
-				if !by.IsZero() && (isReply(e) || isDecision(e) && !isReferenced) {
-					return true
+				for _, referenced := range isReferenced {
+					if isReply(e) || isDecision(e) && !referenced {
+						return true
+					}
 				}
 			}
 		}
