@@ -61,6 +61,7 @@ type out struct {
 		writing  bool
 		closing  bool // the close frame was written or is queued
 		closed   bool
+		peerDone bool      // the client has sent its close frame
 		slow     time.Time // start of the period in which progress is measured; zero if the session is not behind
 		took     int64     // bytes accepted before that period
 		dropped  bool      // pushes were discarded
@@ -254,6 +255,7 @@ func (o *out) run() {
 			o.mu.writing, o.mu.slow = false, time.Time{}
 			o.releaseSocket()
 			o.scheduleResend()
+			o.hangUp()
 			o.mu.Unlock()
 			return
 		}
@@ -457,13 +459,25 @@ func (o *out) control(data []byte) {
 }
 
 // linger reads until the client has closed the connection. If the server closed it while there is unread data, TCP would reset
-// the connection and the client would not receive the last frames.
-func (o *out) linger() {
+// the connection and the client would not receive the last frames. peerDone means that the client's close frame was
+// read, after which it sends nothing.
+func (o *out) linger(peerDone bool) {
 	o.mu.Lock()
+	o.mu.peerDone = peerDone
+	o.hangUp()
 	closing := o.mu.closing && !o.mu.closed
 	o.mu.Unlock()
 	if closing {
 		_, _ = io.Copy(io.Discard, o.conn)
+	}
+}
+
+// hangUp closes the connection once both sides have sent their close frames. The server has to do this first
+// (RFC 6455, 7.1.1), and a browser waits for it before it tells the page. The lock must be held.
+func (o *out) hangUp() {
+	if o.mu.peerDone && !o.mu.writing {
+		o.mu.closed = true
+		_ = o.conn.Close()
 	}
 }
 

@@ -88,7 +88,8 @@ func (s *Session) serve() {
 				s.answer(0, nil, protocol.NewError(protocol.TooLarge).With("limit", s.server.Limits.FrameBytes()))
 				s.end(protocol.CloseTooLarge)
 			}
-			s.linger()
+			_, peerDone := errors.AsType[*websocket.CloseError](err)
+			s.linger(peerDone)
 			return
 		}
 		now := s.now()
