@@ -3,6 +3,7 @@ package session_test
 import (
 	"context"
 	"encoding/json"
+	"maps"
 	"net"
 	"net/http"
 	"slices"
@@ -36,6 +37,25 @@ func TestOtherGatewaysOfTheCluster(t *testing.T) {
 		}
 	}, func(o *session.Options, _ *hub.Options) {
 		o.OtherGateways = func() []string { return []string{other + "/support"} }
+	})
+}
+
+// The clients of a gateway that fails must not all go to the same other one.
+func TestFirstFallbacksAreSpread(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		first := map[string]int{}
+		for n := range byte(6) {
+			_, ok := r.customer(n)
+			if all := slices.Sorted(slices.Values(ok.Gateways)); len(slices.Compact(all)) != 3 {
+				t.Fatalf("gateways %q", ok.Gateways)
+			}
+			first[ok.Gateways[0]]++
+		}
+		if want := map[string]int{"ws://b/ws": 2, "ws://c/ws": 2, "ws://d/ws": 2}; !maps.Equal(first, want) {
+			t.Errorf("first fallbacks %v, want %v", first, want)
+		}
+	}, func(o *session.Options, _ *hub.Options) {
+		o.OtherGateways = func() []string { return []string{"http://b", "http://c", "http://d"} }
 	})
 }
 

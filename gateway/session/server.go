@@ -47,8 +47,9 @@ type Server struct {
 	customers   addresses
 	handshakes  handshakes
 	visitors    visitors
-	refusals    atomic.Int64 // connections that limits have refused since the last log line
-	screened    atomic.Int64 // connections whose hellos screen awaits
+	refusals    atomic.Int64  // connections that limits have refused since the last log line
+	screened    atomic.Int64  // connections whose hellos screen awaits
+	fallback    atomic.Uint64 // selects the gateway that the next client tries first
 	refusalLog  rate.Sometimes
 	outages     rate.Sometimes
 	hellos      chan struct{} // one element for each client that is being signed in
@@ -262,13 +263,19 @@ func (s *Server) ownPage(origin, host string) bool {
 	return sameHost(origin, host) || slices.Contains(s.PageOrigins(), origin)
 }
 
-// sockets returns the WebSocket addresses of the cluster's other gateways.
+// sockets returns the WebSocket addresses of the cluster's other gateways. Clients try them in this order, so each
+// call begins with the next one.
 func (s *Server) sockets() (all []string) {
-	for _, o := range s.OtherGateways() {
-		all = append(all, "ws"+strings.TrimPrefix(o, "http")+"/ws")
+	others := s.OtherGateways()
+	first := s.fallback.Add(1)
+	for i := range uint64(len(others)) {
+		all = append(all, socketOf(others[(first+i)%uint64(len(others))]))
 	}
 	return all
 }
+
+// socketOf returns the WebSocket address of the gateway with this public URL.
+func socketOf(url string) string { return "ws" + strings.TrimPrefix(url, "http") + "/ws" }
 
 // Origins returns the origins of URLs as browsers write them: scheme and host in lower case, without a path and a default port.
 func Origins(urls []string) (all []string) {
