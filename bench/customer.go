@@ -24,7 +24,7 @@ type customer struct {
 	conn     *client.Session
 
 	served  atomic.Bool  // an agent holds the present conversation
-	resumed atomic.Int64 // when a lost connection was last resumed while served, unix ms
+	resumed atomic.Int64 // when a connection to the last gateway was lost and resumed while served, unix ms
 
 	lines    chan delivery // messages the customer received
 	assigned chan string   // agent
@@ -61,11 +61,7 @@ func (t *customer) dial(ctx context.Context, inbox string) error {
 		Self actor `json:"self"`
 	}
 	o := t.registry.options(t.registry.customersAt(), hello, t.event)
-	o.Noted = func(n client.Note) {
-		if t.registry.noted(n); n.What == client.Resumed && t.served.Load() {
-			t.resumed.Store(time.Now().UnixMilli())
-		}
-	}
+	o.Noted = t.noted
 	conn, err := client.Open(ctx, o, &ok)
 	if err != nil {
 		return err
@@ -73,6 +69,16 @@ func (t *customer) dial(ctx context.Context, inbox string) error {
 	t.conn, t.contact = conn, ok.Self.ID
 	t.registry.opened(conn, "customer")
 	return nil
+}
+
+// noted records the return from the last gateway, which is the one that is killed. A customer of another gateway may
+// resume long after the kill, when the mix moves it to the killed one; that says nothing about the failover.
+func (t *customer) noted(n client.Note) {
+	t.registry.noted(n)
+	survivors := t.registry.gateways[:len(t.registry.gateways)-1]
+	if n.What == client.Resumed && t.served.Load() && !slices.Contains(survivors, n.From) {
+		t.resumed.Store(time.Now().UnixMilli())
+	}
 }
 
 // discardFigures ends a warm-up. All customers share these figures.
