@@ -92,7 +92,7 @@ type Conn struct {
 // Dial connects to the base URL (http://host:port) and says hello with body; hello's answer is decoded into ok unless nil.
 // events gets every event and push from the reader's goroutine and must not block for long.
 func Dial(ctx context.Context, base string, hello any, ok any, events func(Frame)) (*Conn, error) {
-	c, g, err := dial(ctx, base, hello, SessionOptions{Events: events})
+	c, g, err := dial(ctx, base, hello, SessionOptions{Events: events}, handshakeWithin)
 	if err != nil || ok == nil {
 		return c, err
 	}
@@ -103,9 +103,16 @@ func Dial(ctx context.Context, base string, hello any, ok any, events func(Frame
 	return c, nil
 }
 
-// dial is Dial with the options Events, Received, Sent and DialContext.
-func dial(ctx context.Context, base string, hello any, o SessionOptions) (*Conn, *greeting, error) {
-	d := websocket.Dialer{Subprotocols: []string{Subprotocol}, HandshakeTimeout: 10 * time.Second, ReadBufferSize: 4096, WriteBufferPool: &writeBuffers,
+// How long a gateway may take to accept a connection. The one that bye names has less time, because the session can
+// return to the previous one.
+const (
+	handshakeWithin = 10 * time.Second
+	moveWithin      = 1500 * time.Millisecond
+)
+
+// dial is Dial with the options Events, Received, Sent and DialContext. within bounds the handshake.
+func dial(ctx context.Context, base string, hello any, o SessionOptions, within time.Duration) (*Conn, *greeting, error) {
+	d := websocket.Dialer{Subprotocols: []string{Subprotocol}, HandshakeTimeout: within, ReadBufferSize: 4096, WriteBufferPool: &writeBuffers,
 		NetDialContext: o.DialContext}
 	ws, resp, err := d.DialContext(ctx, "ws"+strings.TrimPrefix(base, "http")+"/ws", http.Header{"Origin": {base}})
 	if err != nil {

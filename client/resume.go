@@ -60,7 +60,10 @@ func (s *Session) dismissed(f Frame) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.mu.left, s.mu.bye = true, ms(bye.ReconnectMS)
+	s.mu.left, s.mu.bye, s.mu.moveTo = true, ms(bye.ReconnectMS), ""
+	if named := httpOf([]string{bye.Gateway}); len(named) > 0 {
+		s.mu.moveTo = named[0]
+	}
 }
 
 // pass delivers a frame; tell is held.

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"net"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -73,6 +74,7 @@ type Session struct {
 		offset   int64
 		bye      time.Duration
 		left     bool   // the gateway said bye
+		moveTo   string // the gateway that bye has named
 		silent   bool   // nothing arrived from it any more
 		moved    bool   // the connection is ended by Move
 		epoch    string // of the last hello that had one
@@ -100,12 +102,12 @@ func Open(ctx context.Context, o SessionOptions, ok any) (*Session, error) {
 	s.mu.gateways = slices.Clone(o.Gateways)
 	s.mu.up = make(chan struct{})
 	s.mu.cursors = map[string]uint64{}
-	conn, g, err := s.dial()
+	conn, g, err := s.dial(handshakeWithin)
 	for tries, late := 0, time.Now().Add(2*longestWait); isBusy(err); tries++ {
 		if wait := retryDelay(err, tries); wait >= time.Until(late) || !backoff.Sleep(ctx, wait) {
 			break
 		}
-		conn, g, err = s.dial()
+		conn, g, err = s.dial(handshakeWithin)
 	}
 	if err != nil {
 		s.cancel()
@@ -225,6 +227,10 @@ func (s *Session) again(from string, lost time.Time) *Conn {
 		back, s.mu.moved = Moved, false
 	}
 	s.mu.Unlock()
+	if conn := s.moveAsTold(from); conn != nil {
+		s.o.Noted(Note{What: Resumed, Gateway: conn.base, From: from, Away: time.Since(lost)})
+		return conn
+	}
 	var failure error
 	for tries, reached := 0, 0; ; tries++ {
 		failures := tries
@@ -234,7 +240,7 @@ func (s *Session) again(from string, lost time.Time) *Conn {
 		if !s.pause(tries, reconnectDelay(failures, failure), failure) {
 			return nil
 		}
-		conn, _, err := s.dial()
+		conn, _, err := s.dial(handshakeWithin)
 		if err == nil {
 			s.o.Noted(Note{What: back, Gateway: s.Gateway(), From: from, Away: time.Since(lost)})
 			return conn
@@ -248,6 +254,33 @@ func (s *Session) again(from string, lost time.Time) *Conn {
 		back = Resumed // it is not where Move said
 		failure = err
 	}
+}
+
+// moveAsTold signs in at the gateway that bye has named. It returns nil if there is none. It also returns nil if the
+// attempt fails, and then the previous gateway is tried next, without a delay.
+func (s *Session) moveAsTold(from string) *Conn {
+	s.mu.Lock()
+	to := s.mu.moveTo
+	s.mu.moveTo = ""
+	if to == "" {
+		s.mu.Unlock()
+		return nil
+	}
+	within := moveWithin
+	if to == from || strings.HasPrefix(from, "https:") && !strings.HasPrefix(to, "https:") { // a move never gives up TLS
+		to, within = from, handshakeWithin
+	}
+	rest := slices.DeleteFunc(s.mu.gateways, func(g string) bool { return g == to || g == from })
+	s.mu.gateways = slices.Concat([]string{to, from}, rest)
+	s.mu.left, s.mu.bye = false, 0
+	s.mu.Unlock()
+	conn, _, err := s.dial(within)
+	if err != nil {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.mu.left, s.mu.bye = true, 0
+	}
+	return conn
 }
 
 func isBusy(err error) bool {
@@ -293,7 +326,7 @@ func (s *Session) pause(tries int, longest time.Duration, failure error) bool {
 }
 
 // dial makes one connection and signs in. Events are delivered only after the answer to hello was processed.
-func (s *Session) dial() (*Conn, *greeting, error) {
+func (s *Session) dial(within time.Duration) (*Conn, *greeting, error) {
 	ctx, cancel := context.WithTimeout(s.ctx, s.o.Answer)
 	defer cancel()
 	body := make(map[string]any, len(s.o.Hello)+1)
@@ -325,7 +358,7 @@ func (s *Session) dial() (*Conn, *greeting, error) {
 			s.event(f)
 		}
 	}
-	conn, g, err := dial(ctx, base, body, o)
+	conn, g, err := dial(ctx, base, body, o, within)
 	if err != nil {
 		return nil, nil, err
 	}

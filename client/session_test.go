@@ -94,6 +94,46 @@ func TestAByeInsteadOfHellosAnswer(t *testing.T) {
 	}
 }
 
+// A session goes to the gateway that bye names, and returns if that one refuses the connection.
+func TestAByeThatNamesAGateway(t *testing.T) {
+	serve := func(_ int, ws *websocket.Conn) { answer(t, ws); stay(ws) }
+	socketOf := func(url string) string { return "ws" + strings.TrimPrefix(url, "http") + "/ws" }
+	refusing := httptest.NewServer(http.NotFoundHandler())
+	defer refusing.Close()
+	for _, named := range []string{gateway(t, serve), refusing.URL} {
+		fallback := gateway(t, serve)
+		first := gateway(t, func(n int, ws *websocket.Conn) {
+			answer(t, ws, socketOf(fallback))
+			if n == 0 {
+				bye := protocol.Bye{Why: "draining", ReconnectMS: 1, Gateway: socketOf(named)}
+				_ = ws.WriteJSON(map[string]any{"ev": "bye", "body": bye})
+				_ = ws.WriteMessage(websocket.CloseMessage, websocket.FormatCloseMessage(protocol.CloseDraining, ""))
+			}
+			stay(ws)
+		})
+		resumed := make(chan string, 8)
+		s, err := client.Open(t.Context(), client.SessionOptions{
+			Gateways: []string{first}, Hello: map[string]any{"role": "customer"}, Events: func(client.Frame) {},
+			Noted: func(n client.Note) {
+				if n.What == client.Resumed {
+					resumed <- n.Gateway
+				}
+			},
+		}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		want := named
+		if named == refusing.URL {
+			want = first
+		}
+		if got := <-resumed; got != want {
+			t.Errorf("resumed at %s, want %s", got, want)
+		}
+		s.Close()
+	}
+}
+
 // A client that is moved to another gateway has lost nothing. Such a move must not be counted as a fault.
 func TestAMoveIsNotALoss(t *testing.T) {
 	notes := make(chan client.Note, 8)

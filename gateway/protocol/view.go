@@ -480,6 +480,7 @@ type AgentRow struct {
 type Bye struct {
 	Why         string `json:"why" class:"plain" public:"true" enum:"draining,signed_out,replaced,banned"`
 	ReconnectMS int64  `json:"reconnect_ms" public:"true"`
+	Gateway     string `json:"gateway,omitempty" class:"plain" public:"true" doc:"the WebSocket address to try first"`
 	By          *Named `json:"by,omitempty" public:"false" doc:"the supervisor who signed the agent out"`
 	Say         string `json:"say,omitempty" class:"plain" public:"false" doc:"what the supervisor says about it"`
 }

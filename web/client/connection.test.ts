@@ -123,6 +123,38 @@ describe('reconnecting', () => {
     expect(world.urls).toEqual(['ws://x/ws', 'ws://y/ws']);
   });
 
+  test('a move goes to the gateway that bye names, at once', async () => {
+    const { world, connection } = client();
+    const peer = await world.connect({ gateways: ['ws://y/ws'] });
+    peer.say({ ev: 'bye', body: { why: 'draining', reconnect_ms: 1, gateway: 'ws://new/ws' } });
+    peer.drop(1001);
+    expect(world.urls).toEqual(['ws://x/ws', 'ws://new/ws']);
+    (await world.connect()).drop();
+    expect(connection.state.kind).toBe('waiting'); // the move is over, so this is an ordinary interruption
+    expect(connection.address).toBe('ws://new/ws');
+  });
+
+  test.each(['refuses', 'is silent'])('a client returns within 2 s if the gateway of a move %s', async (fault) => {
+    const { world, connection } = client();
+    const peer = await world.connect({ gateways: ['ws://y/ws'] });
+    peer.say({ ev: 'bye', body: { why: 'draining', reconnect_ms: 1, gateway: 'ws://new/ws' } });
+    peer.drop(1001);
+    if (fault === 'refuses') world.peer.drop();
+    else await world.pass(1_500);
+    expect(world.urls).toEqual(['ws://x/ws', 'ws://new/ws', 'ws://x/ws']);
+    await world.connect();
+    expect(connection.online).toBe(true);
+  });
+
+  test.each(['wss://x/ws', 'ws://y/ws'])('a move to %s goes through the load balancer again', async (gateway) => {
+    const { world } = client(new World(), 'wss://x/ws');
+    const peer = await world.connect({ gateways: [gateway] });
+    peer.say({ ev: 'bye', body: { why: 'draining', reconnect_ms: 1, gateway } });
+    peer.drop(1001);
+    await world.pass(5_000);
+    expect(world.urls).toEqual(['wss://x/ws', 'wss://x/ws']);
+  });
+
   test('who came by TLS stays with it: browsers let nobody go on without', async () => {
     const { world } = client(new World(), 'wss://x/ws');
     (await world.connect({ gateways: ['ws://y/ws', 'wss://z/ws'] })).drop();

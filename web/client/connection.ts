@@ -22,6 +22,8 @@ const LIFE_MS = 10_000;
 const LOOK_MS = 5_000;
 /** If nothing has arrived for this long while an answer is awaited, the gateway may be frozen and gets a ping. */
 const DOUBT_MS = 2_000;
+/** How long the gateway that `bye` names may take to accept the connection. Pages report an outage after 2 s. */
+const MOVE_MS = 1_500;
 /** How long `call` repeats a command with one key. */
 export const PATIENCE_MS = 20_000;
 /**
@@ -100,6 +102,10 @@ export class Connection extends Emitter<Heard> {
   #quietMs = QUIET_MS;
   #cancelListen = () => {};
   #byeMs = 0;
+  /** The gateway that `bye` has named. */
+  #moveTo?: string;
+  /** Whether the first address is such a gateway, and has not answered hello yet. */
+  #moving = false;
   #cancelRetry = () => {};
 
   constructor(options: Options) {
@@ -240,6 +246,8 @@ export class Connection extends Emitter<Heard> {
   #connect(): void {
     this.#cancelRetry();
     this.#drop(1000);
+    this.#byeMs = 0;
+    this.#moveTo = undefined;
     this.#lostAt ||= this.env.now();
     const why = this.state.kind === 'waiting' ? this.state.why : undefined;
     this.#set({ kind: 'connecting', since: this.#lostAt, ...(why && { why }) });
@@ -253,7 +261,8 @@ export class Connection extends Emitter<Heard> {
     }
     this.#socket = socket;
     // If packets are dropped, no error is ever reported, so the client stops waiting itself.
-    const cancel = this.env.after(ANSWER_MS, () => this.#socket === socket && this.#lost(SILENT));
+    const within = this.#moving ? MOVE_MS : ANSWER_MS;
+    const cancel = this.env.after(within, () => this.#socket === socket && this.#lost(SILENT));
     this.#cancelRetry = cancel;
     this.#reached = false;
     socket.onopen = () => {
@@ -283,6 +292,7 @@ export class Connection extends Emitter<Heard> {
         this.#reachedTries = 0;
         this.#broken = 0;
         this.#lostAt = 0;
+        this.#moving = false;
         this.#others(ok.gateways ?? []);
         this.offset = ok.now - this.env.now();
         this.#quietMs = (ok.limits.ping_ms ?? 0) * 0.6 || QUIET_MS;
@@ -332,18 +342,38 @@ export class Connection extends Emitter<Heard> {
   }
 
   #push(push: Push): void {
-    if (push.ev === 'bye') this.#byeMs = push.body.reconnect_ms;
+    if (push.ev === 'bye') {
+      this.#byeMs = push.body.reconnect_ms;
+      this.#moveTo = push.body.gateway;
+    }
     this.emit('push', push);
   }
 
-  /**
-   * Stores the addresses of other gateways and keeps the configured one. A client that connected with TLS uses only
-   * addresses with TLS.
-   */
+  /** Stores the addresses of other gateways and keeps the configured one. */
   #others(gateways: string[]): void {
-    const [here, { url }] = [this.#addresses[0]!, this.#options];
-    const open = url.startsWith('wss:') ? gateways.filter((g) => g.startsWith('wss:')) : gateways;
-    this.#addresses = [...new Set([here, ...open, url])];
+    this.#addresses = [...new Set([this.address, ...gateways.filter((g) => this.#usable(g)), this.#options.url])];
+  }
+
+  /** A client that connected with TLS uses only addresses with TLS. */
+  #usable(gateway: string): boolean {
+    return gateway.startsWith('wss:') || !this.#options.url.startsWith('wss:');
+  }
+
+  /**
+   * Connects to the gateway that `bye` has named, or to the same address, which may be that of a load balancer. It
+   * sets no timer, because browsers delay those of hidden pages.
+   */
+  #move(to: string): void {
+    this.#moving = to !== this.address && this.#usable(to);
+    if (this.#moving) this.#addresses = [...new Set([to, ...this.#addresses])];
+    this.#connect();
+  }
+
+  /** Returns to the previous gateway after a move has failed. */
+  #moveBack(): void {
+    this.#moving = false;
+    this.#addresses.push(this.#addresses.shift()!);
+    this.#connect();
   }
 
   /** The current socket is no longer used. */
@@ -354,6 +384,8 @@ export class Connection extends Emitter<Heard> {
     if (what === 'sign_in') return this.#halt({ code: 'sign_in_again', message: reason });
     if (what === 'stop') return this.#halt({ code: 'not_allowed', message: reason });
     if (this.#broken >= BROKEN_LIMIT) return this.#halt({ code: 'broken_frames', message: reason });
+    if (this.#moving) return this.#moveBack();
+    if (this.#moveTo) return this.#move(this.#moveTo);
     this.#lostAt ||= this.env.now();
     // If a node failed, is stopping or does not answer, the next one is tried. After a mere interruption the same one
     // is tried once more.
@@ -364,7 +396,6 @@ export class Connection extends Emitter<Heard> {
     if (refusal) delay = Math.max(delay, refusal.retryAfter);
     // The server says when it expects to be back. The time is randomised, so that not all clients reconnect at once.
     if (this.#byeMs > 0) delay = Math.min(LONGEST_MS, Math.round(this.#byeMs * (1 + fraction(this.env) / 2)));
-    this.#byeMs = 0;
     const retryAt = this.env.now() + delay;
     this.#cancelRetry = this.env.after(delay, () => this.#connect());
     const why = refusal?.code ?? (code === 4429 ? 'rate_limited' : '');

@@ -6266,6 +6266,8 @@ export interface components {
         Bye: {
             /** @description the supervisor who signed the agent out */
             by?: components["schemas"]["Named"];
+            /** @description the WebSocket address to try first */
+            gateway?: string;
             /** Format: int64 */
             reconnect_ms: number;
             /** @description what the supervisor says about it */
