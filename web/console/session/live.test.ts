@@ -659,3 +659,19 @@ test('queues are in the order of their names, also one that comes later', async 
   await settle();
   expect(live.store.state.queues!.map((q) => q.name)).toEqual(['Queue 1', 'Queue 2', 'Queue 3', 'Queue 10']);
 });
+
+test.each([
+  { what: 'a move to another node', bye: true, awayMs: 20, reported: false },
+  { what: 'a move that took long', bye: true, awayMs: 3_000, reported: true },
+  { what: 'a lost connection', bye: false, awayMs: 600, reported: true },
+])('after $what, "Connected again" is shown: $reported', async ({ bye, awayMs, reported }) => {
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const peer = await world.connect();
+  if (bye) peer.say({ ev: 'bye', body: { why: 'draining', reconnect_ms: 1 } });
+  peer.drop(1001);
+  await world.pass(awayMs);
+  await world.connect();
+  vi.advanceTimersByTime(600);
+  expect(live.store.state.back !== null).toBe(reported);
+});

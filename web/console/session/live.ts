@@ -128,6 +128,8 @@ export class Live {
   #short = true;
   #names = new Map<string, string>();
   #caughtUp = 0;
+  /** A client that is sent to another node and arrives before this time does not report that it is back. */
+  #quietUntil = 0;
   #wasOnline = false;
   #readNow = new Set<string>();
   #shown = { conv: '', until: 0 };
@@ -449,7 +451,9 @@ export class Live {
     this.#watches.resume();
     if (this.#wasOnline) {
       // Missed events follow at once and can be counted after a moment.
-      setTimeout(() => this.store.set({ back: { lines: this.#caughtUp, at: this.now() } }), 600);
+      if (this.connection.env.now() >= this.#quietUntil)
+        setTimeout(() => this.store.set({ back: { lines: this.#caughtUp, at: this.now() } }), 600);
+      this.#quietUntil = 0;
       // A server that was unreachable may have been upgraded.
       void this.checkVersion();
     } else if (this.prefs.value.push || this.kept.get(PUSH_OWNER)) {
@@ -584,6 +588,7 @@ export class Live {
   #push(push: Push): void {
     const { ev, conv } = push;
     if (ev === 'me') this.#me(push.body);
+    else if (ev === 'bye' && push.body.reconnect_ms <= 1) this.#quietUntil = this.connection.env.now() + 2_000;
     else if (ev === 'row') this.conversations.row(push.body.row);
     else if (ev === 'queues') this.#queues(push.body.queues, push.body.all ?? !this.#short);
     else if (ev === 'agents') this.#agents(push.body);
