@@ -236,6 +236,14 @@ func (g *Gateway) Drain() { g.sessions.Drain() }
 // Resume accepts sessions again after Drain.
 func (g *Gateway) Resume() { g.sessions.Resume() }
 
+// Connections returns the number of WebSocket connections of clients.
+func (g *Gateway) Connections() int { return g.sessions.Connections() }
+
+// Move asks clients to connect to other gateways, as session.Server.Move describes.
+func (g *Gateway) Move(ctx context.Context, targets []string) int {
+	return g.sessions.Move(ctx, targets)
+}
+
 // Close drains, waits for the sessions to end until the context is done, and stops. The backend must be stopped after it.
 func (g *Gateway) Close(ctx context.Context) {
 	g.endWaits()

@@ -204,9 +204,16 @@ func (s *Session) leave() {
 	if outage {
 		return // a grace period that began here would end before anybody can come back; the shards notice sessions that stay away
 	}
-	for ref := range live {
-		s.notify(ref, true, notifyTries)
+	report := func() {
+		for ref := range live {
+			s.notify(ref, true, notifyTries)
+		}
 	}
+	if s.moved.Load() {
+		time.AfterFunc(moveOverlap, report)
+		return
+	}
+	report()
 }
 
 // pairs appends the entities that must know that this session is connected. It forgets closed conversations, which have no sessions.

@@ -157,6 +157,7 @@ func decodeBody(raw json.RawMessage, v any) *protocol.Error {
 // begin assigns the session to its caller.
 func (s *Session) begin(c service.Caller, role string) {
 	c.Session = s.id
+	s.active.Store(s.now().UnixMilli())
 	s.caller.Store(&c)
 	s.endHandshake()
 	s.server.metrics.sessions.WithLabelValues("new").Dec()
@@ -169,10 +170,14 @@ func (s *Session) helloOK(self protocol.Self) *protocol.HelloOK {
 	if s.server.Epoch != nil {
 		epoch = strconv.FormatUint(s.server.Epoch(), 36)
 	}
+	gateways := s.server.sockets()
+	if len(gateways) > 0 {
+		s.fallback = gateways[0]
+	}
 	return &protocol.HelloOK{
 		Now: s.now().UnixMilli(), Session: s.id.String(), Epoch: epoch, Self: self,
 		Limits:   protocol.Limits{Text: l.Text, FileBytes: l.FileBytes, Files: l.Files, PingMS: l.Ping.Milliseconds(), FrameBytes: l.FrameBytes()},
-		Gateways: s.server.sockets(),
+		Gateways: gateways,
 	}
 }
 

@@ -21,6 +21,7 @@ type metrics struct {
 	letGo     prometheus.Counter
 	slow      prometheus.Counter
 	fills     prometheus.Counter
+	moves     prometheus.Counter
 	writers   prometheus.Gauge
 }
 
@@ -52,10 +53,12 @@ func newMetrics(r prometheus.Registerer) *metrics {
 		letGo:     counter("buffers_let_go_total", "Buffers of slow readers let go, to be caught up from the log."),
 		slow:      counter("too_slow_total", "Sessions closed because they stayed slow."),
 		fills:     counter("catch_ups_total", "Catch-ups from the log."),
+		moves:     counter("moves_total", "Clients that were asked to move to a node with fewer clients."),
 		writers:   prometheus.NewGauge(prometheus.GaugeOpts{Name: "parley_session_writers", Help: "Goroutines that wait for busy sockets."}),
 	}
 	if r != nil {
 		r.MustRegister(m.sessions, m.closes, commands, m.ack, m.hello, m.frameWait, m.resumes, m.refused, m.bytes, m.letGo, m.slow, m.fills, m.writers)
+		r.MustRegister(m.moves)
 	}
 	return m
 }

@@ -85,6 +85,9 @@ func (s *Session) frame(data []byte, read time.Time) {
 		s.endWithError(protocol.NewError(protocol.Invalid).With("field", "id"))
 		return
 	}
+	if c.Name != "ping" {
+		s.active.Store(now.UnixMilli())
+	}
 	s.request(&r, c, read, now)
 }
 

@@ -32,6 +32,7 @@ type personState struct {
 	refresh       refresher
 	told          []byte // the last push of me
 	toldAt        time.Time
+	hasOffers     bool           // the last push of me had offers
 	postponed     bool           // a refresh is scheduled to push a state that came too early
 	parked        map[id.ID]bool // may be parked with the agent, but their views have not arrived yet
 	mentions      []*agt.Mention // already checked for parked conversations; used only by the refresh
@@ -312,6 +313,7 @@ func (s *Session) me(v *agt.View) {
 	same := bytes.Equal(b, d.told)
 	if !same {
 		d.told, d.toldAt = b, s.now()
+		d.hasOffers = len(me.Offers) > 0
 	}
 	s.state.Unlock()
 	if !same {
