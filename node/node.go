@@ -79,6 +79,7 @@ type Node struct {
 	stopBackups func()
 	stopTables  func()
 	stopShipper func()
+	stopSharing func()
 	cutter      *cut.Cutter                    // nil: this node is alone
 	shipper     atomic.Pointer[backup.Shipper] // nil without backup.continuous
 	fileStore   *filestore.Store               // nil: attachments are kept on the nodes
@@ -101,7 +102,7 @@ const (
 func Start(ctx context.Context, o Options) (*Node, error) {
 	o.ensureDefaults()
 	n := &Node{opts: o, conf: o.Config, log: o.Logger, stopMail: func() {}, stopBackups: func() {}, stopShipper: func() {}, stopOps: func() error { return nil }}
-	n.stopTables = func() {}
+	n.stopTables, n.stopSharing = func() {}, func() {}
 	var m *discovery
 	var err error
 	if o.Clustered {
@@ -209,6 +210,7 @@ func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *disc
 	}
 	n.starting("")
 	n.probes.Started(handler)
+	n.shareClients()
 	return nil
 }
 
@@ -427,6 +429,7 @@ func (n *Node) Stop() error {
 		n.peers.stopHealth() // a recovery must not undo the next steps
 	}
 	n.checks.Drain("the node is stopping")
+	n.stopSharing()
 	n.stopBackups()
 	n.stopTables()
 	n.admin.Close()

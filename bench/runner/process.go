@@ -34,6 +34,7 @@ type serveOutput struct {
 // startServer starts a node on free ports, with room for so many connections.
 func (r Runner) startServer(connections int, args ...string) (*child, error) {
 	serve, env := bench.ServeCommand(connections)
+	env = append(env, "PARLEY_PEERS_REBALANCE_CLIENTS=false") // the scenarios place their clients themselves
 	return r.startChild("the server", env, append(serve, args...))
 }
 

@@ -50,6 +50,8 @@ type Peers struct {
 	Keys       string   `yaml:"keys" path:"" doc:"Folder with this node's certificate and the cluster's keys; empty: the folder keys in the data folder, where the first node on loopback creates them."`
 	ReplaceIn  Duration `yaml:"replace_in" range:"5s..24h" doc:"How long a node may be unreachable before its replicas are created on other nodes."`
 
+	RebalanceClients bool `yaml:"rebalance_clients" doc:"Whether this node asks clients to move when it has more than its share, and takes those of other nodes."`
+
 	SlowRoundTrip Duration `yaml:"slow_round_trip" range:"10ms..10s" doc:"Round trip to a majority above which a node is degraded if the others are four times as fast. Raise it on a node that is meant to be far away."`
 }
 
@@ -105,11 +107,14 @@ func Default() Config {
 		OpsBind:      "127.0.0.1",
 		OpsPort:      9090,
 		PushServices: "fcm.googleapis.com jmt17.google.com updates.push.services.mozilla.com *.notify.windows.com *.push.apple.com",
-		Peers:        Peers{Bind: "127.0.0.1", GossipPort: 7946, LinkPort: 7947, ReplaceIn: Duration(time.Minute), SlowRoundTrip: Duration(50 * time.Millisecond)},
-		S3:           S3{PathStyle: "auto", Credentials: "keys", SSE: "none", Timeout: Duration(30 * time.Second)},
-		Backup:       Backup{Every: Duration(24 * time.Hour), At: "00:00"},
-		Tables:       Tables{At: "01:00", Format: "parquet"},
-		Log:          Log{Level: "info", Format: "auto"},
+		Peers: Peers{
+			Bind: "127.0.0.1", GossipPort: 7946, LinkPort: 7947, ReplaceIn: Duration(time.Minute),
+			RebalanceClients: true, SlowRoundTrip: Duration(50 * time.Millisecond),
+		},
+		S3:     S3{PathStyle: "auto", Credentials: "keys", SSE: "none", Timeout: Duration(30 * time.Second)},
+		Backup: Backup{Every: Duration(24 * time.Hour), At: "00:00"},
+		Tables: Tables{At: "01:00", Format: "parquet"},
+		Log:    Log{Level: "info", Format: "auto"},
 		Limits: Limits{
 			Frame:        64 * KiB,
 			Text:         10_000,

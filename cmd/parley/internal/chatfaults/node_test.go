@@ -58,7 +58,7 @@ func (n *node) begin(join ...string) io.Reader {
 	n.ended, n.down = nil, false
 	n.process = exec.Command(theProgram(n.t), append(args, join...)...)
 	n.process.Env = append(os.Environ(), "PARLEY_LIMITS_PING=2s", "PARLEY_LIMITS_DEAD=8s", "PARLEY_LIMITS_PER_ADDRESS=100000", "PARLEY_LIMITS_STARTS_MINUTE=1000000",
-		"PARLEY_LOG_FORMAT=json")
+		"PARLEY_LOG_FORMAT=json", "PARLEY_PEERS_REBALANCE_CLIENTS=false") // the tests choose the nodes of their clients
 	n.process.Env = append(n.process.Env, n.env...)
 	n.process.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	n.process.Stderr = n.log
