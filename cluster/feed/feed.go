@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"log/slog"
 	"math"
 	"regexp"
@@ -50,7 +49,7 @@ type Options struct {
 	Lag func(shard uint16) uint64
 	// HasReaders reports whether all shards keep their changes for ReadersFor, also without a call of Keep; nil: they do not.
 	HasReaders func() bool
-	// RebuildFirst names an index. After Start, the others rebuild nothing until it has had its turn in each shard; empty: none waits.
+	// RebuildFirst names an index. After Start, the others rebuild nothing until its rebuilds have ended; empty: none waits.
 	RebuildFirst string
 }
 
@@ -136,7 +135,8 @@ func (f *Feed) Start() {
 }
 
 // CatchUp waits until an index includes everything that this node had applied before the call, or until ctx ends. It does not
-// wait for a shard whose last step has failed or that has no feed. It returns the shards of which the index still lacks changes.
+// wait for a shard whose last step has failed or that has no feed, nor for the rebuild of a shard that another node leads.
+// It returns the shards of which the index still lacks changes.
 // A query gives up its turn only if it has to wait.
 func (f *Feed) CatchUp(ctx context.Context, index string) (behind []uint16) {
 	for _, r := range f.indexes {
@@ -243,36 +243,4 @@ func guarded(do func() error) (err error) {
 		}
 	}()
 	return do()
-}
-
-// pinned is the state of a shard that is passed to consumers.
-type pinned struct {
-	*journal.View
-	stop <-chan struct{}
-}
-
-// withPinned calls do with the state of a shard at one index, and returns that index.
-func (f *Feed) withPinned(ctx context.Context, shard uint16, do func(Pinned) error) (uint64, error) {
-	v, err := f.opts.Log.View(shard)
-	if err != nil {
-		return 0, err
-	}
-	err = guarded(func() error { return do(pinned{v, ctx.Done()}) })
-	return v.Index(), errors.Join(err, v.Close())
-}
-
-// Entities implements Pinned. A large shard takes minutes, for which Close must not wait.
-func (p pinned) Entities(kind id.Kind) iter.Seq2[id.Ref, error] {
-	return func(yield func(id.Ref, error) bool) {
-		for e, err := range p.View.Entities(kind) {
-			select {
-			case <-p.stop:
-				err = journal.ErrStopped
-			default:
-			}
-			if !yield(e, err) || err != nil {
-				return
-			}
-		}
-	}
 }

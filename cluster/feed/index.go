@@ -3,6 +3,7 @@ package feed
 import (
 	"errors"
 	"iter"
+	"math"
 
 	"parley/cluster/journal"
 	"parley/engine/id"
@@ -11,6 +12,10 @@ import (
 // ErrNotReady is returned by an Index that lacks something which a starting node gets soon, such as the configuration.
 // The call is repeated shortly, and nothing is logged.
 var ErrNotReady = errors.New("feed: the index waits for the node to start")
+
+// Partial is the cursor of a shard whose Reset has not ended. After a restart, the feed resets or drops that shard. It lies
+// beyond the end of every log, so earlier releases do the same.
+const Partial = math.MaxInt64
 
 // Index is a store that is derived from the log of the shards that this node holds, even if it does not lead them. All of its
 // methods are called from one goroutine, which belongs only to this index, so a slow index does not delay other consumers or
@@ -30,7 +35,8 @@ type Index interface {
 	Cursor(shard uint16) (index uint64, err error)
 
 	// Reset deletes the shard from the store and reads the state that is pinned at one index, which becomes the cursor. It is called
-	// for a shard without a cursor, or if the feed cannot continue from the cursor.
+	// for a shard without a cursor, or if the feed cannot continue from the cursor. Between two entities of Pinned.Entities,
+	// all methods may be called for other shards.
 	Reset(shard uint16, at Pinned) error
 
 	// Apply updates the store from its cursor to upTo, which must be stored together with the changes. The changes are in log order.
@@ -41,12 +47,27 @@ type Index interface {
 	Drop(shard uint16) error
 }
 
+// Live is an Index that is of use while it is rebuilt. Apply is called for a shard during its Reset, between two entities.
+// Each conversation begins either in Reset or in Apply, with its first event. Other entities have only their changes.
+type Live interface {
+	// First reports whether Reset wants a conversation with these events before the others.
+	First(events []journal.Event) bool
+}
+
+// Deferred is an Index whose Reset only records what is to be done.
+type Deferred interface {
+	// Backlog returns the number of conversations of a Reset that queries do not find yet, and at least 1 while the index
+	// cannot answer for another reason. It is called from any goroutine.
+	Backlog(shard uint16) int
+}
+
 // Pinned is the state of one shard at one log index. It is valid only during the call to which it is passed, and must be used by
 // only one goroutine.
 type Pinned interface {
 	Index() uint64
 
-	// Entities returns the entities of a kind, sorted by id. An error ends the sequence: journal.ErrStopped if the feed is closed.
+	// Entities returns the entities of a kind, sorted by id unless the index is Live. An error ends the sequence:
+	// journal.ErrStopped if the feed is closed or the shard is gone.
 	Entities(kind id.Kind) iter.Seq2[id.Ref, error]
 
 	// Events returns at most limit events of an entity, starting with fromSeq; limit 0 = all. It may be called within Entities.

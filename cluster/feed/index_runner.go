@@ -3,6 +3,7 @@ package feed
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -20,6 +21,8 @@ const (
 	stepChanges = 1024
 	// storeEvery is the number of log entries without events that an index skips before its cursor is stored again.
 	storeEvery = 256
+	// maxBehind is the number of log entries by which the index of a follower may lag and still count as caught up.
+	maxBehind = 10000
 	// While the cluster's version does not support the feed, a shard that has changed is read again with a growing delay.
 	rereadFirst, maxReread = time.Second, 30 * time.Second
 	// notReadyFor is the delay after ErrNotReady.
@@ -34,17 +37,27 @@ type indexRunner struct {
 	index   Index
 	shards  *shardSet
 	again   [id.MaxShards]time.Time // time at which a shard needs another step; zero: when it changes
-	asked   chan chan struct{}      // each channel is closed when the index has caught up
-	started chan struct{}           // closed after the first round
+	asked   chan waiter
+	started chan struct{} // closed after the first round
 
+	rebuilds []*rebuild // those that have paused, the next one first
+
+	built     atomic.Bool // the rebuilds that the start has required have ended
 	restarted atomic.Bool // the cursors in at are those of an index that was emptied since
 	idle      atomic.Bool // no round is running, and the last one has left nothing to do
 	stopped   bool        // the log has stopped, so steps were left undone
 
 	mu struct {
 		sync.Mutex
-		at [id.MaxShards]indexed
+		at           [id.MaxShards]indexed
+		rebuildBegan time.Time // of the first shard that is marked as rebuilt
 	}
+}
+
+// waiter is a caller of catchUp.
+type waiter struct {
+	ctx  context.Context
+	done chan struct{} // closed when the index has caught up
 }
 
 // indexed is the progress of an index in one shard. It is written by the runner's goroutine, guarded by the lock.
@@ -56,10 +69,15 @@ type indexed struct {
 	reread int // number of times that the shard was read again because there is no feed
 	fails  int
 	err    error // error of the last call
+
+	current     bool // the index has caught up, and has neither failed nor fallen far behind since
+	building    bool // the shard is being rebuilt, or waits for its turn
+	rebuilt     bool // the shard counts for the progress
+	total, done int  // conversations of its rebuild
 }
 
 func newIndexRunner(f *Feed, i Index) *indexRunner {
-	return &indexRunner{f: f, index: i, shards: newShardSet(), asked: make(chan chan struct{}), started: make(chan struct{})}
+	return &indexRunner{f: f, index: i, shards: newShardSet(), asked: make(chan waiter), started: make(chan struct{})}
 }
 
 func (r *indexRunner) name() string { return r.index.Name() }
@@ -71,10 +89,15 @@ func (r *indexRunner) loop(ctx context.Context) {
 	due, timer := (<-chan time.Time)(atOnce), time.NewTimer(time.Hour)
 	defer timer.Stop()
 	var woken chan struct{} // nil while the timer is set for changes or for remaining work
-	var waiting []chan struct{}
+	var waiting []waiter
 	started := sync.OnceFunc(func() { close(r.started) })
 	defer started()
+	defer r.endRebuilds()
 	for {
+		var resume <-chan time.Time
+		if len(r.rebuilds) > 0 {
+			resume = atOnce
+		}
 		select {
 		case <-ctx.Done():
 			return
@@ -82,24 +105,35 @@ func (r *indexRunner) loop(ctx context.Context) {
 			timer.Reset(gatherFor)
 			due, woken = timer.C, nil
 			continue
-		case done := <-r.asked:
-			waiting = append(waiting, done)
+		case w := <-r.asked:
+			waiting = append(waiting, w)
+		case <-resume:
+			if !r.resume() {
+				continue
+			}
 		case <-due:
 		}
 		waiting = r.appendAsking(waiting)
 		r.idle.Store(false)
 		next := r.round(ctx)
+		building, buildingLed := r.building()
+		if !building {
+			r.built.Store(true)
+		}
 		started()
-		r.idle.Store(next.IsZero() && !r.stopped)
+		r.idle.Store(next.IsZero() && !r.stopped && !building)
 		now := r.f.opts.Now()
 		if !next.IsZero() && !next.After(now) {
 			due, woken = atOnce, nil
 			continue
 		}
-		for _, done := range waiting {
-			close(done)
+		if !buildingLed { // queries are about the shards that this node leads
+			for _, w := range waiting {
+				close(w.done)
+			}
+			waiting = nil
 		}
-		due, waiting, woken = timer.C, nil, r.shards.wake
+		due, woken = timer.C, r.shards.wake
 		timer.Stop()
 		if !next.IsZero() {
 			timer.Reset(next.Sub(now))
@@ -111,12 +145,13 @@ func (r *indexRunner) loop(ctx context.Context) {
 // emptied it has cleared idle before.
 func (r *indexRunner) upToDate() bool { return r.shards.empty() && r.idle.Load() }
 
-// appendAsking takes all callers of catchUp that wait, so that one round serves them.
-func (r *indexRunner) appendAsking(waiting []chan struct{}) []chan struct{} {
+// appendAsking takes all callers of catchUp that wait, so that one round serves them. It drops those that have given up.
+func (r *indexRunner) appendAsking(waiting []waiter) []waiter {
+	waiting = slices.DeleteFunc(waiting, func(w waiter) bool { return w.ctx.Err() != nil })
 	for {
 		select {
-		case done := <-r.asked:
-			waiting = append(waiting, done)
+		case w := <-r.asked:
+			waiting = append(waiting, w)
 		default:
 			return waiting
 		}
@@ -127,7 +162,7 @@ func (r *indexRunner) appendAsking(waiting []chan struct{}) []chan struct{} {
 func (r *indexRunner) catchUp(ctx context.Context) {
 	done := make(chan struct{})
 	select {
-	case r.asked <- done:
+	case r.asked <- waiter{ctx, done}:
 	case <-ctx.Done():
 		return
 	}
@@ -142,7 +177,7 @@ func (r *indexRunner) behind(changed *[id.MaxShards]uint64) (behind []uint16) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for shard, at := range changed {
-		if r.mu.at[shard].read < at {
+		if r.mu.at[shard].read < at || r.mu.at[shard].building {
 			behind = append(behind, uint16(shard))
 		}
 	}
@@ -154,6 +189,7 @@ func (r *indexRunner) behind(changed *[id.MaxShards]uint64) (behind []uint16) {
 func (r *indexRunner) round(ctx context.Context) (next time.Time) {
 	now := r.f.opts.Now()
 	if r.restarted.Swap(false) {
+		r.endRebuilds()
 		r.mu.Lock()
 		r.mu.at = [id.MaxShards]indexed{}
 		r.mu.Unlock()
@@ -176,17 +212,36 @@ func (r *indexRunner) round(ctx context.Context) (next time.Time) {
 
 // step updates the index for one shard. It returns the time of the next call, or zero to wait until the shard changes.
 func (r *indexRunner) step(ctx context.Context, shard uint16, now time.Time) time.Time {
+	return r.update(shard, now, func(at *indexed) (time.Time, error) {
+		again, err := r.advance(ctx, shard, at, now)
+		if err == nil && at.read > 0 && !at.building && !again.Equal(now) {
+			at.current = true
+		}
+		return again, err
+	})
+}
+
+// update lets do change the progress in a shard, and handles its error. Both return the time of the next step.
+func (r *indexRunner) update(shard uint16, now time.Time, do func(*indexed) (time.Time, error)) time.Time {
 	r.mu.Lock()
 	at := r.mu.at[shard]
 	r.mu.Unlock()
-	again, err := r.advance(ctx, shard, &at, now)
-	if at.err = err; err == nil {
+	again, err := do(&at)
+	at.err = err
+	if err != nil {
+		at.current = false
+		if r.endRebuild(shard) {
+			at.known, at.read = false, 0
+		}
+	}
+	switch {
+	case err == nil:
 		at.fails = 0
-	} else if errors.Is(err, journal.ErrStopped) {
+	case errors.Is(err, journal.ErrStopped):
 		r.stopped = true
-	} else if errors.Is(err, ErrNotReady) {
+	case errors.Is(err, ErrNotReady):
 		again = now.Add(notReadyFor)
-	} else {
+	default:
 		again = now.Add(backoff.Delay(failFirst, maxFailDelay, at.fails))
 		at.fails++
 		at.known = false
@@ -205,11 +260,18 @@ func (r *indexRunner) advance(ctx context.Context, shard uint16, at *indexed, no
 			return again, err
 		}
 		at.known, at.read = true, at.stored
+		if at.stored == Partial {
+			at.read = 0
+		}
 	}
-	feed := r.f.opts.Log.Feed(shard)
+	feed, running := r.f.opts.Log.Feed(shard), r.rebuildOf(shard)
 	switch {
 	case feed.Applied == 0:
 		return again, r.drop(shard, at)
+	case running != nil && running.live == nil:
+		return again, nil
+	case running == nil && (at.building || at.stored == Partial):
+		return r.reset(ctx, shard, at, feed, now)
 	case at.read > feed.Applied && at.read <= feed.Last:
 		return again, nil // after a crash the state is created from the log again, and this step is repeated
 	}
@@ -218,9 +280,25 @@ func (r *indexRunner) advance(ctx context.Context, shard uint16, at *indexed, no
 	case errors.Is(err, journal.ErrNotHeld):
 		return now, nil
 	case errors.Is(err, journal.ErrFeedGone):
+		if r.endRebuild(shard) {
+			at.known = false // the index forgets what it has in memory
+			return now, nil
+		}
 		return r.reset(ctx, shard, at, feed, now)
 	case err != nil:
 		return again, err
+	}
+	if len(changes) == stepChanges {
+		again = now
+	}
+	if feed.Changed > upTo+maxBehind && r.f.opts.Log.Term(shard) == 0 {
+		at.current = false
+	}
+	if running != nil {
+		changes, err = running.withHistory(changes)
+		if err != nil {
+			return again, err
+		}
 	}
 	if len(changes) > 0 || upTo-at.stored >= storeEvery {
 		if err := guarded(func() error { return r.index.Apply(shard, upTo, changes) }); err != nil {
@@ -228,48 +306,19 @@ func (r *indexRunner) advance(ctx context.Context, shard uint16, at *indexed, no
 		}
 		at.stored = upTo
 	}
-	if at.read = upTo; len(changes) == stepChanges {
-		again = now
-	}
+	at.read = upTo
 	return again, nil
 }
 
 func (r *indexRunner) drop(shard uint16, at *indexed) error {
-	if at.stored == 0 {
-		return nil
-	}
-	err := guarded(func() error { return r.index.Drop(shard) })
-	if err == nil {
-		*at = indexed{known: true}
-	}
-	return err
-}
-
-// reset makes the index read the whole shard. If there is no feed, this is the only way to follow the shard, and it is repeated
-// from time to time.
-func (r *indexRunner) reset(ctx context.Context, shard uint16, at *indexed, feed journal.Feed, now time.Time) (again time.Time, err error) {
-	if feed.Floor == 0 && at.read > 0 && at.read <= feed.Last {
-		if at.read >= feed.Changed {
-			return again, nil
-		}
-		if due := at.reset.Add(backoff.Delay(rereadFirst, maxReread, at.reread)); due.After(now) {
-			return due, nil
-		}
-		at.reread++
-	}
-	for _, first := range r.f.indexes {
-		if first != r && first.name() == r.f.opts.RebuildFirst {
-			<-first.started
+	r.endRebuild(shard)
+	if at.stored != 0 {
+		if err := guarded(func() error { return r.index.Drop(shard) }); err != nil {
+			return err
 		}
 	}
-	index, err := r.f.withPinned(ctx, shard, func(p Pinned) error { return r.index.Reset(shard, p) })
-	if errors.Is(err, journal.ErrNotHeld) {
-		return now, nil
-	}
-	if err == nil {
-		at.stored, at.read, at.reset = index, index, now
-	}
-	return now, err // there may have been further changes in the meantime
+	*at = indexed{known: true}
+	return nil
 }
 
 // position returns the log index up to which the index needs no changes: 0 if this is not known yet, or needsNothing.
@@ -291,5 +340,6 @@ func (r *indexRunner) status() Consumer {
 		at := &r.mu.at[shard]
 		c.add(r.f.opts.Log.Feed(shard), at.read, at.err)
 	}
+	c.Rebuild = r.progress()
 	return c
 }

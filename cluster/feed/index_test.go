@@ -339,7 +339,11 @@ func TestMetricsOfConsumers(t *testing.T) {
 		for _, f := range families {
 			got[f.GetName()] = len(f.GetMetric())
 		}
-		if want := map[string]int{"parley_feed_lag_entries": 1}; !maps.Equal(got, want) {
+		want := map[string]int{
+			"parley_feed_lag_entries": 1, "parley_index_rebuild_shards": 1,
+			"parley_index_rebuild_progress_ratio": 1, "parley_index_rebuild_remaining_seconds": 1,
+		}
+		if !maps.Equal(got, want) {
 			t.Errorf("metrics %v, want %v", got, want)
 		}
 	})

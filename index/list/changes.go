@@ -132,6 +132,9 @@ func (s *shard) recordConversation(t *tracked, before *entry) {
 	if before.id.IsZero() && t.posted != nil {
 		before = t.posted
 	}
+	if s.mu.partial && before.id.IsZero() && t.entry.ended() {
+		return // the history would flood the log; the end of the rebuild stands for it
+	}
 	c := s.index.changeOf(&t.entry, t.topic, lostText || before.deleted != t.entry.deleted)
 	if c.Minor = !c.Removal && sameTopics(before, &t.entry); !c.Minor && !before.id.IsZero() {
 		l.add(s.number, s.index.changeOf(before, t.topic, c.Removal))

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/engine/msg/conv"
 	"parley/index/store"
 )
 
@@ -84,7 +86,10 @@ type Index struct {
 	changes changeLog
 }
 
-var _ feed.Index = (*Index)(nil)
+var (
+	_ feed.Index = (*Index)(nil)
+	_ feed.Live  = (*Index)(nil)
+)
 
 // Open opens the index, or creates it. Errors: those of the file system.
 func Open(o Options) (*Index, error) {
@@ -140,7 +145,7 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 		known, err = s.seqs()
 	}
 	if err == nil && known == nil {
-		err = s.drop()
+		err = s.beginRebuild()
 	}
 	if err != nil {
 		return err
@@ -162,9 +167,27 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 			}
 		}
 	}
-	s.setIndex(at.Index())
+	s.endRebuild(at.Index())
 	x.changes.add(shard, nil)
 	return x.saveIfDue()
+}
+
+var (
+	endingKinds  = feed.EventKinds(&conv.Event{}, "resolved", "closed")
+	openingKinds = feed.EventKinds(&conv.Event{}, "reopened", "unmerged")
+)
+
+// First implements feed.Live: consoles need the open conversations. It decodes no event, so it may be wrong about a few.
+func (x *Index) First(events []journal.Event) bool {
+	for _, e := range slices.Backward(events) {
+		switch kind := feed.HeaderOf(e).Kind; {
+		case slices.Contains(endingKinds, kind):
+			return false
+		case slices.Contains(openingKinds, kind):
+			return true
+		}
+	}
+	return true
 }
 
 // Apply implements feed.Index.

@@ -81,7 +81,7 @@ func (s *scan) shard(ctx context.Context, sh *shard) (known bool, err error) {
 			}
 		}
 	}
-	return true, nil
+	return known, nil
 }
 
 // inMemory reads the tracked conversations of a shard. It returns how to read the others as they are at that moment, nil if there is no need.
@@ -91,6 +91,7 @@ func (s *scan) inMemory(sh *shard) (c *postingScan, known bool, err error) {
 	if !sh.mu.known {
 		return nil, false, nil
 	}
+	known = !sh.mu.partial
 	sh.update()
 	sh.mu.scans++
 	var ended []*tracked // their postings are written before they leave memory
@@ -109,11 +110,11 @@ func (s *scan) inMemory(sh *shard) (c *postingScan, known bool, err error) {
 		}
 	}
 	if !s.page.query.SelectsEnded() {
-		return nil, true, nil
+		return nil, known, nil
 	}
 	passes := s.planPostings(sh)
 	if !slices.ContainsFunc(passes, s.needs) {
-		return nil, true, nil
+		return nil, known, nil
 	}
 	c = &postingScan{scan: s, shard: sh.number, passes: passes, inMemory: map[id.ID]bool{}, entry: entry{contact: s.contact}}
 	for _, t := range append(ended, sh.mu.groups.of(term{kind: superseded})...) {
@@ -122,7 +123,7 @@ func (s *scan) inMemory(sh *shard) (c *postingScan, known bool, err error) {
 	if c.postings, err = sh.index.store.Iterator(key(keyPosting, sh.number)); err != nil {
 		return nil, false, err
 	}
-	return c, true, nil
+	return c, known, nil
 }
 
 // planPostings chooses the passes over a shard's postings, and counts what the sizes of its terms tell. The caller holds the shard's lock.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"sync"
 
+	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/conversation"
@@ -43,6 +44,7 @@ type shard struct {
 	mu struct {
 		sync.Mutex
 		known   bool   // false until the shard is read
+		partial bool   // it is being rebuilt: queries get what is there, and do not report it as covered
 		at      uint64 // log index that the state in memory has reached, 0 = none
 		dirty   bool   // the store is behind
 		tracked map[id.ID]*tracked
@@ -66,11 +68,14 @@ func (s *shard) load() (uint64, error) {
 		s.clear()
 		return 0, fmt.Errorf("conversations: read shard %d: %w", s.number, err)
 	}
-	s.mu.known, s.mu.at = at > 0, at
+	if at != feed.Partial {
+		s.mu.known, s.mu.at = at > 0, at
+	}
 	return at, nil
 }
 
 func (s *shard) clear() {
+	s.mu.partial = false
 	s.mu.known, s.mu.at, s.mu.dirty, s.mu.sizes, s.mu.groups = false, 0, false, sizes{}, groups{}
 	s.mu.tracked, s.mu.changed, s.mu.stale = map[id.ID]*tracked{}, map[id.ID]*tracked{}, map[id.ID]*tracked{}
 }
@@ -80,6 +85,9 @@ func (s *shard) read() (uint64, error) {
 	cursor, err := stored.Get(key(keyCursor, s.number))
 	if err != nil || len(cursor) != 8 {
 		return 0, err
+	}
+	if binary.BigEndian.Uint64(cursor) == feed.Partial {
+		return feed.Partial, nil
 	}
 	for e, err := range stored.Prefix(key(keyOpen, s.number)) {
 		if err != nil {
@@ -112,6 +120,24 @@ func (s *shard) drop() error {
 	defer s.mu.Unlock()
 	s.clear()
 	return s.index.forget(s.number)
+}
+
+// beginRebuild empties the shard.
+func (s *shard) beginRebuild() error {
+	if err := s.drop(); err != nil {
+		return err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.mu.known, s.mu.partial = true, true
+	return nil
+}
+
+// endRebuild marks the shard as complete up to a log index, or up to the changes that were applied meanwhile.
+func (s *shard) endRebuild(at uint64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.mu.at, s.mu.partial, s.mu.dirty = max(s.mu.at, at), false, true
 }
 
 // apply applies events to a conversation.
@@ -273,9 +299,11 @@ func (s *shard) save(b *store.Batch) (growth map[term]size) {
 	for t, n := range p.growth {
 		b.Set(sizeKey(s.number, t), n.plus(s.mu.sizes.of(t)).encode())
 	}
-	if s.mu.at > 0 {
-		b.Set(key(keyCursor, s.number), binary.BigEndian.AppendUint64(nil, s.mu.at))
+	cursor := s.mu.at
+	if s.mu.partial {
+		cursor = feed.Partial
 	}
+	b.Set(key(keyCursor, s.number), binary.BigEndian.AppendUint64(nil, cursor))
 	return p.growth
 }
 

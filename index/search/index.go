@@ -61,6 +61,8 @@ const (
 	storeEvery = 256
 	// batchSize is the number of conversations that are written together.
 	batchSize = 1024
+	// historyPerRound is the number of conversations that a round takes from rebuilds. Other changes wait for no more.
+	historyPerRound = 4 * batchSize
 	// restFactor bounds the index to a part of one processor: unless the node is idle, after each batch it rests this many times as long as the batch took.
 	restFactor = 2
 	// hurryAfter ends a rest when so many conversations have changed since the batch began, so the writer is at least twice as fast as the node.
@@ -123,6 +125,10 @@ type changes struct {
 	waiting map[id.ID]struct{} // are written in the next round
 	since   time.Time          // the oldest of those that wait
 
+	history      []id.ID   // of a rebuild, and not yet among those that wait
+	historySince time.Time // counts as their time of change
+	unbuilt      int       // conversations of a rebuild that are not written
+
 	writing      int // taken from waiting, and not yet written
 	writingSince time.Time
 	taken        map[id.ID]struct{} // what the writer has taken from waiting, until all of it is written; read only
@@ -135,7 +141,10 @@ type lively struct {
 	first, last time.Time
 }
 
-var _ feed.Index = (*Index)(nil)
+var (
+	_ feed.Index    = (*Index)(nil)
+	_ feed.Deferred = (*Index)(nil)
+)
 
 // wait lets conversations be written in the next round.
 func (c *changes) wait(now time.Time, ids ...id.ID) {
@@ -263,7 +272,12 @@ func (x *Index) Cursor(shard uint16) (uint64, error) {
 		return 0, err
 	}
 	at := uint64FromBytes(b)
-	x.change(shard, func(c *changes) { c.known, c.written, x.changes.asked = true, at, true })
+	x.change(shard, func(c *changes) {
+		c.known, c.written, x.changes.asked = true, at, true
+		if at == feed.Partial {
+			c.written = 0
+		}
+	})
 	return at, nil
 }
 
@@ -271,27 +285,6 @@ func (x *Index) change(shard uint16, f func(*changes)) {
 	x.changes.Lock()
 	defer x.changes.Unlock()
 	f(&x.changes.shards[shard])
-}
-
-// Reset implements feed.Index. Every conversation is read again, because text may have been erased since the index has seen it.
-func (x *Index) Reset(shard uint16, at feed.Pinned) error {
-	var all []id.ID
-	for e, err := range at.Entities(id.Conversation) {
-		if err != nil {
-			return err
-		}
-		all = append(all, e.ID)
-	}
-	x.change(shard, func(c *changes) {
-		since := x.opts.Now()
-		if c.written == 0 { // the index has nothing of the shard, which searches report at once
-			since = since.Add(-behindAfter)
-		}
-		c.wait(since, all...)
-		c.drafts = nil
-		c.known, c.at, c.erased = true, at.Index(), c.erased || len(all) > 0
-	})
-	return nil
 }
 
 // errEmptied makes the feed ask for the cursor again.
@@ -489,29 +482,28 @@ func (x *Index) replace(s *store) (old *store) {
 	return old
 }
 
-// round writes what has changed, shard by shard. The cursor of a shard is written with or after its last document.
+// round writes what has changed, and cleans the files. During a rebuild it writes a part of the history with the changes,
+// again and again.
 func (x *Index) round() error {
 	if x.open.store == nil { // a broken index could not be replaced yet; only this goroutine and Close, which waits for it, change the store
 		return nil
 	}
-	w := &writer{x: x, batch: index.NewBatch()}
-	w.begin()
-	for shard := range uint16(id.MaxShards) {
-		if err := w.shard(shard); err != nil {
+	for {
+		w := &writer{x: x, batch: index.NewBatch(), history: historyPerRound}
+		if err := w.shards(); err != nil {
 			return err
 		}
+		if err := x.refresh(); err != nil {
+			return err
+		}
+		if now := x.opts.Now(); now.After(x.releaseAt) {
+			x.releaseAt = now.Add(releaseEvery)
+			x.open.store.view.releasePages()
+		}
+		if !x.continuesRebuild() || w.unreadable {
+			return x.clean()
+		}
 	}
-	if err := w.flush(); err != nil {
-		return err
-	}
-	if err := x.refresh(); err != nil {
-		return err
-	}
-	if now := x.opts.Now(); now.After(x.releaseAt) {
-		x.releaseAt = now.Add(releaseEvery)
-		x.open.store.view.releasePages()
-	}
-	return x.clean()
 }
 
 // refresh lets searches see what was written, and what bleve has merged since.

@@ -141,7 +141,10 @@ func (x *Index) progress(shards []uint32, found *listing.Found) {
 		}
 		found.Shards = append(found.Shards, n)
 		c := &x.changes.shards[n]
-		missing += len(c.waiting) + c.writing
+		missing += len(c.history) + len(c.waiting) + c.writing
+		if len(c.history) > 0 && (oldest.IsZero() || c.historySince.Before(oldest)) {
+			oldest = c.historySince
+		}
 		if c.writing > 0 && (oldest.IsZero() || c.writingSince.Before(oldest)) {
 			oldest = c.writingSince
 		}

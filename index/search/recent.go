@@ -150,7 +150,10 @@ func (x *Index) unwritten(shards []uint32) (all []pending) {
 			for i, l := range c.lively {
 				add(i, l.first)
 			}
-			if len(c.waiting)+len(c.taken) <= maxBacklog/len(shards) {
+			if len(c.history)+len(c.waiting)+len(c.taken) <= maxBacklog/len(shards) {
+				for _, i := range c.history {
+					add(i, c.historySince)
+				}
 				for i := range c.waiting {
 					add(i, c.since)
 				}

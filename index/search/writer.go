@@ -10,6 +10,7 @@ import (
 
 	index "github.com/blevesearch/bleve_index_api"
 
+	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/engine/id"
 	"parley/internal/cpushare"
@@ -22,6 +23,9 @@ type writer struct {
 	began   time.Time
 	pacer   cpushare.Pacer
 	written []written // in the batch
+
+	history    int  // conversations that it may still take from rebuilds
+	unreadable bool // the log of a shard could not be read
 }
 
 // written says how many changed conversations of a shard a batch has.
@@ -38,17 +42,29 @@ func uint64FromBytes(b []byte) uint64 {
 	return binary.BigEndian.Uint64(b)
 }
 
+// shards writes the changes of all shards. The cursor of a shard is written with or after its last document.
+func (w *writer) shards() error {
+	w.begin()
+	for shard := range uint16(id.MaxShards) {
+		if err := w.shard(shard); err != nil {
+			return err
+		}
+	}
+	return w.flush()
+}
+
 // shard writes the changes of a shard. If the log cannot be read, they wait for the next round.
 func (w *writer) shard(shard uint16) error {
 	var taken changes
 	var upTo uint64
 	due := false
 	w.x.change(shard, func(c *changes) {
+		w.history -= c.takeHistory(w.history)
 		upTo = c.settle(w.x.opts.Now())
 		if due = c.dropped || len(c.waiting) > 0 || upTo >= c.written+storeEvery; due {
 			taken = *c
 			c.taken = c.waiting
-			c.waiting, c.dropped, c.erased, c.written = nil, false, false, upTo
+			c.waiting, c.dropped, c.erased, c.written = nil, false, len(c.history) > 0, upTo
 			w.x.changes.erased = w.x.changes.erased || taken.erased || taken.dropped
 			c.writing, c.writingSince, c.since = len(taken.waiting), c.since, time.Time{}
 		}
@@ -58,6 +74,9 @@ func (w *writer) shard(shard uint16) error {
 	}
 	if taken.erased || taken.dropped { // the index does not learn of later erasures in a dropped shard
 		w.batch.SetInternal(erasedKey, []byte{1})
+	}
+	if taken.unbuilt > 0 {
+		w.setCursor(shard, feed.Partial)
 	}
 	if taken.dropped {
 		if err := w.delete(shard); err != nil {
@@ -93,13 +112,21 @@ func (w *writer) shard(shard uint16) error {
 			}
 		}
 	}
-	w.batch.SetInternal(cursorKey(shard), binary.BigEndian.AppendUint64(nil, upTo))
+	if len(taken.history) > 0 {
+		upTo = feed.Partial
+	}
+	w.setCursor(shard, upTo)
 	w.written = append(w.written, written{shard: shard, count: count, last: true})
 	return nil
 }
 
+func (w *writer) setCursor(shard uint16, at uint64) {
+	w.batch.SetInternal(cursorKey(shard), binary.BigEndian.AppendUint64(nil, at))
+}
+
 // again returns changes that could not be read to those that wait.
 func (w *writer) again(shard uint16, taken *changes, err error) {
+	w.unreadable = true
 	if !errors.Is(err, journal.ErrNotHeld) && !errors.Is(err, journal.ErrStopped) {
 		w.x.opts.Logger.Error("the search index cannot read a conversation, and tries again", "shard", shard, "err", err)
 	}
@@ -146,7 +173,7 @@ func (w *writer) flush() error {
 	for _, done := range w.written {
 		w.x.change(done.shard, func(c *changes) {
 			if c.writing -= done.count; done.last {
-				c.writing = 0
+				c.writing, c.unbuilt = 0, len(c.history)
 				c.release()
 			}
 		})

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"iter"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -112,4 +113,60 @@ func TestAllocationsOfAConversation(t *testing.T) {
 	if n /= conversations; n > 260 {
 		t.Errorf("%v allocations to write a conversation", n)
 	}
+}
+
+// history is a pinned shard with so many conversations.
+type history int
+
+func (history) Index() uint64 { return 7 }
+
+func (history) Events(id.Ref, uint64, int) ([]journal.Event, error) { return nil, nil }
+
+func (h history) Entities(kind id.Kind) iter.Seq2[id.Ref, error] {
+	return func(yield func(id.Ref, error) bool) {
+		for n := range int(h) {
+			if !yield(id.Ref{Kind: kind, ID: id.ID{1, byte(n >> 8), byte(n)}}, nil) {
+				return
+			}
+		}
+	}
+}
+
+// Each conversation takes the writer a millisecond, and it rests for two more.
+func TestARebuildDoesNotHoldOtherShardsUp(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const rebuilt, other, size = 2, 1, 4 * historyPerRound
+		var otherWritten atomic.Bool
+		x, err := Open(Options{Now: time.Now, Config: emptyConfig,
+			Events: func(shard uint16, _ id.Ref, _ uint64, _ int) ([]journal.Event, error) {
+				time.Sleep(time.Millisecond)
+				otherWritten.CompareAndSwap(false, shard == other)
+				return nil, nil
+			}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer x.Close()
+		if _, err := x.Cursor(other); err != nil {
+			t.Fatal(err)
+		}
+		if err := x.Reset(rebuilt, history(size)); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(writeEvery + time.Second)
+		resolved := encoded(t, &conv.Event{Body: &conv.Event_Resolved{Resolved: &conv.Resolved{}}})
+		if err := x.Apply(other, 1, []feed.Change{{Index: 1, Entity: id.Ref{Kind: id.Conversation}, Events: resolved}}); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(20 * time.Second)
+		cursor, _ := x.Cursor(rebuilt)
+		if left := x.Backlog(rebuilt); left == 0 || left == size || cursor != feed.Partial || !otherWritten.Load() {
+			t.Errorf("midway: %d left, cursor %d, the other shard is written: %v", left, cursor, otherWritten.Load())
+		}
+		time.Sleep(time.Minute)
+		cursor, _ = x.Cursor(rebuilt)
+		if left := x.Backlog(rebuilt); left != 0 || cursor != 7 || x.Erasing() {
+			t.Errorf("at the end: %d left, cursor %d, erasing: %v", left, cursor, x.Erasing())
+		}
+	})
 }

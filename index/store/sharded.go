@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"parley/cluster/feed"
 	"parley/engine/id"
 	"parley/internal/cpushare"
 )
@@ -59,20 +60,23 @@ func (s *Sharded) Close() error {
 	return s.Store.Close()
 }
 
-// Cursor returns the log index up to which a shard is read; 0 = it is not.
+// Cursor returns the log index up to which a shard is read, or feed.Partial; 0 = it is not.
 func (s *Sharded) Cursor(shard uint16) (uint64, error) {
 	at, err := s.Get(Key(kindCursor, shard))
 	if err != nil || len(at) != 8 {
 		return 0, err
 	}
-	s.known[shard].Store(true)
-	return binary.BigEndian.Uint64(at), nil
+	cursor := binary.BigEndian.Uint64(at)
+	s.known[shard].Store(cursor != feed.Partial)
+	return cursor, nil
 }
 
 // CommitUpTo commits changes of a shard with the log index that it has reached; 0 = it has not reached one yet. It does not wait for the disk.
 func (s *Sharded) CommitUpTo(b *Batch, shard uint16, upTo uint64) error {
 	if upTo > 0 {
 		b.Set(Key(kindCursor, shard), binary.BigEndian.AppendUint64(nil, upTo))
+	} else if !s.known[shard].Load() {
+		b.Set(Key(kindCursor, shard), binary.BigEndian.AppendUint64(nil, feed.Partial))
 	}
 	err := b.CommitSoon()
 	if err == nil && upTo > 0 {
