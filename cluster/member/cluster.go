@@ -54,6 +54,7 @@ type Cluster struct {
 	cancel   context.CancelFunc
 	done     sync.WaitGroup
 	closing  sync.Once
+	updating sync.Mutex             // of two updates at once, memberlist may send the earlier one last
 	clock    atomic.Pointer[string] // the result of ClockOff
 }
 
@@ -261,9 +262,27 @@ func (c *Cluster) SetVersion(version int) {
 	if !c.register.setVersion(version) {
 		return
 	}
-	if err := c.list.UpdateNode(leaveWithin); err != nil {
+	if err := c.announce(); err != nil {
 		c.opts.Logger.Warn("member: the other nodes were not informed", "err", err)
 	}
+}
+
+// SetUnindexed sets Info.Unindexed without waiting for anything. It has no effect while another change is being sent,
+// so it has to be repeated.
+func (c *Cluster) SetUnindexed(shards ShardSet) {
+	if c.Self().Unindexed == shards || !c.updating.TryLock() {
+		return
+	}
+	defer c.updating.Unlock()
+	c.register.set(func(i *Info) { i.Unindexed = shards })
+	_ = c.list.UpdateNode(time.Nanosecond) // its only error is the timeout, and the change is sent all the same
+}
+
+// announce sends what this node reports about itself, and waits for a short time until that is done.
+func (c *Cluster) announce() error {
+	c.updating.Lock()
+	defer c.updating.Unlock()
+	return c.list.UpdateNode(leaveWithin)
 }
 
 // Version returns the highest cluster version that any node has reported, or 0 if there is none.
@@ -288,7 +307,7 @@ func (c *Cluster) Set(change func(*Info)) error {
 	if _, err := c.register.set(change).encode(); err != nil {
 		return err
 	}
-	if err := c.list.UpdateNode(leaveWithin); err != nil {
+	if err := c.announce(); err != nil {
 		return fmt.Errorf("member: inform the other nodes: %w", err)
 	}
 	return nil

@@ -3,6 +3,7 @@
 package member
 
 import (
+	"bytes"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
@@ -20,7 +21,7 @@ const (
 	Joining  State = iota // has no store yet and receives no requests
 	Serving               // holds and leads shards
 	Draining              // leads no shards, because it will soon be stopped or is degraded
-	Leaving               // leaves permanently, and neither leads nor holds shards
+	Leaving               // is being decommissioned: gives up its replicas too
 )
 
 // String returns the name of the state for logs and the status.
@@ -60,6 +61,9 @@ type Info struct {
 	// Recovered is the number of times that its cluster was recovered from one node. Nodes with a lower number are refused.
 	Recovered uint64
 	Health
+	// Unindexed has the shards about which it could not answer a query: it does not hold them, or its indexes have not
+	// caught up. Nodes of 0.5.0 report none.
+	Unindexed ShardSet
 }
 
 // meta is the encoded form of Info. Unknown fields are ignored, so a newer node may send additional ones.
@@ -78,12 +82,21 @@ type meta struct {
 	Version   int    `json:"v,omitempty"`
 	Recovered uint64 `json:"e,omitempty"`
 	Health
+	Unindexed []byte `json:"x,omitempty"`
 }
 
 var errMeta = errors.New("member: the description of the node cannot be read")
 
 func (i Info) encode() ([]byte, error) {
-	b, err := json.Marshal(meta{i.ID.String(), i.Link, i.Client, i.Zone, i.Oldest, i.Newest, i.Run, i.Birth, i.State, i.Skewed, i.Version, i.Recovered, i.Health})
+	m := meta{
+		i.ID.String(), i.Link, i.Client, i.Zone, i.Oldest, i.Newest, i.Run, i.Birth, i.State, i.Skewed, i.Version,
+		i.Recovered, i.Health, bytes.TrimRight(i.Unindexed[:], "\x00"),
+	}
+	b, err := json.Marshal(m)
+	if len(b) > maxMeta { // a node whose addresses fitted in 0.5.0 must still start
+		m.Unindexed = nil
+		b, err = json.Marshal(m)
+	}
 	if err == nil && len(b) > maxMeta {
 		err = fmt.Errorf("member: the description of this node is longer than %d bytes: shorten its addresses %s and %s, or its zone", maxMeta, i.Link, i.Client)
 	}
@@ -100,7 +113,12 @@ func decode(name string, b []byte) (Info, error) {
 	if err != nil || node.IsZero() {
 		return Info{}, fmt.Errorf("%s: %w", name, errMeta)
 	}
-	return Info{node, name, m.Link, m.Client, m.Zone, m.Oldest, m.Newest, m.Run, m.Birth, m.State, m.Skewed, m.Version, m.Recovered, m.Health}, nil
+	var unindexed ShardSet
+	copy(unindexed[:], m.Unindexed)
+	return Info{
+		node, name, m.Link, m.Client, m.Zone, m.Oldest, m.Newest, m.Run, m.Birth, m.State, m.Skewed, m.Version,
+		m.Recovered, m.Health, unindexed,
+	}, nil
 }
 
 // Member is a node as known to this node.

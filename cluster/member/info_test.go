@@ -18,6 +18,7 @@ func TestTheDescriptionFitsLater(t *testing.T) {
 			break
 		}
 		self.Birth, self.Version, self.Skewed, self.Health = 1<<64-1, 5, true, Health{CPUStarved, true}
+		self.Unindexed = AllShards()
 		b, err := self.encode()
 		if err != nil {
 			t.Fatal(err)
@@ -29,5 +30,19 @@ func TestTheDescriptionFitsLater(t *testing.T) {
 	}
 	if longest < 120 {
 		t.Errorf("the URL of the gateway may have only %d bytes", longest)
+	}
+}
+
+func TestUnindexedShardsAreReported(t *testing.T) {
+	var one ShardSet
+	one.Add(9)
+	for _, set := range []ShardSet{{}, one, AllShards()} {
+		b, err := Info{ID: id.ID{1}, Unindexed: set}.encode()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, err := decode("a", b); err != nil || got.Unindexed != set {
+			t.Errorf("%x is read as %x, %v", set, got.Unindexed, err)
+		}
 	}
 }

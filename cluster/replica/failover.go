@@ -50,15 +50,21 @@ func (g *group) elect(w *worker, gone id.ID) {
 }
 
 // campaignRank returns this replica's position among the remaining voters, or -1 if it is not one of them. The order starts with
-// a different voter for each shard, so that the groups of the lost node are distributed among the remaining nodes.
+// a different voter for each shard, so that the groups of the lost node are distributed among the remaining nodes. Voters
+// with indexes come first.
 func (g *group) campaignRank(gone id.ID) int {
 	left := slices.DeleteFunc(slices.Clone(g.members.voters), func(r uint64) bool { return g.members.nodes[r] == gone })
 	slices.Sort(left)
-	i := slices.Index(left, g.replica)
-	if i < 0 {
+	if !slices.Contains(left, g.replica) {
 		return -1
 	}
-	return (i + int(g.shard)) % len(left)
+	indexed := g.indexed(g.replica)
+	alike := slices.DeleteFunc(slices.Clone(left), func(r uint64) bool { return r != g.replica && g.indexed(r) != indexed })
+	rank := (slices.Index(alike, g.replica) + int(g.shard)) % len(alike)
+	if !indexed {
+		rank += len(left) - len(alike)
+	}
+	return rank
 }
 
 // Transfer transfers the leadership of a shard to the replica on a node. The zero ID stands for the replica with the longest log.

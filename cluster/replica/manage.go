@@ -76,9 +76,13 @@ func (g *group) stepMove(w *worker) {
 			return
 		}
 	}
+	needed := g.neededForIndexes(*want)
+	if len(needed) > 0 && g.activeVoters() >= len(*want) {
+		return // otherwise the learners get their votes at once, and only the needed replicas stay
+	}
 	var changes []*pb.ConfChangeSingle
 	for _, m := range g.members.list() {
-		wanted := slices.Contains(*want, m.Node)
+		wanted := slices.Contains(*want, m.Node) || slices.Contains(needed, m.Replica)
 		switch {
 		case wanted && m.Learner && (!g.caughtUp(m.Replica) || !g.hasFiles(m)):
 			return
@@ -98,6 +102,39 @@ func (g *group) stepMove(w *worker) {
 	if len(changes) > 0 {
 		g.propose(w, nil, changes...)
 	}
+}
+
+// neededForIndexes returns the unwanted voters that stay for now, because they have indexes that a wanted node still lacks.
+func (g *group) neededForIndexes(want []id.ID) (needed []uint64) {
+	lacks := func(node id.ID) bool {
+		r := g.members.replicaOn(node)
+		return g.answers(r) && !g.indexed(r)
+	}
+	if !slices.ContainsFunc(want, lacks) {
+		return nil
+	}
+	for _, r := range g.members.voters {
+		if !slices.Contains(want, g.members.nodes[r]) && g.answers(r) && g.indexed(r) {
+			needed = append(needed, r)
+		}
+	}
+	return needed
+}
+
+func (g *group) indexed(replica uint64) bool {
+	return g.h.opts.Indexed(g.shard, g.members.nodes[replica])
+}
+
+// answers reports whether a replica is the leader itself, or active.
+func (g *group) answers(replica uint64) bool { return replica == g.replica || g.active(replica) }
+
+func (g *group) activeVoters() (n int) {
+	for _, r := range g.members.voters {
+		if g.answers(r) {
+			n++
+		}
+	}
+	return n
 }
 
 func single(t pb.ConfChangeType, replica uint64) *pb.ConfChangeSingle {
@@ -129,13 +166,19 @@ func (g *group) caughtUp(replica uint64) bool {
 	return live && match+caughtUp >= g.rn.BasicStatus().GetCommit()
 }
 
-// successor returns the voter with the longest log on one of the given nodes, or 0 if there is none other than this node.
+// successor returns the voter with the longest log on one of the given nodes, or 0 if there is none other than this node. Voters
+// with indexes come first.
 func (g *group) successor(among []id.ID) uint64 {
 	var best, match uint64
+	var bestIndexed bool
 	g.rn.WithProgress(func(r uint64, t raft.ProgressType, p tracker.Progress) {
 		fit := t == raft.ProgressTypePeer && r != g.replica && g.active(r) && slices.Contains(g.members.voters, r)
-		if fit && (among == nil || slices.Contains(among, g.members.nodes[r])) && (best == 0 || p.Match > match) {
-			best, match = r, p.Match
+		if !fit || among != nil && !slices.Contains(among, g.members.nodes[r]) {
+			return
+		}
+		indexed := g.indexed(r)
+		if best == 0 || indexed && !bestIndexed || indexed == bestIndexed && p.Match > match {
+			best, match, bestIndexed = r, p.Match, indexed
 		}
 	})
 	return best

@@ -51,6 +51,10 @@ type Options struct {
 	// a learner becomes a voter. It must not block. nil: the learner's own report is used.
 	HasFiles func(shard uint16, node id.ID) bool
 
+	// Indexed reports whether the indexes of a node have caught up with a shard. Such a replica is preferred as a leader, and is
+	// not removed before those that take its place are indexed. It must not block. nil: all are.
+	Indexed func(shard uint16, node id.ID) bool
+
 	// Holders returns nodes that probably hold a shard of which this node has no replica, most likely ones first. The shard's
 	// attachments are stored and read there. nil: the nodes set with Want.
 	Holders func(shard uint16) []id.ID
@@ -85,6 +89,9 @@ type Faults struct {
 
 // EnsureDefaults sets the defaults. It is called by New.
 func (o *Options) EnsureDefaults() {
+	if o.Indexed == nil {
+		o.Indexed = func(uint16, id.ID) bool { return true }
+	}
 	if o.Transport == nil {
 		o.Transport = noTransport{}
 	}
