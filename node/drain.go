@@ -11,12 +11,15 @@ import (
 type drainState struct {
 	sync.Mutex
 	ordered bool // by an operator
+	leaving bool // it is being decommissioned
 	health  health.State
 }
 
 // refusal returns why the node with this name serves no clients, or the empty string if it does.
 func (d *drainState) refusal(name string) string {
 	switch {
+	case d.leaving:
+		return "the node is being decommissioned; parley cluster drain --undo " + name + " ends this"
 	case d.ordered:
 		return "the node is drained; parley cluster drain --undo " + name + " ends this"
 	case d.health.Eviction == health.LeadershipAndClients:
@@ -33,7 +36,13 @@ func (n *Node) drain(on bool) error {
 		n.log.Info("an operator ends the drain of this node")
 		n.peers.health.Reset()
 	}
-	return n.changeDrain(func(d *drainState) { d.ordered = on })
+	return n.changeDrain(func(d *drainState) { d.ordered, d.leaving = on, d.leaving && on })
+}
+
+// leave makes this node hand over its replicas too.
+func (n *Node) leave() error {
+	n.log.Info("an operator decommissions this node")
+	return n.changeDrain(func(d *drainState) { d.leaving = true })
 }
 
 // changeDrain applies a change to readiness, the gateway and the gossip. After an error the other nodes learn of it later.
@@ -51,7 +60,10 @@ func (n *Node) changeDrain(change func(*drainState)) error {
 		n.gateway.Drain()
 	}
 	state := member.Serving
-	if d.ordered || d.health.Eviction != health.None {
+	switch {
+	case d.leaving:
+		state = member.Leaving
+	case d.ordered || d.health.Eviction != health.None:
 		state = member.Draining
 	}
 	return n.peers.members.Load().Set(func(i *member.Info) { i.State, i.Health = state, d.health.Health })

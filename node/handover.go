@@ -22,7 +22,7 @@ func (n *Node) handOver(ctx context.Context) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, stopWithin/2)
 	defer cancel()
-	if err := n.peers.members.Load().Set(func(i *member.Info) { i.State = member.Draining }); err != nil {
+	if err := n.peers.members.Load().Set(func(i *member.Info) { i.State = max(i.State, member.Draining) }); err != nil {
 		n.log.Warn("the other nodes were not informed that this node stops", "err", err)
 	}
 	tick := time.NewTicker(handOverLook)

@@ -10,6 +10,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/cluster/health"
+	"parley/cluster/rebalancer"
 	"parley/engine/id"
 	"parley/node/ops/probe"
 	"parley/node/selfcheck"
@@ -30,6 +31,7 @@ func (n *Node) watchHealth(registry *prometheus.Registry) {
 
 		Now: n.opts.Now, Logger: n.log, Registerer: registry,
 	})
+	p.watched.Store(true)
 	p.requests.Answer(questionDelays, func(id.ID, []byte) ([]byte, error) { return json.Marshal(p.health.Delays()) })
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
@@ -41,6 +43,18 @@ func (n *Node) watchHealth(registry *prometheus.Registry) {
 		cancel()
 		running.Wait()
 	}
+}
+
+// load returns what this node is busy with, or nil while it starts.
+func (n *Node) load() *rebalancer.Load {
+	if !n.peers.watched.Load() {
+		return nil
+	}
+	load := &rebalancer.Load{Clients: n.gateway.Connections(), CPU: n.peers.health.Usage()}
+	for _, count := range n.actors.Entities() {
+		load.Actors += count
+	}
+	return load
 }
 
 func (n *Node) askDelays(ctx context.Context) (all []health.Delays) {

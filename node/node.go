@@ -249,7 +249,7 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 		n.answerPaused()
 		n.answerAttempts()
 		n.answerCuts()
-		if err := n.peers.bind(n.replicas, n.core); err != nil {
+		if err := n.peers.bind(n.replicas, n.core, n.load); err != nil {
 			return errors.Join(err, n.stopCore())
 		}
 	}
@@ -298,6 +298,7 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	}
 	if p := n.peers; p != nil {
 		a.Calls, a.Pushes, r.Transport, r.Holders = p.Calls, p.Pushes, &p.Raft, p.holders
+		r.Indexed = p.indexed
 	}
 	if err := n.openFileStore(store, &r); err != nil {
 		return err
@@ -327,10 +328,14 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	return nil
 }
 
-// furthestLag returns how many entries the furthest replica of the shards led here lacks.
+// furthestLag returns how many entries the furthest replica of the shards led here lacks. One that rebuilds its
+// indexes lacks all, because it would have to begin again if the feed were trimmed meanwhile.
 func (n *Node) furthestLag(shard uint16) (most uint64) {
 	p, _ := n.replicas.Progress(shard)
 	for _, r := range p.Replicas {
+		if n.peers != nil && r.Active && !n.peers.indexed(shard, r.Node) {
+			return p.Commit
+		}
 		most = max(most, r.Lag)
 	}
 	return most
@@ -365,6 +370,7 @@ func (n *Node) startAdmin(registry *prometheus.Registry) {
 		n.checks.Note("keys", p.keys.RotationNote)
 		o.Cluster = &admin.Cluster{
 			Self: p.node, Keys: p.keys, Members: p.members.Load(), Requests: p.requests, Rebalancer: p.rebalancer, Leader: p.Calls.Leader, Drain: n.drain,
+			Leave:  n.leave,
 			Status: n.status, Registerer: problems,
 		}
 	}

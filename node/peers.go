@@ -44,6 +44,7 @@ type peers struct {
 	rebalancer *rebalancer.Rebalancer
 	health     *health.Monitor
 	stopHealth func()
+	watched    atomic.Bool // health is set, and so is the gateway of the node
 	drain      drainState
 	stop       []context.CancelFunc
 }
@@ -125,7 +126,7 @@ func (p *peers) join(ctx context.Context, m discovery, secret member.Secret) err
 	members, err := member.Join(joining, member.Options{
 		Self: member.Info{
 			ID: p.node, Name: p.keys.Identity.Name(), Link: net.JoinHostPort(conf.Advertised(), port), Client: m.client, Zone: p.opts.Config.Zone, Oldest: oldestVersion, Newest: p.opts.NewestVersion, Version: m.version,
-			Run: binary.BigEndian.Uint64(run[:]) | 1, Birth: birth, State: state, Recovered: secret.Recovered,
+			Run: binary.BigEndian.Uint64(run[:]) | 1, Birth: birth, State: state, Recovered: secret.Recovered, Unindexed: member.AllShards(),
 		},
 		Cluster: p.keys.Identity.Cluster(), Key: p.keys.Gossip.Key(), Accepted: p.keys.Gossip.Accepted, Bind: conf.Bind, Port: conf.GossipPort, Advertise: conf.Advertise,
 		Seeds: m.seeds, Must: m.must, Named: m.named, Older: p.leave, Now: p.opts.Now, Logger: p.log, Abandoned: p.abandoned,
@@ -156,12 +157,16 @@ func (p *peers) holders(shard uint16) []id.ID {
 	return nil
 }
 
+// indexed is replica.Options.Indexed. The replicas are created before the rebalancer, and started after it.
+func (p *peers) indexed(shard uint16, node id.ID) bool { return p.rebalancer.Indexed(shard, node) }
+
 // bind connects replicas and actors to the links. The replicas are started after it.
-func (p *peers) bind(host *replica.Host, c *core.Core) (err error) {
+func (p *peers) bind(host *replica.Host, c *core.Core, load func() *rebalancer.Load) (err error) {
 	p.rebalancer, err = rebalancer.New(rebalancer.Options{
 		Host: host, Members: p.members.Load(), Now: p.opts.Now, Limits: placement.Limits{Gone: time.Duration(p.opts.Config.Peers.ReplaceIn)}, Logger: p.log,
 		Release: p.opts.Version, Newest: p.opts.NewestVersion, Unsupported: func() []rebalancer.UnsupportedEntity { return unsupportedEntities(c.Actors) },
 		Older: p.leave, Detours: p.Relays.Relayed, RoundTrips: p.Relays.RoundTrips, Consumers: c.Feed.Status, Keys: p.keys.Summary(),
+		Indexed: c.Feed.Indexed, Load: load,
 	})
 	if err != nil {
 		return err

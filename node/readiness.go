@@ -102,7 +102,7 @@ func (n *Node) caughtUp(started time.Time) func(context.Context) error {
 		defer cancel()
 		switch behind, unknown := n.peers.rebalancer.Behind(asking, n.peers.requests); {
 		case behind > 0:
-			return fmt.Errorf("the leaders of %d shards have not confirmed that this node has caught up and votes", behind)
+			return fmt.Errorf("the leaders of %d shards have not confirmed that this node has caught up and votes, or its indexes are needed and not complete", behind)
 		case unknown == int(n.replicas.Shards()), unknown > 0 && n.opts.Now().Sub(started) < readyWithin:
 			return fmt.Errorf("%d shards have no leader", unknown)
 		default:

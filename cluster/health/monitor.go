@@ -60,6 +60,7 @@ type Monitor struct {
 	opts     Options
 	degraded *prometheus.GaugeVec
 	delays   atomic.Pointer[Delays]
+	usage    atomic.Pointer[float64]
 	reset    atomic.Bool
 
 	// Only Run uses the other fields.
@@ -78,6 +79,7 @@ func New(o Options) *Monitor {
 		Name: "parley_node_degraded", Help: "1 while this node has a full disk or is much slower than the others, and until it has returned afterwards.",
 	}, []string{"reason"})
 	m.delays.Store(&Delays{})
+	m.usage.Store(new(0.0))
 	o.Registerer.MustRegister(m.degraded, prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "parley_node_cpu_wait_seconds", Help: "Mean time by which timers were late in the last five seconds.",
 	}, func() float64 { return m.Delays().CPU.Seconds() }))
@@ -87,6 +89,9 @@ func New(o Options) *Monitor {
 
 // Delays returns the recent delays of this node, with which others compare theirs.
 func (m *Monitor) Delays() Delays { return *m.delays.Load() }
+
+// Usage returns the part of its cores that the process has used in the last second or so.
+func (m *Monitor) Usage() float64 { return *m.usage.Load() }
 
 // Reset forgets earlier faults within a second or so. An evicted node returns, unless its disk is still full.
 func (m *Monitor) Reset() { m.reset.Store(true) }
@@ -98,6 +103,7 @@ func (m *Monitor) Run(ctx context.Context) {
 		if !ok {
 			return
 		}
+		m.usage.Store(new(s.usage))
 		before := m.state
 		if m.reset.Swap(false) {
 			m.slowness, m.state, m.required = slowness{slowLink: m.opts.SlowRoundTrip}, State{}, firstCalm

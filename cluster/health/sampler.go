@@ -37,6 +37,7 @@ type sample struct {
 	Delays
 	length time.Duration
 	queued time.Duration // the part of Disk or Link that may have been a wait for a CPU
+	usage  float64       // part of its cores that the process has used
 	wrote  bool          // false: Disk is unknown
 	busy   bool          // the process has used more than a third of its cores, so it is late because of its own work
 }
@@ -78,7 +79,8 @@ func (p *sampler) next(ctx context.Context, suspected bool) (s sample, ok bool) 
 	s.Disk, s.wrote = p.disk.TakeWriteTime()
 	s.Link = majorityRoundTrip(p.roundTrips())
 	s.CPU, s.queued = s.CPU/timers, queuesPerWrite*queued/timers+pauseFactor*longest
-	s.busy, p.wrote = p.cpuTime()-used > s.length/3, s.wrote
+	s.usage = (p.cpuTime() - used).Seconds() / s.length.Seconds()
+	s.busy, p.wrote = s.usage > 1.0/3, s.wrote
 	return s, true
 }
 

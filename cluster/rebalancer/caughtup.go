@@ -10,9 +10,9 @@ import (
 	"parley/engine/id"
 )
 
-// Behind asks the leaders for how many shards this node is needed and cannot stand in yet: its replica has no vote or lags, or it has none
-// and the shard lacks one. unknown is the number of shards that nobody has claimed to lead. While a running node has not answered, these
-// count as behind instead. It takes at most two seconds.
+// Behind asks the leaders for how many shards this node is needed and cannot stand in yet: its replica has no vote or lags, it has none
+// and the shard lacks one, or only one other node has the shard's indexes. unknown is the number of shards that nobody has claimed
+// to lead. While a running node has not answered, these count as behind instead. It takes at most two seconds.
 func (s *Rebalancer) Behind(ctx context.Context, asks *member.PeerRequests) (behind, unknown int) {
 	view, reports := s.gather(ctx, asks)
 	members, running := map[id.ID]member.Member{}, 0
@@ -25,6 +25,8 @@ func (s *Rebalancer) Behind(ctx context.Context, asks *member.PeerRequests) (beh
 	for _, l := range led {
 		voters := slices.DeleteFunc(slices.Clone(l.Replicas), func(r ReplicaReport) bool { return r.Learner || s.mayReplace(r, members[r.Node]) })
 		switch own := slices.IndexFunc(voters, func(r ReplicaReport) bool { return r.Node == s.self }); {
+		case own >= 0 && s.reliesOnOne(l, members, reports):
+			behind++
 		case l.by == s.self:
 		case own >= 0 && !l.Estimated && voters[own].Active && voters[own].Lag <= closeBy:
 		case own < 0 && len(voters) >= placement.Copies:

@@ -3,6 +3,7 @@ package rebalancer
 import (
 	"slices"
 
+	"parley/cluster/member"
 	"parley/cluster/placement"
 	"parley/cluster/replica"
 	"parley/engine/id"
@@ -19,32 +20,42 @@ func (s *Rebalancer) handOver(g *observation, plan *placement.Plan, shard uint16
 		return false
 	}
 	fit := func(node id.ID) bool {
-		m, known := g.members[node]
-		if !known || !m.Alive || g.now.Sub(m.Since) < steady || !plan.Leads(node) {
-			return false
-		}
-		if m.Newest < s.opts.Newest && !leaves {
+		if g.members[node].Newest < s.opts.Newest && !leaves {
 			return false // another node may have transferred the shard to this one because it could not read an entity; see pass
 		}
-		return follows(&p, node)
+		return g.mayLead(plan, &p, node)
 	}
+	answers := func(node id.ID) bool { return fit(node) && (g.indexed(shard, node) || !g.indexed(shard, s.self)) }
 	to := plan.Leader(shard)
 	if to == s.self {
 		return false
 	}
-	if !fit(to) {
+	if !answers(to) {
 		if !leaves {
 			return false
 		}
-		// Every other node is better than this one. The shard's preferred node comes first.
-		others := append(slices.Clone(plan.Holders(shard)), g.shards[shard].voters...)
-		i := slices.IndexFunc(others, fit)
+		others := preference(g, plan, shard)
+		i := slices.IndexFunc(others, answers)
+		if i < 0 && g.members[s.self].State != member.Leaving { // a node that is about to stop cannot wait for indexes
+			i = slices.IndexFunc(others, fit)
+		}
 		if i < 0 {
 			return false
 		}
 		to = others[i]
 	}
 	return s.transfer(shard, to)
+}
+
+// preference returns the nodes that might lead a shard, those of the plan first.
+func preference(g *observation, plan *placement.Plan, shard uint16) []id.ID {
+	return slices.Concat(plan.Holders(shard), g.shards[shard].voters)
+}
+
+// mayLead reports whether a node could take over the shard with this progress.
+func (g *observation) mayLead(plan *placement.Plan, p *replica.Progress, node id.ID) bool {
+	m := g.members[node]
+	return m.Alive && g.now.Sub(m.Since) >= steady && plan.Leads(node) && follows(p, node)
 }
 
 func (s *Rebalancer) transfer(shard uint16, to id.ID) bool {

@@ -38,6 +38,7 @@ type Members interface {
 	AddRecorded([]member.Record)
 	Version() int
 	SetVersion(version int)
+	SetUnindexed(member.ShardSet)
 }
 
 // Options configures a Rebalancer. Host, Members and Now have no default.
@@ -63,7 +64,10 @@ type Options struct {
 	RoundTrips func() map[id.ID]time.Duration
 	// Consumers returns the consumers of events on this node. It is implemented by feed.Feed.Status. nil: none.
 	Consumers func() []feed.Consumer
-	Keys      *keys.Summary // of this node, shown to operators; nil: unknown
+	// Indexed reports whether this node's indexes have caught up with a shard. It is implemented by feed.Feed. nil: they have.
+	Indexed func(shard uint16) bool
+	Load    func() *Load  // of this node, shown to operators; nil: unknown
+	Keys    *keys.Summary // of this node, shown to operators; nil: unknown
 
 	Changes   int // shards led by this node whose members change at the same time; 0: 8. A node sends only two snapshots at a time in any case
 	Transfers int // leaderships that are transferred in each step; 0: 1, which is 5 a second; four times as many while draining
@@ -108,6 +112,12 @@ func (o *Options) EnsureDefaults() {
 	}
 	if o.Consumers == nil {
 		o.Consumers = func() []feed.Consumer { return nil }
+	}
+	if o.Indexed == nil {
+		o.Indexed = func(uint16) bool { return true }
+	}
+	if o.Load == nil {
+		o.Load = func() *Load { return nil }
 	}
 	if o.Changes == 0 {
 		o.Changes = 8

@@ -144,10 +144,9 @@ func (s *Rebalancer) see() observation {
 
 func (g *observation) alive(node id.ID) bool { m, known := g.members[node]; return known && m.Alive }
 
-// replaced reports whether a node must not hold any shards again.
+// replaced reports whether the replicas of a node are lost. Those of a node that leaves count until they have moved.
 func (g *observation) replaced(node id.ID) bool {
-	m, known := g.members[node]
-	return known && (m.Replaced || m.State == member.Leaving)
+	return g.members[node].Replaced
 }
 
 // places converts the members to members of package placement. It includes nodes that are known only from the shards: they
@@ -183,6 +182,7 @@ func (s *Rebalancer) places(g *observation) []placement.Member {
 
 // step performs one step.
 func (s *Rebalancer) step() {
+	s.opts.Members.SetUnindexed(s.unindexed())
 	g := s.see()
 	s.records.look(&g)
 	s.lookVersion(&g)
@@ -203,6 +203,7 @@ func (s *Rebalancer) move(g *observation, transfers int) {
 	unsure := g.unsure(places, s.opts.Limits)
 	shards := s.opts.Host.Shards()
 	full, few := s.plans[0].of(shards, settled), s.plans[1].of(shards, hurry)
+	yields := urgentFactor * transfers
 	var moves []Move
 	for n := range g.shards {
 		sh := &g.shards[n]
@@ -220,6 +221,10 @@ func (s *Rebalancer) move(g *observation, transfers int) {
 		}
 		if _, beyond := s.beyond[uint16(n)]; beyond || plan.Leader(uint16(n)) != s.self {
 			s.busy = g.now
+		}
+		if yields > 0 && s.yield(g, plan, uint16(n)) {
+			yields--
+			continue
 		}
 		next := placement.Next(sh.voters, sh.learners, plan.Holders(uint16(n)), g.alive, g.replaced)
 		stays := unsure && plan == full // a missing replica is replaced in any case
@@ -261,9 +266,12 @@ func (g *observation) replicas(sh *shard) int {
 
 func (s *Rebalancer) draining(g *observation) bool { return g.members[s.self].State >= member.Draining }
 
+// urgentFactor multiplies Options.Transfers for a node that is drained or lacks its indexes.
+const urgentFactor = 4
+
 func (s *Rebalancer) transfers(g *observation) int {
 	if s.draining(g) {
-		return 4 * s.opts.Transfers
+		return urgentFactor * s.opts.Transfers
 	}
 	return s.opts.Transfers
 }

@@ -56,7 +56,8 @@ type node struct {
 	beyond func() []rebalancer.UnsupportedEntity // nil: nothing
 	older  atomic.Bool                           // it got member.ErrOlder
 
-	detours map[id.ID]id.ID
+	detours    map[id.ID]id.ID
+	rebuilding atomic.Bool // its indexes are incomplete
 
 	zone    string
 	unheard []id.ID // nodes of which its gossip knows nothing while they are gone
@@ -65,6 +66,7 @@ type node struct {
 // ownView is the members as one node sees them.
 type ownView struct {
 	*world
+	self    *node
 	unheard []id.ID
 }
 
@@ -160,7 +162,9 @@ func (n *node) start() {
 	}
 	n.id = s.NodeID()
 	transport := &replica.LinkTransport{}
-	if n.host, err = replica.New(replica.Options{Store: s, Transport: transport, Now: time.Now}); err != nil {
+	indexed := func(shard uint16, node id.ID) bool { return !w.member(node).Unindexed.Has(shard) }
+	n.host, err = replica.New(replica.Options{Store: s, Transport: transport, Now: time.Now, Indexed: indexed})
+	if err != nil {
 		t.Fatal(err)
 	}
 	n.asks = member.NewPeerRequests(slog.New(slog.DiscardHandler))
@@ -173,12 +177,14 @@ func (n *node) start() {
 			n.links.AddPeer(other.id, other.links.Addr())
 		}
 	}
+	w.tell(n, func(m *member.Member) {
+		m.Alive, m.Since, m.Newest, m.Zone, m.Unindexed = true, time.Now(), n.newest, n.zone, member.AllShards()
+	})
 	if err := n.host.Start(); err != nil {
 		t.Fatal(err)
 	}
-	w.tell(n, func(m *member.Member) { m.Alive, m.Since, m.Newest, m.Zone = true, time.Now(), n.newest, n.zone })
-	n.rebalancer, err = rebalancer.New(rebalancer.Options{Host: n.host, Members: ownView{w, n.unheard}, Now: time.Now, Newest: n.newest, Unsupported: n.beyond, Older: func(err error) { n.older.Store(errors.Is(err, member.ErrOlder)) },
-		Detours: func() map[id.ID]id.ID { return n.detours }})
+	n.rebalancer, err = rebalancer.New(rebalancer.Options{Host: n.host, Members: ownView{w, n, n.unheard}, Now: time.Now, Newest: n.newest, Unsupported: n.beyond, Older: func(err error) { n.older.Store(errors.Is(err, member.ErrOlder)) },
+		Detours: func() map[id.ID]id.ID { return n.detours }, Indexed: n.indexed})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -295,18 +301,10 @@ func TestClocksThatAreOff(t *testing.T) {
 	inBubble(t, func(w *world) {
 		a, b := w.add("a"), w.add("b")
 		w.until("on both", time.Minute, func() bool { return w.settled(a, b) })
-		leads := func(n *node) (all int) {
-			for shard := range uint16(held) {
-				if n.host.Term(shard) != 0 {
-					all++
-				}
-			}
-			return all
-		}
 		w.tell(b, func(m *member.Member) { m.Skewed = true })
-		w.until("b leads nothing", time.Minute, func() bool { return leads(a) == held && leads(b) == 0 })
+		w.until("b leads nothing", time.Minute, func() bool { return a.leads() == held && b.leads() == 0 })
 		w.tell(a, func(m *member.Member) { m.State = member.Draining })
-		w.until("a is drained", time.Minute, func() bool { return leads(b) == held && leads(a) == 0 })
+		w.until("a is drained", time.Minute, func() bool { return b.leads() == held && a.leads() == 0 })
 		w.tell(a, func(m *member.Member) { m.State, m.Skewed = member.Serving, true })
 		w.until("both lead their share", time.Minute, func() bool { return w.settled(a, b) })
 	})

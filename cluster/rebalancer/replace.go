@@ -51,10 +51,7 @@ func PlanReplacement(shards uint16, view member.View, reports []Report, name str
 	if err != nil {
 		return Replacement{}, err
 	}
-	r := Replacement{
-		Name: m.Name, Node: m.ID.String(), Shards: []ReplacedShard{},
-		record: member.Record{ID: m.ID, Name: m.Name, Link: m.Link, Gossip: m.Gossip, Replaced: true, Newest: m.Newest},
-	}
+	r := Replacement{Name: m.Name, Node: m.ID.String(), Shards: []ReplacedShard{}, record: replacedRecord(m)}
 	p := planner{names: map[id.ID]string{}, there: map[id.ID]bool{}, gone: m.ID}
 	p.read(shards, view, reports)
 	led := leaders(reports)
@@ -86,6 +83,10 @@ func PlanReplacement(shards uint16, view member.View, reports []Report, name str
 	}
 	slices.Sort(r.Stands)
 	return r, nil
+}
+
+func replacedRecord(m member.Member) member.Record {
+	return member.Record{ID: m.ID, Name: m.Name, Link: m.Link, Gossip: m.Gossip, Replaced: true, Newest: m.Newest}
 }
 
 // findGone returns the missing node with the given name.

@@ -35,8 +35,16 @@ func (s *Rebalancer) Replace(ctx context.Context, asks *member.PeerRequests, nam
 	if len(r.Stands) > 0 {
 		return r, fmt.Errorf("%s is not replaced: %s: %w", name, strings.Join(r.Stands, "; "), ErrLastCopy)
 	}
+	r.Unsaid, err = s.recordReplaced(ctx, asks, view, reports, r.record)
+	r.Done = err == nil
+	return r, err
+}
+
+// recordReplaced writes the record of a node that will not come back, and informs the others. It returns the names of
+// those that did not answer. Errors: ErrNotReplaced.
+func (s *Rebalancer) recordReplaced(ctx context.Context, asks *member.PeerRequests, view member.View, reports []Report, k member.Record) (unsaid []string, _ error) {
 	tell := func(node id.ID, write bool) error {
-		body, err := json.Marshal(replacedRequest{r.record, write})
+		body, err := json.Marshal(replacedRequest{k, write})
 		if err != nil {
 			return err
 		}
@@ -51,15 +59,14 @@ func (s *Rebalancer) Replace(ctx context.Context, asks *member.PeerRequests, nam
 	}
 	writer := leaders(reports)[0].by
 	if err := tell(writer, true); err != nil {
-		return r, fmt.Errorf("%w: %w", ErrNotReplaced, err)
+		return nil, fmt.Errorf("%w: %w", ErrNotReplaced, err)
 	}
-	r.Done = true
 	for _, m := range view.Members {
-		if m.Alive && !m.Replaced && m.ID != writer && m.State != member.Joining && tell(m.ID, false) != nil {
-			r.Unsaid = append(r.Unsaid, m.Name)
+		if m.Alive && !m.Replaced && m.ID != writer && m.ID != k.ID && m.State != member.Joining && tell(m.ID, false) != nil {
+			unsaid = append(unsaid, m.Name)
 		}
 	}
-	return r, nil
+	return unsaid, nil
 }
 
 // answerReplaced marks a node as replaced, and records it on the leader of shard 0.

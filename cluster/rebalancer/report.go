@@ -30,9 +30,17 @@ type Report struct {
 
 	Consumers []feed.Consumer `json:"consumers,omitempty"`
 	Keys      *keys.Summary   `json:"keys,omitempty"`
+	Load      *Load           `json:"load,omitempty"`
 
 	// Gone are the nodes that are not alive. Only the leader of shard 0 reports them, which has the records of all nodes.
 	Gone []member.Record `json:"gone,omitempty"`
+}
+
+// Load is what a node is busy with.
+type Load struct {
+	Clients int     `json:"clients"` // WebSocket connections
+	Actors  int     `json:"actors"`  // entities in memory
+	CPU     float64 `json:"cpu"`     // part of its cores that the process has used in the last second, 0 to 1
 }
 
 // LedShard is a shard that a node leads.
@@ -58,7 +66,7 @@ func (s *Rebalancer) Report() Report {
 	seen, moves := s.mu.seen, s.mu.moves
 	s.mu.Unlock()
 	r := Report{Node: s.self, Moves: moves, Release: s.opts.Release, Version: s.opts.Members.Version(), Unsupported: s.opts.Unsupported(), Detours: s.detours(),
-		Consumers: s.opts.Consumers(), Keys: s.opts.Keys, RoundTrips: s.roundTrips()}
+		Consumers: s.opts.Consumers(), Keys: s.opts.Keys, RoundTrips: s.roundTrips(), Load: s.opts.Load()}
 	for _, m := range seen.members {
 		if !m.Alive && !m.Replaced && s.opts.Host.Term(0) != 0 {
 			r.Gone = append(r.Gone, member.Record{ID: m.ID, Name: m.Name, Link: m.Link, Gossip: m.Gossip, Zone: m.Zone, Newest: m.Newest})

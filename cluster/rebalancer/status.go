@@ -3,11 +3,7 @@ package rebalancer
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"slices"
-	"strconv"
-	"strings"
-	"text/tabwriter"
 	"time"
 
 	"parley/cluster/link/keys"
@@ -67,6 +63,9 @@ type NodeStatus struct {
 	Silent  bool   `json:"silent,omitempty"` // alive, but has not answered the request for this status, so Leads is unknown
 	member.Health
 
+	Load           *Load `json:"load,omitempty"`            // nil: it has not answered, or its release does not report it
+	LeadsUnindexed int   `json:"leads_unindexed,omitempty"` // shards that it leads without complete indexes
+
 	RoundTrips map[string]float64 `json:"round_trip_seconds,omitempty"` // to the other nodes by name, as far as it has measured them
 
 	Newest  int    `json:"newest"`            // newest cluster version that it supports; 0: unknown
@@ -108,7 +107,8 @@ func Combine(shards uint16, view member.View, reports []Report, now time.Time) S
 	for _, r := range reports {
 		b.version(r, led)
 		b.consumers(r)
-		b.node(r.Node).Keys = r.Keys
+		n := b.node(r.Node)
+		n.Keys, n.Load = r.Keys, r.Load
 		for _, m := range r.Moves {
 			if l := led[m.Shard]; l.by == r.Node {
 				b.move(m, l)
@@ -145,11 +145,14 @@ type statusBuilder struct {
 	exposed map[string]int // number of shards that need a degraded node in that case
 	detours map[pair][]id.ID
 	zones   []zoneRisk // sorted by name
+	indexes indexRisks
 }
 
 func (b *statusBuilder) nodes(view member.View, reports []Report, now time.Time) {
 	b.keeping, b.weak, b.exposed = map[int]int{}, map[string]int{}, map[string]int{}
+	b.indexes = indexRisks{unindexed: map[id.ID]member.ShardSet{}, only: map[string]int{}}
 	for _, m := range view.Members {
+		b.indexes.unindexed[m.ID] = m.Unindexed
 		n := NodeStatus{
 			ID: m.ID, Node: m.ID.String(), Name: m.Name, State: m.State.String(), Seconds: int(now.Sub(m.Since) / time.Second),
 			Zone: m.Zone, Link: m.Link, Client: m.Client, Skewed: m.Skewed, Newest: m.Newest,
@@ -210,6 +213,7 @@ func (b *statusBuilder) shard(l reportedLeader) {
 		}
 	}
 	b.loseZones(keep, voters)
+	b.countIndexes(l, keep)
 }
 
 func (b *statusBuilder) move(m Move, l reportedLeader) {
@@ -256,6 +260,7 @@ func (b *statusBuilder) done() Status {
 	if fewer := len(s.Nodes); len(b.weak) > 0 && fewer < placement.Copies {
 		s.Stands = append(s.Stands, fmt.Sprintf("the cluster has %d nodes; with %d it could lose any one of them", fewer, placement.Copies))
 	}
+	b.tellIndexes()
 	s.Safe = len(s.Stands) == 0
 	s.Upgrade = s.upgrade()
 	slices.SortStableFunc(s.Closed, func(a, b ClosedStatus) int { return cmp.Compare(a.Shard, b.Shard) })
@@ -264,92 +269,4 @@ func (b *statusBuilder) done() Status {
 	slices.SortFunc(s.Moves, func(a, b MoveStatus) int { return cmp.Compare(a.Shard, b.Shard) })
 	s.Rotation = s.rotation()
 	return *s
-}
-
-// Text writes the status as text for a terminal.
-func (s *Status) Text(w io.Writer) error {
-	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "NODE"+s.zoneCell("ZONE")+"\tSTATE\tSINCE\tLEADS\tHOLDS\tLAG\tVERSION\tLINK\tGATEWAY")
-	var skewed []string
-	for _, n := range s.Nodes {
-		state, leads := n.State, strconv.Itoa(n.Leads)
-		if n.Degraded != "" {
-			state += ", " + n.Describe()
-		}
-		if n.Skewed {
-			state += ", clock off"
-			skewed = append(skewed, n.Name)
-		}
-		if n.Silent {
-			state += ", " + noAnswer
-			leads = "?"
-		}
-		holds, lag := strconv.Itoa(n.Held), strconv.FormatUint(n.Lag, 10)
-		if s.Led == 0 { // only leaders report these
-			holds, lag = "?", "?"
-		}
-		since := time.Duration(n.Seconds) * time.Second
-		cells := []string{n.Name + s.zoneCell(n.Zone), state, since.String(), leads, holds, lag, n.version(), n.Link, n.Client}
-		fmt.Fprintln(t, strings.Join(cells, "\t"))
-	}
-	if err := t.Flush(); err != nil {
-		return err
-	}
-	if err := s.textRoundTrips(w); err != nil {
-		return err
-	}
-	fmt.Fprintf(w, "\n%d of %d shards are led", s.Led, s.Shards)
-	for _, f := range s.Fewer {
-		fmt.Fprintf(w, "; %d with %d up-to-date replicas", f.Shards, f.Replicas)
-	}
-	fmt.Fprintln(w)
-	if s.Shard0Leader != "" {
-		fmt.Fprintf(w, "shard 0 is led by %s\n", s.Shard0Leader)
-	} else if s.Led < s.Shards { // otherwise the status is that of an earlier release
-		fmt.Fprintln(w, "the leader of shard 0 is not known")
-	}
-	for i, m := range s.Moves {
-		if i == maxMovesShown {
-			fmt.Fprintf(w, "and %d more shards move\n", len(s.Moves)-i)
-			break
-		}
-		fmt.Fprintf(w, "shard %d moves%s\n", m.Shard, m.text())
-	}
-	s.textVersion(w)
-	s.textDetours(w)
-	s.textHealth(w)
-	if len(skewed) > 0 {
-		fmt.Fprintf(w, "clock off: %s. Synchronise these clocks with NTP; /readyz?verbose of the node shows the difference\n", strings.Join(skewed, ", "))
-	}
-	if s.Safe {
-		fmt.Fprintln(w, "the cluster can lose any one node now")
-	}
-	for _, why := range s.Stands {
-		fmt.Fprintf(w, "the cluster cannot lose a node now: %s\n", why)
-	}
-	s.textZones(w)
-	if err := s.textKeys(w); err != nil {
-		return err
-	}
-	return s.textConsumers(w)
-}
-
-// maxMovesShown is the maximum number of moving shards in the text.
-const maxMovesShown = 10
-
-func (m *MoveStatus) text() string {
-	var b strings.Builder
-	if len(m.From) > 0 {
-		fmt.Fprintf(&b, " from %s", strings.Join(m.From, ", "))
-	}
-	if len(m.To) > 0 {
-		fmt.Fprintf(&b, " to %s", strings.Join(m.To, ", "))
-	}
-	switch {
-	case !m.Begun:
-		b.WriteString(", waiting")
-	case m.Behind > 0:
-		fmt.Fprintf(&b, ", %d entries to go", m.Behind)
-	}
-	return b.String()
 }

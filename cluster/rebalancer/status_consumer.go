@@ -27,6 +27,14 @@ func (s *Status) sortConsumers() {
 	slices.SortFunc(s.Consumers, func(a, b ConsumerStatus) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Node, b.Node)) })
 }
 
+func (s *Status) textRebuilds(w io.Writer) {
+	for _, c := range s.Consumers {
+		if c.Rebuild != nil {
+			fmt.Fprintf(w, "%s rebuilds the index %s: %v\n", c.Node, c.Name, c.Rebuild)
+		}
+	}
+}
+
 func (s *Status) textConsumers(w io.Writer) error {
 	if len(s.Consumers) == 0 {
 		return nil

@@ -127,7 +127,7 @@ func raisable(view member.View, order VersionRaise) (int, error) {
 	to := math.MaxInt
 	var known []string
 	for _, m := range view.Members {
-		if m.Replaced || m.State == member.Leaving || !m.Alive && order.WithoutGone {
+		if m.Replaced || !m.Alive && order.WithoutGone {
 			continue
 		}
 		to = min(to, m.Newest)

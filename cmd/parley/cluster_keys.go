@@ -11,13 +11,14 @@ import (
 
 // clusterCmd is `parley cluster`.
 type clusterCmd struct {
-	InitKeys initKeysCmd   `cmd:"" name:"init-keys" help:"Create the keys and certificates with which the nodes of a cluster authenticate each other."`
-	Rotate   rotateKeysCmd `cmd:"" name:"rotate-keys" help:"Replace the authority, the certificates and the gossip key of a cluster, in three phases."`
-	Status   statusCmd     `cmd:"" help:"Show nodes and shards, and whether the cluster can lose a node now."`
-	Raise    raiseCmd      `cmd:"" name:"raise-version" help:"Complete an upgrade once every node runs the new version. Nodes cannot go back to the old version afterwards."`
-	Drain    drainCmd      `cmd:"" help:"Move leadership and clients away from a node, so that it can be stopped without an interruption."`
-	Replace  replaceCmd    `cmd:"" help:"Replace a node that will not come back: create its replicas on other nodes."`
-	Recover  recoverCmd    `cmd:"" help:"Continue with the data of one stopped node after all other nodes were lost permanently."`
+	InitKeys     initKeysCmd     `cmd:"" name:"init-keys" help:"Create the keys and certificates with which the nodes of a cluster authenticate each other."`
+	Rotate       rotateKeysCmd   `cmd:"" name:"rotate-keys" help:"Replace the authority, the certificates and the gossip key of a cluster, in three phases."`
+	Status       statusCmd       `cmd:"" help:"Show nodes and shards, and whether the cluster can lose a node now."`
+	Raise        raiseCmd        `cmd:"" name:"raise-version" help:"Complete an upgrade once every node runs the new version. Nodes cannot go back to the old version afterwards."`
+	Drain        drainCmd        `cmd:"" help:"Move leadership and clients away from a node, so that it can be stopped without an interruption."`
+	Decommission decommissionCmd `cmd:"" help:"Remove a running node permanently: move its replicas, leadership and clients to the others."`
+	Replace      replaceCmd      `cmd:"" help:"Replace a node that will not come back: create its replicas on other nodes."`
+	Recover      recoverCmd      `cmd:"" help:"Continue with the data of one stopped node after all other nodes were lost permanently."`
 }
 
 // initKeysCmd is `parley cluster init-keys`: it creates all keys of a new cluster, or certificates for more nodes.

@@ -51,6 +51,7 @@ type Cluster struct {
 	Rebalancer *rebalancer.Rebalancer
 	Leader     func(shard uint16) (node id.ID, term uint64)
 	Drain      func(on bool) error // makes this node hand over its shards and clients, or take part again
+	Leave      func() error        // makes it hand over its replicas too
 
 	Status     func(context.Context) status.Status
 	Registerer prometheus.Registerer // of the metric that follows from Status
@@ -110,7 +111,8 @@ func writeError(w http.ResponseWriter, err error) {
 	switch {
 	case errors.Is(err, rebalancer.ErrNoSuchNode), errors.Is(err, errNoEntity):
 		code = http.StatusNotFound
-	case errors.Is(err, rebalancer.ErrStillAlive), errors.Is(err, rebalancer.ErrLastCopy), errors.Is(err, rebalancer.ErrHeldBack), errors.Is(err, errNothingToDo):
+	case errors.Is(err, rebalancer.ErrStillAlive), errors.Is(err, rebalancer.ErrLastCopy), errors.Is(err, rebalancer.ErrStays),
+		errors.Is(err, rebalancer.ErrHeldBack), errors.Is(err, errNothingToDo):
 		code = http.StatusConflict
 	case errors.Is(err, actors.ErrNotHere), errors.Is(err, actors.ErrBusy):
 		code = http.StatusServiceUnavailable

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"parley/cluster/member"
 	"parley/cluster/rebalancer"
@@ -26,6 +25,7 @@ func (s *Server) clusterPages() map[string]http.HandlerFunc {
 		return nil
 	}
 	s.answerDrain()
+	s.answerLeave()
 	s.openBackups()
 	s.problems = status.NewCollector(s.opts.Cluster.Status)
 	s.opts.Cluster.Registerer.MustRegister(s.problems)
@@ -33,10 +33,11 @@ func (s *Server) clusterPages() map[string]http.HandlerFunc {
 		"GET /cluster": func(w http.ResponseWriter, r *http.Request) {
 			writeJSON(w, s.opts.Cluster.Status(r.Context()))
 		},
-		"GET /cluster/entities": func(w http.ResponseWriter, r *http.Request) { writeJSON(w, s.leads(r.Context())) },
-		"POST /cluster/drain":   s.drainPage,
-		"POST /cluster/replace": s.replacePage,
-		"POST /cluster/version": s.raisePage,
+		"GET /cluster/entities":      func(w http.ResponseWriter, r *http.Request) { writeJSON(w, s.leads(r.Context())) },
+		"POST /cluster/drain":        s.drainPage,
+		"POST /cluster/decommission": s.decommissionPage,
+		"POST /cluster/replace":      s.replacePage,
+		"POST /cluster/version":      s.raisePage,
 	}
 	maps.Copy(pages, s.backups.pages())
 	return pages
@@ -79,7 +80,7 @@ func (s *Server) requestDrain(ctx context.Context, o DrainRequest) error {
 		if o.Undo {
 			body[0] = 0
 		}
-		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+		ctx, cancel := context.WithTimeout(ctx, askWithin)
 		defer cancel()
 		_, err := s.opts.Cluster.Requests.Ask(ctx, m.ID, questionDrain, body)
 		if err != nil && !m.Alive {

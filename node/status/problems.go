@@ -55,6 +55,10 @@ func clusterProblems(c *rebalancer.Status) (all []Problem) {
 		if fault := nodeFault(n); fault != "" {
 			add(kindNode, n.Name+" "+fault, []string{n.Name})
 		}
+		if n.LeadsUnindexed > 0 && rebuilds(c, n.Name) {
+			summary := fmt.Sprintf("lists and searches lack a part of %d shards until %s has rebuilt its indexes", n.LeadsUnindexed, n.Name)
+			add(kindIndex, summary, []string{n.Name})
+		}
 		if n.Skewed {
 			add(kindClock, "the clock of "+n.Name+" is off", []string{n.Name})
 		}
@@ -84,6 +88,11 @@ func clusterProblems(c *rebalancer.Status) (all []Problem) {
 		}
 	}
 	return all
+}
+
+// rebuilds reports whether the node with this name rebuilds an index.
+func rebuilds(c *rebalancer.Status, name string) bool {
+	return slices.ContainsFunc(c.Consumers, func(i rebalancer.ConsumerStatus) bool { return i.Node == name && i.Rebuild != nil })
 }
 
 // nodeFault returns what is wrong with a node, as the rest of a sentence, or "".

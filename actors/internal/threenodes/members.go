@@ -31,6 +31,9 @@ func (m *members) View() (member.View, <-chan struct{}) {
 // AddRecorded implements rebalancer.Members.
 func (*members) AddRecorded([]member.Record) {}
 
+// SetUnindexed does nothing, so all nodes count as indexed.
+func (*members) SetUnindexed(member.ShardSet) {}
+
 // Version implements rebalancer.Members.
 func (*members) Version() int { return 0 }
 

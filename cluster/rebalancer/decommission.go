@@ -1,0 +1,105 @@
+package rebalancer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"parley/cluster/member"
+	"parley/cluster/placement"
+	"parley/engine/id"
+)
+
+// ErrStays is returned for a node that cannot be decommissioned now. Its text includes the remedy.
+var ErrStays = errors.New("the node stays in the cluster")
+
+// Decommission is the progress of a node that leaves the cluster permanently.
+type Decommission struct {
+	Name    string `json:"name"`
+	Leads   int    `json:"leads"`
+	Held    int    `json:"held"`
+	Clients int    `json:"clients"`
+	Waits   string `json:"waits,omitempty"` // what it waits for besides the moves, as a clause
+	Done    bool   `json:"done"`            // the node is no member any more
+}
+
+// Decommission takes the next step for a node that is to leave, and has to be repeated until the result is Done. It
+// keeps no state, so it also continues after a restart of any node. leave makes the node report member.Leaving.
+//
+// Errors: ErrNoSuchNode, ErrStays, ErrNotReplaced, and those of leave.
+func (s *Rebalancer) Decommission(ctx context.Context, asks *member.PeerRequests, name string, leave func(id.ID) error) (Decommission, error) {
+	view, reports := s.gather(ctx, asks)
+	m, err := findGone(view, name)
+	if err != nil && !errors.Is(err, ErrStillAlive) {
+		return Decommission{}, err
+	}
+	if m.State != member.Leaving {
+		if err := s.mayLeave(view, m); err != nil {
+			return Decommission{}, err
+		}
+		if err := leave(m.ID); err != nil {
+			return Decommission{}, err
+		}
+	}
+	status := Combine(s.opts.Host.Shards(), view, reports, s.opts.Now())
+	n := status.Nodes[slices.IndexFunc(status.Nodes, func(n NodeStatus) bool { return n.ID == m.ID })]
+	d := Decommission{Name: name, Leads: n.Leads, Held: n.Held, Waits: status.delay(view, m)}
+	if n.Load != nil {
+		d.Clients = n.Load.Clients
+	}
+	if m.State != member.Leaving || d.Held > 0 || d.Clients > 0 || status.Led < status.Shards {
+		return d, nil
+	}
+	_, err = s.recordReplaced(ctx, asks, view, reports, replacedRecord(m))
+	d.Done, d.Waits = err == nil, ""
+	return d, err
+}
+
+// mayLeave returns why a node must not begin to leave.
+func (s *Rebalancer) mayLeave(view member.View, m member.Member) error {
+	if !m.Alive {
+		return fmt.Errorf("%s is gone: start it, or use parley cluster replace %s: %w", m.Name, m.Name, ErrStays)
+	}
+	for _, other := range view.Members {
+		if other.Alive && other.Newest < s.opts.Newest {
+			return fmt.Errorf("%s runs an earlier release: finish the upgrade first: %w", other.Name, ErrStays)
+		}
+	}
+	if others := staying(view, m); len(others) < placement.Copies {
+		return fmt.Errorf("without %s only %d running nodes would be left for %d copies: add a node first: %w",
+			m.Name, len(others), placement.Copies, ErrStays)
+	}
+	return nil
+}
+
+// staying returns the names of the other nodes that can hold replicas.
+func staying(view member.View, leaving member.Member) (names []string) {
+	for _, m := range view.Members {
+		if m.ID != leaving.ID && m.Alive && (m.State == member.Serving || m.State == member.Draining) {
+			names = append(names, m.Name)
+		}
+	}
+	return names
+}
+
+// delay returns what slows down or stops the moves away from a node, or the empty string.
+func (s *Status) delay(view member.View, leaving member.Member) string {
+	if others := staying(view, leaving); len(others) < placement.Copies {
+		return "another node: only " + strings.Join(others, " and ") + " can take replicas"
+	}
+	if s.Led < s.Shards {
+		return fmt.Sprintf("the leaders of %d shards", s.Shards-s.Led)
+	}
+	slowest := ConsumerStatus{}
+	for _, c := range s.Consumers {
+		if c.Rebuild != nil && (slowest.Rebuild == nil || c.Rebuild.SecondsLeft > slowest.Rebuild.SecondsLeft) {
+			slowest = c
+		}
+	}
+	if slowest.Rebuild != nil {
+		return fmt.Sprintf("the index %s on %s (%v)", slowest.Name, slowest.Node, slowest.Rebuild)
+	}
+	return ""
+}

@@ -1,0 +1,91 @@
+package rebalancer_test
+
+import (
+	"errors"
+	"slices"
+	"testing"
+	"time"
+
+	"parley/cluster/member"
+	"parley/cluster/rebalancer"
+	"parley/engine/id"
+)
+
+// decommission takes one step at the first node.
+func (w *world) decommission(name string) (rebalancer.Decommission, error) {
+	first := w.nodes[0]
+	return first.rebalancer.Decommission(w.t.Context(), first.asks, name, func(leaving id.ID) error {
+		n := w.nodes[slices.IndexFunc(w.nodes, func(n *node) bool { return n.id == leaving })]
+		w.tell(n, func(m *member.Member) { m.State = member.Leaving })
+		return nil
+	})
+}
+
+// step takes a step that must not fail, and checks that no shard has fewer than three voters.
+func (w *world) step(name string) rebalancer.Decommission {
+	d, err := w.decommission(name)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	for shard := range uint16(held) {
+		if n := len(w.voters(shard)); n > 0 && n < 3 {
+			w.t.Fatalf("shard %d has %d voters", shard, n)
+		}
+	}
+	return d
+}
+
+func TestDecommission(t *testing.T) {
+	tests := map[string]func(*node){
+		"undisturbed": func(*node) {},
+		"killed":      (*node).kill,
+		"restarted": func(n *node) {
+			n.kill()
+			n.start()
+			n.w.tell(n, func(m *member.Member) { m.State = member.Serving })
+		},
+	}
+	for name, disturb := range tests {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(w *world) {
+				a, b, c, d := w.add("a"), w.add("b"), w.add("c"), w.add("d")
+				w.until("on four nodes", 2*time.Minute, func() bool { return w.settled(a, b, c, d) })
+				if first := w.step("d"); first.Done || first.Held == 0 {
+					t.Fatalf("the first step: %+v", first)
+				}
+				disturb(d)
+				w.until("done", 45*time.Second, func() bool { return w.step("d").Done })
+				w.until("on three nodes", time.Minute, func() bool { return w.settled(a, b, c) })
+				w.until("recorded", time.Minute, func() bool {
+					w.mu.Lock()
+					defer w.mu.Unlock()
+					return slices.Contains(w.recorded, member.Record{ID: d.id, Name: "d", Replaced: true})
+				})
+			})
+		})
+	}
+}
+
+func TestDecommissionKeepsThreeCopies(t *testing.T) {
+	inBubble(t, func(w *world) {
+		a, b, c := w.add("a"), w.add("b"), w.add("c")
+		w.until("on three nodes", time.Minute, func() bool { return w.settled(a, b, c) })
+		if _, err := w.decommission("c"); !errors.Is(err, rebalancer.ErrStays) || c.draining() {
+			t.Errorf("one of three: %v", err)
+		}
+		if _, err := w.decommission("x"); !errors.Is(err, rebalancer.ErrNoSuchNode) {
+			t.Errorf("an unknown name: %v", err)
+		}
+		d := w.add("d")
+		w.until("on four nodes", 2*time.Minute, func() bool { return w.settled(a, b, c, d) })
+		w.step("d")
+		if _, err := w.decommission("c"); !errors.Is(err, rebalancer.ErrStays) {
+			t.Errorf("a second one of four: %v", err)
+		}
+		w.tell(c, func(m *member.Member) { m.State = member.Leaving }) // two commands at once
+		w.pass(time.Minute)
+		if one, other := w.step("c"), w.step("d"); one.Held+other.Held != held || one.Waits+other.Waits == "" {
+			t.Errorf("they do not keep one copy and wait: %+v, %+v", one, other)
+		}
+	})
+}
