@@ -16,6 +16,7 @@ type Query struct {
 
 	For       func(shards []uint32) event.Message // returns the query for the shards of one node; called concurrently
 	NewAnswer func() event.Message                // returns an empty answer
+	Covered   func(answer event.Message) []uint32 // returns the shards that an answer covers
 }
 
 // QueryHandler answers one kind of Query on a node.

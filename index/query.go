@@ -59,6 +59,7 @@ func (t *Query[Q, A]) Ask(ctx context.Context, c Cluster, q Q) (merged A, partia
 		Kind: t.kind, FirstShard: t.firstShard, Within: within,
 		For:       func(shards []uint32) event.Message { return q.CloneFor(shards) },
 		NewAnswer: func() event.Message { _, a := t.empty(); return a },
+		Covered:   func(a event.Message) []uint32 { return a.(A).GetShards() },
 	}) {
 		answers = append(answers, a.(A))
 	}

@@ -83,7 +83,7 @@ npm_packages tools
 npm_packages examples/telegram
 [ "$level" != ci ] || exit 0
 
-debian postfix dovecot-imapd e2fsprogs strace
+debian postfix dovecot-imapd e2fsprogs strace haproxy
 conda_forge weed seaweedfs=4.18
 conda_forge duckdb duckdb-cli=1.5.1
 conda_forge etcd etcd=3.4.16

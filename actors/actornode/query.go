@@ -2,12 +2,15 @@ package actornode
 
 import (
 	"context"
+	"maps"
 	"slices"
+	"time"
 
 	"parley/actors"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/internal/backoff"
 	"parley/internal/cpushare"
 	"parley/internal/dispatch"
 	"parley/internal/panics"
@@ -16,12 +19,55 @@ import (
 // Query sends a query once to each node, for the shards that the node leads, and returns the answers in no particular order. Shards
 // without a leader are left out, and so are nodes that fail or do not answer in time. This node works on the query until ctx ends. The
 // others are not told of that, and stop when the time for their answer is over. Query blocks, so it must not be called from Done or a Sink.
+//
+// If a shard is missing because its leader has just changed, the query is repeated.
 func (n *Node) Query(ctx context.Context, q actors.Query) []event.Message {
-	if ctx.Err() != nil {
-		return nil
+	end := n.options.Now().Add(transferWithin)
+	for ctx.Err() == nil {
+		leaders := n.leaders(q.FirstShard)
+		answers := n.queryLeaders(ctx, q, leaders)
+		if n.options.Calls == nil || !n.awaitNewLeader(ctx, n.uncovered(q, answers), leaders, end) {
+			return answers
+		}
 	}
-	leaders := n.leaders(q.FirstShard)
+	return nil
+}
+
+// A query waits for a shard's next leader until transferWithin after its start, and looks for one every leaderLook.
+const (
+	transferWithin = 500 * time.Millisecond
+	leaderLook     = 20 * time.Millisecond
+)
+
+// uncovered returns the shards of a query that are in none of the answers.
+func (n *Node) uncovered(q actors.Query, answers []event.Message) (shards []uint32) {
+	for shard := uint32(q.FirstShard); shard < uint32(n.Shards()); shard++ {
+		covers := func(a event.Message) bool { return slices.Contains(q.Covered(a), shard) }
+		if !slices.ContainsFunc(answers, covers) {
+			shards = append(shards, shard)
+		}
+	}
+	return shards
+}
+
+// awaitNewLeader reports whether one of the shards gets another leader than the one that was asked, before end.
+func (n *Node) awaitNewLeader(ctx context.Context, shards []uint32, asked map[id.ID][]uint32, end time.Time) bool {
+	for left := end.Sub(n.options.Now()); len(shards) > 0 && left > 0 && ctx.Err() == nil; left -= leaderLook {
+		for node, led := range n.leaders(0) {
+			isNew := func(shard uint32) bool { return slices.Contains(led, shard) && !slices.Contains(asked[node], shard) }
+			if slices.ContainsFunc(shards, isNew) {
+				return true
+			}
+		}
+		cpushare.Wait(ctx, func() { backoff.Sleep(ctx, leaderLook) })
+	}
+	return false
+}
+
+// queryLeaders asks each leader once.
+func (n *Node) queryLeaders(ctx context.Context, q actors.Query, leaders map[id.ID][]uint32) []event.Message {
 	own := leaders[id.ID{}]
+	leaders = maps.Clone(leaders)
 	delete(leaders, id.ID{})
 	answers := make([]event.Message, len(leaders), len(leaders)+1)
 	waiting, caller := cpushare.Detach(ctx)

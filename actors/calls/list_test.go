@@ -79,3 +79,24 @@ func TestListOfAllNodes(t *testing.T) {
 		c.Net.Thaw(c.Nodes[2].ID)
 	})
 }
+
+func TestAListIsCompleteWhileLeadersChange(t *testing.T) {
+	put := func(_ *threenodes.Node, o *actornode.Options) {
+		o.Queries = []actors.QueryHandler{index.List.Handler((&fakeIndex{}).Query)}
+	}
+	threenodes.Run(t, threenodes.Options{Seed: 12, Before: put}, func(c *threenodes.Cluster) {
+		for round := range 6 {
+			from, to := c.Nodes[round%3], c.Nodes[(round+1)%3]
+			c.Lead(5, from)
+			if err := from.Host.Transfer(5, to.ID); err != nil {
+				t.Fatal(err)
+			}
+			for range 100 {
+				p, partial := index.List.Ask(context.Background(), c.Nodes[0].Actors, &listing.Query{Limit: 5})
+				if partial || p.Total != id.DefaultShards-1 {
+					t.Fatalf("round %d: total %d, partial %v", round, p.Total, partial)
+				}
+			}
+		}
+	})
+}

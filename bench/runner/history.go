@@ -82,6 +82,19 @@ func (r Runner) History(ctx context.Context, run bench.History, h HistoryOptions
 	return report, err
 }
 
+// Fill writes past conversations to a new folder, and waits until list and search have them. It returns a token of
+// the supervisor.
+func (h HistoryOptions) Fill(ctx context.Context, dir string, run bench.History) (token string, err error) {
+	_, err = h.serve(ctx, dir, true, run, func(n *node.Node, served bench.History) error {
+		token = served.Token
+		if err := h.writePast(ctx, n, pastOf(n, served), served.Progress); err != nil {
+			return err
+		}
+		return served.AwaitIndexes(ctx)
+	})
+	return token, err
+}
+
 // newFootprint fills a temporary folder, and measures it as footprint does.
 func (r Runner) newFootprint(ctx context.Context, run bench.History, h HistoryOptions) (f bench.Footprint, err error) {
 	dir, remove, err := datadir.Temporary()
@@ -89,13 +102,8 @@ func (r Runner) newFootprint(ctx context.Context, run bench.History, h HistoryOp
 		return f, err
 	}
 	defer func() { err = errors.Join(err, remove()) }()
-	if _, err := h.serve(ctx, dir, true, run, func(n *node.Node, served bench.History) error {
-		run.Token = served.Token
-		if err := h.writePast(ctx, n, pastOf(n, served), served.Progress); err != nil {
-			return err
-		}
-		return served.AwaitIndexes(ctx)
-	}); err != nil {
+	run.Token, err = h.Fill(ctx, dir, run)
+	if err != nil {
 		return f, err
 	}
 	return r.footprint(ctx, dir, run)

@@ -28,6 +28,7 @@ type benchHistoryCmd struct {
 	Queries       int    `default:"500" help:"Queries of each kind."`
 	Data          string `help:"New data folder for the conversations, which is kept and can be served. Default: a temporary one." placeholder:"DIR"`
 	Again         bool   `help:"Measure the folder of an earlier run, given with --data and the same --conversations, and write no conversations."`
+	WriteOnly     bool   `help:"Write the conversations to --data, and measure nothing."`
 	Corpus        string `help:"Dialogues that contain the messages, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
 	DuckDB        string `name:"duckdb" help:"The program DuckDB, which is measured on the tables of the same conversations, or none. Default: duckdb, if it is on the PATH." placeholder:"PROGRAM"`
 	reportFlags
@@ -36,6 +37,9 @@ type benchHistoryCmd struct {
 func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 	if c.Conversations < 1 || c.Queries < 1 {
 		return usageError{errors.New("bench history: --conversations and --queries must be greater than 0")}
+	}
+	if c.WriteOnly && (c.Data == "" || c.Again) {
+		return usageError{errors.New("bench history: --write-only needs --data with a new folder, and excludes --again")}
 	}
 	if c.Quick {
 		c.Conversations, c.Queries = min(c.Conversations, 2000), min(c.Queries, 20)
@@ -65,14 +69,19 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 		Until: wallClock().Add(-bench.PastMargin), Span: large.Span(c.Conversations),
 		Settings: bench.Settings{Corpus: c.Corpus, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err),
 	}
-	report, err := runner.Runner{Profile: c.Profile, Stderr: s.Err}.History(ctx, run, runner.HistoryOptions{
+	options := runner.HistoryOptions{
 		Dir: dir, Again: c.Again, Supervisor: demo.People[2].ID, DuckDB: duckDB, Batches: entityactor.Batches,
 		Seed: func(ctx context.Context, n *node.Node) error {
 			run.Progress("creating the centre", 0, 0)
 			return seedLarge(ctx, n.Core().Actors, large)
 		},
 		NodeOptions: func(conf config.Config) (node.Options, error) { return nodeOptions(conf, s.Err) },
-	})
+	}
+	if c.WriteOnly {
+		_, err := options.Fill(ctx, dir, run)
+		return err
+	}
+	report, err := runner.Runner{Profile: c.Profile, Stderr: s.Err}.History(ctx, run, options)
 	if err != nil {
 		return err
 	}

@@ -3,9 +3,13 @@
 /** How long a person waits for the page; long, because a busy machine is not what is tested. */
 export const PATIENCE_MS = 40_000;
 
-/** Adds `frames` (parsed, in order), `raw` (as they came), `ran` (words of dialogs) and `gateway` (where the page connected last) to a person. */
+/**
+ * Adds `frames` (parsed, in order), `arrivals` (with their socket and time), `raw` (as they came), `ran` (words of
+ * dialogs) and `gateway` (where the page connected last) to a person.
+ */
 export function listen(one) {
   const frames = [];
+  const arrivals = [];
   const raw = [];
   const ran = [];
   let at = '';
@@ -14,7 +18,9 @@ export function listen(one) {
     socket.on('framereceived', ({ payload }) => {
       raw.push(String(payload));
       try {
-        frames.push(JSON.parse(payload));
+        const frame = JSON.parse(payload);
+        frames.push(frame);
+        arrivals.push({ frame, socket, at: Date.now() });
       } catch {
         // a cut in the middle of a frame
       }
@@ -26,7 +32,7 @@ export function listen(one) {
   });
   /** Bodies of the events or pushes of one kind, in the order they came. */
   const heard = (ev) => frames.filter((f) => f.ev === ev).map((f) => f.body);
-  return Object.assign(one, { frames, raw, ran, heard, gateway: () => at });
+  return Object.assign(one, { frames, arrivals, raw, ran, heard, gateway: () => at });
 }
 
 /** Waits until check answers something true; what says what was missing. */

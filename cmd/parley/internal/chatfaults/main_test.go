@@ -19,6 +19,8 @@ var (
 	paceFlag        = flag.Duration("chats.pace", 1600*time.Millisecond, "between two lines of a conversation, by chance from half to one and a half of it")
 	sessionsFlag    = flag.Int("chats.sessions", size(5000, 2000, 30), "customers at the node that TestChatsReturn kills")
 	waitingFlag     = flag.Int("chats.waiting", size(100_000, 10_000, 100), "customers who wait in the queue of TestChatsQueue")
+	historyFlag     = flag.Int("chats.history", size(40_000, 20_000, 500), "past conversations in TestChatsGrowing and TestChatsReplace")
+	awayFlag        = flag.Duration("chats.away", 0, "a client that is away for so long fails TestChatsGrowing; 0: the times are only logged")
 	mailsFlag       = flag.Int("chats.mails", testlevel.Size(0, testlevel.RaceSize(16, 1_000)), "e-mails that TestChatsMail sends and receives; 0 skips it")
 	mailsWithinFlag = flag.Duration("chats.mails.within", 20*time.Minute, "how long TestChatsMail may take")
 	parleyFlag      = flag.String("chats.parley", "", "the program; empty: built from this tree")

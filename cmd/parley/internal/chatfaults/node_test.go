@@ -26,6 +26,7 @@ type node struct {
 	dir   string // of the whole cluster: the node's data is in dir/name
 	space *space // nil: this one
 	ip    string
+	port  string   // for clients; empty until the first start, or until it is reserved
 	env   []string // more of it
 	at    struct {
 		URL    string `json:"url"`
@@ -53,7 +54,7 @@ func (n *node) begin(join ...string) io.Reader {
 	n.t.Helper()
 	args := []string{"serve", "--json", "--name", n.name, "--data", filepath.Join(n.dir, n.name), "--keys", filepath.Join(n.dir, "keys"),
 		"--bind", n.ip, "--ops-bind", n.ip, "--peer-bind", n.ip, "--log-level", "info",
-		"--port", n.portOf(n.at.URL), "--ops-port", n.portOf(n.at.Ops),
+		"--port", n.clientPort(), "--ops-port", n.portOf(n.at.Ops),
 		"--gossip-port", n.portOf("//" + n.at.Gossip), "--link-port", "0"}
 	n.ended, n.down = nil, false
 	n.process = exec.Command(theProgram(n.t), append(args, join...)...)
@@ -132,6 +133,13 @@ func (n *node) gone() bool {
 	default:
 		return false
 	}
+}
+
+func (n *node) clientPort() string {
+	if n.port == "" {
+		n.port = n.portOf(n.at.URL)
+	}
+	return n.port
 }
 
 // portOf returns the port of a URL, or a free one if there is none yet.

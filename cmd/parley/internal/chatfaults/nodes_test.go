@@ -110,6 +110,11 @@ func (c *nodes) token() string {
 // settleWithin is how long replicas may take to be created or to catch up.
 const settleWithin = 3 * time.Minute
 
+// settleLimit is settleWithin for nodes that may have a history.
+func settleLimit() time.Duration {
+	return settleWithin + time.Duration(*historyFlag)*3*time.Millisecond
+}
+
 // settle waits until every node has every shard, no shard moves and every shard has a leader.
 func (c *nodes) settle() {
 	c.t.Helper()

@@ -73,7 +73,7 @@ func (c *nodes) untilCluster(of *node, what string, meets func(*rebalancer.Statu
 	var last rebalancer.Status
 	var err error
 	began := time.Now()
-	c.until(settleWithin, what, func() bool {
+	c.until(settleLimit(), what, func() bool {
 		wait(400 * time.Millisecond) // each request costs a connection to every node
 		last, err = c.status(of)
 		return err == nil && meets(&last)
