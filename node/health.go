@@ -7,11 +7,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
-
 	"parley/cluster/health"
 	"parley/cluster/rebalancer"
 	"parley/engine/id"
+	"parley/node/ops"
 	"parley/node/ops/probe"
 	"parley/node/selfcheck"
 )
@@ -21,7 +20,7 @@ const questionDelays = "delays"
 
 // watchHealth drains this node of a cluster while it is degraded, and warns about its metrics and its data
 // folder, until peers.stopHealth is called.
-func (n *Node) watchHealth(registry *prometheus.Registry) {
+func (n *Node) watchHealth(registry *ops.Registry) {
 	p, members := n.peers, n.peers.members.Load()
 	cores := time.Duration(runtime.GOMAXPROCS(0))
 	p.health = health.New(health.Options{

@@ -69,6 +69,7 @@ type Node struct {
 	probes     *ops.Probes
 	server     *http.Server
 	opsServer  *ops.Server
+	registries []*ops.Registry
 	stopOps    func() error
 	stopSweep  context.CancelFunc
 	stopMail   func()
@@ -139,7 +140,7 @@ func closeListeners(all ...net.Listener) (errs error) {
 }
 
 // start starts all parts. m is how the node finds the others of its cluster, nil for one that is alone.
-func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *discovery) error {
+func (n *Node) start(ctx context.Context, registry *ops.Registry, m *discovery) error {
 	o := &n.opts
 	proxies, err := n.conf.TrustedProxies()
 	if err != nil {
@@ -357,8 +358,9 @@ func LogFailure(log *slog.Logger, err error) {
 }
 
 // startAdmin adds metrics and the pages for operators to the operations port.
-func (n *Node) startAdmin(registry *prometheus.Registry) {
-	problems := prometheus.NewRegistry() // reading these asks all nodes, so selfcheck must not
+func (n *Node) startAdmin(registry *ops.Registry) {
+	onScrape := ops.NewEmptyRegistry() // reading these asks all nodes or shards, so selfcheck must not
+	onScrape.MustRegister(n.actors.QueueMetrics())
 	o := admin.Options{
 		Core: n.core, Replicas: n.replicas, FileStore: n.fileStore, Erasures: n.core.Eraser.Erasures, Version: n.opts.Version, ClusterVersion: n.clusterVersion,
 		Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log,
@@ -371,11 +373,12 @@ func (n *Node) startAdmin(registry *prometheus.Registry) {
 		o.Cluster = &admin.Cluster{
 			Self: p.node, Keys: p.keys, Members: p.members.Load(), Requests: p.requests, Rebalancer: p.rebalancer, Leader: p.Calls.Leader, Drain: n.drain,
 			Leave:  n.leave,
-			Status: n.status, Registerer: problems,
+			Status: n.status, Registerer: onScrape,
 		}
 	}
 	n.admin = admin.New(o)
-	n.opsServer.Metrics, n.opsServer.More = prometheus.Gatherers{registry, problems}, n.admin.Pages()
+	n.registries = []*ops.Registry{registry, onScrape}
+	n.opsServer.Metrics, n.opsServer.More = prometheus.Gatherers{registry, onScrape}, n.admin.Pages()
 	for pattern, page := range n.opsServer.More {
 		n.opsServer.More[pattern] = n.gateway.Recovering(page).ServeHTTP
 	}
@@ -424,6 +427,9 @@ func (n *Node) LocalURL() string { return listen.URL(n.opts.Clients.Addr()) }
 
 // Core returns the actors and indexes, for programs that run a node in their own process.
 func (n *Node) Core() *core.Core { return n.core }
+
+// MetricFamilies describes the metrics of the node.
+func (n *Node) MetricFamilies() ([]ops.Family, error) { return ops.Families(n.registries...) }
 
 // Replicas returns the log.
 func (n *Node) Replicas() *replica.Host { return n.replicas }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Rebuilds what is generated: Go from the .proto files beside their packages, what follows from the lists of settings, the
-# tables of the protocol's page and the types of the API from the command table.
+# tables of the protocol's page and the types of the API from the command table, and the table of metrics from a node.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . tools/lib.sh
@@ -11,4 +11,5 @@ go run ./service/wire/genfields
 go run ./gateway/protocol/settings
 go test ./gateway/protocol -run TestTablesOfThePage -update
 go test ./service -run TestPermissionsOfThePage -update
+go test ./node -run TestMetricsPage -update
 tools/gen-api.sh

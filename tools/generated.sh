@@ -2,7 +2,8 @@
 # Rebuilds everything that is generated and fails when the result differs from what is committed.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-generated=('*.pb.go' 'web/dist' 'web/**/gen/**' '*_gen.go' 'gateway/protocol/PROTOCOL.md' 'docs/reference/configuration.md' 'docs/reference/settings.md')
+generated=('*.pb.go' 'web/dist' 'web/**/gen/**' '*_gen.go' 'gateway/protocol/PROTOCOL.md' 'docs/reference/configuration.md' 'docs/reference/settings.md'
+  'docs/reference/metrics.md')
 tools/gen.sh
 tools/ui.sh
 changes=$(git status --porcelain --untracked-files=all -- "${generated[@]}")

@@ -31,7 +31,7 @@ func newMetrics(r prometheus.Registerer) *metrics {
 	return &metrics{
 		answers:       labelled.Cache(func(l answerLabels) prometheus.Counter { return answers.WithLabelValues(l.kind.String(), l.result) }),
 		answerSeconds: labelled.Cache(func(k id.Kind) prometheus.Observer { return seconds.WithLabelValues(k.String()) }),
-		broken:        f.NewCounter(prometheus.CounterOpts{Name: "parley_served_broken_total", Help: "Requests of other nodes that made no sense."}),
+		broken:        f.NewCounter(prometheus.CounterOpts{Name: "parley_served_broken_total", Help: "Invalid requests of other nodes."}),
 	}
 }
 

@@ -86,6 +86,7 @@ func New(o Options) (*Node, error) {
 	n.dispatcher, n.loaders, n.queriers = new(dispatch.Pool), mailbox.NewWorkers(o.Loaders), mailbox.NewWorkers(o.Loaders)
 	n.host = n.newHost()
 	n.registerOutgoingMetrics()
+	n.registerShardMetrics()
 	return n, nil
 }
 
@@ -150,6 +151,7 @@ func (n *Node) Ask(a actors.Ask) {
 	n.asks.Add(1)
 	start, kind, done := n.clock(), a.Target.Kind, a.Done
 	c := &entityactor.Call{Class: entityactor.ClientCall, Target: a.Target, Deadline: start.Add(within), Timer: a.Timer, Input: entity.Input{By: a.By, Key: a.Key, Body: a.Body}}
+	c.Arrived = start.UnixMilli()
 	if !a.Key.IsZero() {
 		c.BodyHash = entityactor.BodyHash(a.Body)
 	}

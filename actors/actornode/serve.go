@@ -103,7 +103,9 @@ func (n *Node) serveCommand(l *shardactor.Shard, r actors.Request) error {
 
 // callOf converts a request of another node to a call.
 func (n *Node) callOf(r actors.Request) *entityactor.Call {
-	c := &entityactor.Call{Class: entityactor.ClientCall, Target: r.Target, Deadline: n.now().Add(r.Within), Timer: r.Timer}
+	now := n.now()
+	c := &entityactor.Call{Class: entityactor.ClientCall, Target: r.Target, Deadline: now.Add(r.Within), Timer: r.Timer}
+	c.Arrived = now.UnixMilli()
 	if r.Inner {
 		c.Class = entityactor.InternalCall
 	}

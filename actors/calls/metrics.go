@@ -26,11 +26,11 @@ func newMetrics(r prometheus.Registerer) *metrics {
 	}
 	m := &metrics{
 		sent:    counter("parley_calls_sent_total", "Calls sent to other nodes, repeats included."),
-		again:   counters("parley_calls_again_total", "Calls sent again, by why.", "why"),
+		again:   counters("parley_calls_again_total", "Calls sent again, by the reason.", "why"),
 		ended:   counters("parley_calls_total", "Calls to other nodes, by how they ended.", "result"),
 		waiting: prometheus.NewGauge(prometheus.GaugeOpts{Name: "parley_calls_waiting", Help: "Calls to other nodes without an answer."}),
 		served:  counter("parley_calls_served_total", "Calls of other nodes."),
-		late:    counter("parley_calls_late_answers_total", "Answers nobody waited for any more, those of an earlier run included."),
+		late:    counter("parley_calls_late_answers_total", "Answers that came after their call had ended, also from before a restart."),
 		broken:  counters("parley_calls_broken_total", "Messages of peers that could not be read, by what was wrong.", "what"),
 	}
 	r.MustRegister(m.waiting)

@@ -20,18 +20,19 @@ type entityActor struct {
 	lease  *Lease
 	ref    id.Ref
 	phase  phase
-	broken bool  // a batch was lost; the state is read again when all batches have ended
-	loose  bool  // rows have changed without a batch (marks)
-	panics uint8 // consecutive panics caused by commands
+	broken bool   // a batch was lost; the state is read again when all batches have ended
+	loose  bool   // rows have changed without a batch (marks)
+	panics uint8  // consecutive panics caused by commands
+	load   uint16 // number of the current load; results of earlier ones are ignored
 	box    *mailbox.Mailbox
 	ctx    actor.Context
 
-	load    uint64 // number of the current load; results of earlier ones are ignored
 	machine entity.Machine
 	log     position // position of the state, including batches in flight
 	wake    int64    // next wake-up of the state, Unix milliseconds; 0 = none
 	headSeq uint64   // seq of the last head row
 	grown   int32    // size of the events since then
+	again   int32    // number of calls in queue that were decided before
 	usage   Usage
 
 	sources *sourceFilter // of the received effects; nil if there are none
@@ -42,7 +43,6 @@ type entityActor struct {
 	flights []*flight                    // batches that are proposed or about to be, in order
 	queue   []*Call                      // calls that are not decided yet, in order, starting with those that were decided on a lost state
 	reads   *reads                       // nil if there are none
-	again   int32                        // number of calls in queue that were decided before
 }
 
 // kind returns the type description of the entity.
@@ -77,7 +77,7 @@ func (actorFunc) IgnoreDeadLetterLogging() {}
 
 // New returns the actor of an entity, its mailbox and its use of memory.
 func New(l *Lease, r id.Ref) (*entityActor, *mailbox.Mailbox, *Usage) {
-	e := &entityActor{lease: l, ref: r, box: mailbox.New(l.host.Dispatcher, l.host.EntityCap)}
+	e := &entityActor{lease: l, ref: r, box: l.Mailboxes[r.Kind].New()}
 	return e, e.box, &e.usage
 }
 
@@ -105,6 +105,7 @@ func (e *entityActor) Receive(ctx actor.Context) {
 		e.end(actors.ErrNotHere)
 		e.machine, e.keys = nil, nil
 	}
+	e.countQueued()
 }
 
 // runOnActor calls a function on the actor's goroutine. The function is dropped if the actor was restarted, because the new

@@ -38,6 +38,10 @@ type Call struct {
 	ended    atomic.Bool
 	Marked   bool // for verdicts: the batch that contains the decision marks the effect as finished
 	starved  bool // it has waited for a block of numbers
+
+	// Since when the call has waited, in Unix milliseconds; 0 = that wait is over, or is not measured.
+	Arrived   int64 // for its shard; set for the commands of clients and the calls of other nodes
+	Forwarded int64 // for its decision
 }
 
 // Finish answers the call unless it was answered before.

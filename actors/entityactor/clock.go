@@ -10,8 +10,8 @@ const ClockSlack = 10 * time.Second
 // event is further in the future than clocks may differ, it was written while a clock was wrong. In this case the decision uses
 // the current clock, because otherwise no deadline would be reached until the clock has caught up with the event. The shard also
 // rechecks all deadlines, and state machines renew those that are too far in the future.
-func (e *entityActor) moment() time.Time {
-	now, last := e.lease.host.Now(), time.UnixMilli(e.log.at).UTC()
+func (e *entityActor) moment(now time.Time) time.Time {
+	last := time.UnixMilli(e.log.at).UTC()
 	switch ahead := last.Sub(now); {
 	case ahead <= 0:
 		return now

@@ -59,7 +59,9 @@ func (e *entityActor) exists() bool {
 
 func (e *entityActor) decide(c *Call) {
 	h := e.lease.host
-	now := e.moment()
+	clock := h.Now()
+	e.endWait(c, clock)
+	now := e.moment(clock)
 	starved := false
 	env := entity.Env{Self: e.ref, Now: now, NewID: func() id.ID { return h.IDs.next(now) }, Derive: h.Derive, Zone: zone.OrUTC,
 		Number: func() uint64 { return e.number(c, &starved) }, Config: h.Node.Config(), ClusterVersion: h.Node.ClusterVersion(), Seq: e.log.seq, NextEffect: e.log.effect + 1,

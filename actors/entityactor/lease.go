@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"parley/actors/mailbox"
 	"parley/cluster/journal"
 	"parley/engine/id"
 )
@@ -39,6 +40,9 @@ type Lease struct {
 	Interrupted, TurnedAway atomic.Int64 // as in entity.Outage
 	BacklogSince            atomic.Int64 // since when the shard has too many unfinished effects, in Unix milliseconds; 0 = it has not
 
+	Activity  Activity                   // of the shard's actor
+	Mailboxes map[id.Kind]*mailbox.Group // of the entities; never changed
+
 	mu struct {
 		sync.Mutex
 		flying  map[id.Ref]int    // number of proposed batches that have not ended
@@ -49,6 +53,10 @@ type Lease struct {
 func NewLease(h *Host, p Parent, l journal.Leadership) *Lease {
 	s := &Lease{host: h, parent: p, Shard: l.Shard, Term: l.Term}
 	s.mu.flying, s.mu.waiting = map[id.Ref]int{}, map[id.Ref]func(){}
+	s.Mailboxes = make(map[id.Kind]*mailbox.Group, len(h.Types))
+	for kind := range h.Types {
+		s.Mailboxes[kind] = mailbox.NewGroup(h.Dispatcher, h.EntityCap)
+	}
 	s.numbers.shard, s.numbers.shards = uint64(l.Shard), uint64(h.Shards)
 	return s
 }

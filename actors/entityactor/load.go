@@ -18,7 +18,7 @@ import (
 
 // loadDone is the result of reading an entity from its rows.
 type loadDone struct {
-	load         uint64
+	load         uint16
 	machine      entity.Machine
 	log          position
 	headSeq      uint64

@@ -11,6 +11,7 @@ import (
 
 // metrics are the metrics of the entities of one node. Ids are never used as labels.
 type metrics struct {
+	mailboxWait  func(id.Kind) prometheus.Observer
 	decisions    func(id.Kind) prometheus.Counter
 	panics       *prometheus.CounterVec // kind
 	batches      func(journal.Outcome) prometheus.Counter
@@ -41,7 +42,13 @@ func newMetrics(r prometheus.Registerer) *metrics {
 	}
 	decisions := counters("parley_decisions_total", "Commands, effects, verdicts and wake-ups decided.", "kind")
 	batches := counters("parley_batches_total", "Batches proposed, by how they ended.", "outcome")
+	waits := f.NewHistogramVec(prometheus.HistogramOpts{
+		Name:    "parley_mailbox_wait_seconds",
+		Help:    "How long calls wait for an actor, in whole milliseconds. For an entity this includes its loading.",
+		Buckets: []float64{.001, .005, .025, .1, .5, 2.5},
+	}, []string{"kind"})
 	return &metrics{
+		mailboxWait:  labelled.Cache(func(k id.Kind) prometheus.Observer { return waits.WithLabelValues(k.String()) }),
 		decisions:    labelled.Cache(func(k id.Kind) prometheus.Counter { return decisions.WithLabelValues(k.String()) }),
 		panics:       counters("parley_decision_panics_total", "Decisions that panicked.", "kind"),
 		batches:      labelled.Cache(func(o journal.Outcome) prometheus.Counter { return batches.WithLabelValues(outcomeName(o)) }),

@@ -8,8 +8,9 @@ const (
 	keyBytes    = 200
 )
 
-// Usage is what a shard needs to choose the entities that leave memory. The entity's actor writes it, and anyone may read it.
+// Usage is what a shard needs to choose the entities that leave memory, and to list the busy ones. Anyone may read it.
 type Usage struct {
+	Activity
 	keys    atomic.Int32
 	dormant atomic.Bool
 }

@@ -5,6 +5,7 @@ package mailbox
 import (
 	"runtime"
 	"sync"
+	"sync/atomic"
 
 	"github.com/asynkron/protoactor-go/actor"
 
@@ -54,17 +55,17 @@ type Mailbox struct {
 		suspended bool  // until the supervisor has decided how to handle a panic
 		stopped   bool
 	}
-	limit      int32
-	invoker    actor.MessageInvoker
-	dispatcher *dispatch.Pool
+	group   *Group
+	invoker actor.MessageInvoker
+
+	deferred      atomic.Int32  // see SetDeferred
+	deferredSince atomic.Uint32 // the low bits of Unix milliseconds; 0 = not known
 }
 
 var queues fifo.Pool[any]
 
-// New returns the mailbox of one actor. limit is passed to the Bound method of messages.
-func New(d *dispatch.Pool, limit int) *Mailbox {
-	return &Mailbox{dispatcher: d, limit: int32(limit)}
-}
+// New returns the mailbox of one actor, in a group of its own.
+func New(d *dispatch.Pool, limit int) *Mailbox { return NewGroup(d, limit).New() }
 
 // RegisterHandlers implements actor.Mailbox. It ignores protoactor's dispatcher, which starts a goroutine for each run: growing its stack
 // takes up to 29 % of the CPU time of a message.
@@ -85,7 +86,7 @@ func (m *Mailbox) UserMessageCount() int {
 // bound returns the bound of a message. It is negative for a message that does not count.
 func (m *Mailbox) bound(message any) (Bounded, int) {
 	if b, ok := message.(Bounded); ok {
-		return b, b.Bound(int(m.limit))
+		return b, b.Bound(m.group.limit)
 	}
 	return nil, -1
 }
@@ -108,6 +109,7 @@ func (m *Mailbox) PostUserMessage(message any) {
 		m.mu.bounded++
 	}
 	m.mu.user.Push(&queues, message)
+	m.group.waiting.Add(1)
 	m.schedule()
 }
 
@@ -124,7 +126,7 @@ func (m *Mailbox) schedule() {
 	m.mu.running = true
 	m.mu.Unlock()
 	if idle {
-		m.dispatcher.Go(m)
+		m.group.dispatcher.Go(m)
 	}
 }
 
@@ -154,6 +156,7 @@ func (m *Mailbox) next() (message any, system, ok bool) {
 		return nil, false, false
 	}
 	message = m.mu.user.Pop()
+	m.group.waiting.Add(-1)
 	if _, bound := m.bound(message); bound >= 0 {
 		m.mu.bounded--
 	}
@@ -195,6 +198,7 @@ func (m *Mailbox) Stop() {
 	m.mu.Lock()
 	m.mu.stopped = true
 	left := m.mu.user
+	m.group.waiting.Add(-int32(left.Len()))
 	m.mu.user, m.mu.bounded = fifo.Queue[any]{}, 0
 	m.mu.Unlock()
 	for _, message := range left.Items() {

@@ -114,7 +114,7 @@ func (s *shardActor) Receive(ctx actor.Context) {
 	case *actor.Terminated:
 		s.ended(m.Who)
 	case *actor.Restarting:
-		s.lease.host.Metrics.restarts.Inc()
+		s.lease.host.Metrics.restarted(id.Shard)
 		s.finish(actors.ErrUnknown)
 	case *actor.Stopping:
 		s.stopping = true

@@ -71,6 +71,7 @@ func (s *shardActor) forward(c *entityactor.Call) {
 	}
 	k.used = s.lease.host.Now().UnixMilli()
 	s.children[c.Target] = k
+	s.lease.CountCall(c, &k.usage.Activity, k.used)
 	if held, closing := s.closing[c.Target]; closing {
 		s.closing[c.Target] = append(held, c)
 		return
@@ -127,7 +128,8 @@ type ending struct{ host *Host }
 
 // HandleFailure implements actor.SupervisorStrategy.
 func (e ending) HandleFailure(_ *actor.ActorSystem, s actor.Supervisor, child *actor.PID, _ *actor.RestartStatistics, reason, _ any) {
-	e.host.Metrics.restarts.Inc()
+	r, _ := refOf(child)
+	e.host.Metrics.restarted(r.Kind)
 	e.host.Log.Error("an entity's actor has failed", "actor", child.Id, "err", reason)
 	s.StopChildren(child)
 }

@@ -2,10 +2,12 @@ package shardactor
 
 import (
 	"context"
+	"strconv"
 	"sync/atomic"
 	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
+	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/actors"
 	"parley/actors/entityactor"
@@ -24,6 +26,9 @@ type Shard struct {
 
 	first firstBatches
 
+	box      *mailbox.Mailbox
+	commands prometheus.Counter
+
 	begun  atomic.Bool // the actor may read the log, and reads it again after a restart
 	opened atomic.Bool // the log has been read once
 
@@ -34,13 +39,13 @@ type Shard struct {
 // Lead starts the actor of a shard, which waits for Begin. If the actor panics, it is restarted, and the actors of its entities
 // end. Their states are in the log.
 func Lead(h *Host, led journal.Leadership) *Shard {
-	l := &Shard{host: h}
+	l := &Shard{host: h, box: mailbox.New(h.Dispatcher, h.ShardCap)}
+	l.commands = h.Metrics.commands.WithLabelValues(strconv.Itoa(int(led.Shard)))
 	h.led.Add(1)
 	l.lasts, l.cancel = context.WithCancel(h.Handlers.ctx)
 	l.Lease = entityactor.NewLease(h.Host, l, led)
-	box := mailbox.New(h.Dispatcher, h.ShardCap)
-	props := actor.PropsFromProducer(func() actor.Actor { return newShardActor(l, box) },
-		actor.WithMailbox(func() actor.Mailbox { return box }),
+	props := actor.PropsFromProducer(func() actor.Actor { return newShardActor(l, l.box) },
+		actor.WithMailbox(func() actor.Mailbox { return l.box }),
 		actor.WithGuardian(restarting),
 		actor.WithSupervisor(ending{h}))
 	l.pid.Store(h.System.Root.Spawn(props))
@@ -92,7 +97,12 @@ func (l *Shard) ask(d actorFunc, failed func(error)) {
 }
 
 // Take passes a call to its entity.
-func (l *Shard) Take(c *entityactor.Call) { l.host.System.Root.Send(l.pid.Load(), c) }
+func (l *Shard) Take(c *entityactor.Call) {
+	if c.Input.Body != nil {
+		l.commands.Inc()
+	}
+	l.host.System.Root.Send(l.pid.Load(), c)
+}
 
 // Applied passes a batch that the log has applied to the actor.
 func (l *Shard) Applied(e journal.Entry) { l.host.System.Root.Send(l.pid.Load(), &applied{e}) }
@@ -136,6 +146,21 @@ func (l *Shard) Explain(w routing.Waiting, done func(*routing.Explanation, error
 		}
 		done(d.index.Explain(w, d.now()), nil)
 	}, func(err error) { done(nil, err) })
+}
+
+// QueueStats calls done with the figures of the shard's queues. A queue is missing until its distributor has read it.
+func (l *Shard) QueueStats(done func(map[id.ID]*routing.QueueStats)) {
+	l.ask(func(s *shardActor) {
+		all := map[id.ID]*routing.QueueStats{}
+		for _, d := range s.pools {
+			for q, stats := range d.index.Stats() {
+				if state := d.queues[q]; state != nil && state.known {
+					all[q] = stats
+				}
+			}
+		}
+		done(all)
+	}, func(error) { done(nil) })
 }
 
 // Configured applies a change of the configuration. If x is nil, anything may have changed.

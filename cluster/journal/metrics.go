@@ -17,7 +17,8 @@ type metrics struct {
 
 var secondBuckets = prometheus.ExponentialBuckets(0.0001, 2, 16) // 0.1 ms to 3.3 s
 
-func newMetrics(reg prometheus.Registerer, disk *diskProbe) *metrics {
+func newMetrics(s *Store) *metrics {
+	reg, disk := s.opts.Registerer, &s.disk
 	m := &metrics{
 		reg: reg,
 		fsync: prometheus.NewHistogram(prometheus.HistogramOpts{
@@ -34,7 +35,9 @@ func newMetrics(reg prometheus.Registerer, disk *diskProbe) *metrics {
 	reserve := prometheus.NewGauge(prometheus.GaugeOpts{
 		Name: "parley_journal_disk_reserve_bytes", Help: "Free space below which commands are refused."})
 	reserve.Set(float64(max(0, disk.reserve)))
-	m.all = []prometheus.Collector{m.fsync, m.entries, m.applied, m.refused, free, reserve}
+	m.all = []prometheus.Collector{
+		m.fsync, m.entries, m.applied, m.refused, free, reserve, s.stalls.count, s.stalls.seconds, &pebbleMetrics{store: s},
+	}
 	if reg != nil {
 		reg.MustRegister(m.all...)
 	}

@@ -23,7 +23,10 @@ func TestMetricsAreCleanAndCount(t *testing.T) {
 	if problems, err := promlint.NewWithMetricFamilies(families).Lint(); err != nil || len(problems) > 0 {
 		t.Errorf("lint: %v %v", problems, err)
 	}
-	want := map[string]float64{"parley_journal_applied_total": 2, "parley_journal_refused_total": 1}
+	want := map[string]float64{
+		"parley_journal_applied_total": 2, "parley_journal_refused_total": 1,
+		"parley_journal_write_stalls_total": 0, "parley_journal_compaction_debt_bytes": 0,
+	}
 	for _, f := range families {
 		if n, ok := want[f.GetName()]; ok {
 			if got := f.GetMetric()[0].GetCounter().GetValue(); got != n {

@@ -45,6 +45,7 @@ type Store struct {
 
 	highestNumber HighestNumber
 	metrics       *metrics
+	stalls        writeStalls
 	disk          diskProbe
 	onChange      atomic.Pointer[func(shard uint16)] // set by OnChange
 	feedCached    atomic.Int64                       // bytes in the feed caches of all groups
@@ -83,7 +84,7 @@ func OpenStore(opts Options) (*Store, error) {
 	if err := s.openDB(m.state); err != nil {
 		return nil, errors.Join(err, s.release())
 	}
-	s.metrics = newMetrics(opts.Registerer, &s.disk)
+	s.metrics = newMetrics(s)
 	return s, nil
 }
 
@@ -102,6 +103,7 @@ func (s *Store) openDB(state folderState) error {
 		}
 		options.Logger.Errorf("background error: %s", err)
 	}
+	s.stalls = watchWriteStalls(options.EventListener, s.opts.Now)
 	db, err := pebble.Open(dir, options)
 	if err != nil {
 		return openError(s.opts.Dir, err)

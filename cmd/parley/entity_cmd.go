@@ -17,6 +17,7 @@ import (
 // entityCmd is `parley entity`.
 type entityCmd struct {
 	Show        entityShowCmd    `cmd:"" help:"Show the state of an entity: shard, leader, last events without their text, and unfinished effects."`
+	Top         entityTopCmd     `cmd:"" help:"List the busiest and the most delayed actors of all nodes."`
 	Quarantined quarantinedCmd   `cmd:"" help:"List entities that accept no commands because an error occurred in them, on all nodes."`
 	Release     entityReleaseCmd `cmd:"" name:"release-quarantine" help:"Release an entity from quarantine."`
 	Retry       entityRetryCmd   `cmd:"" help:"Retry a parked effect of an entity."`

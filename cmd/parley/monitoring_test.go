@@ -17,6 +17,9 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"parley/client"
+	"parley/demo"
+	"parley/engine/id"
+	"parley/gateway/protocol"
 	"parley/internal/testlevel"
 	"parley/web"
 )
@@ -33,7 +36,14 @@ func TestMonitoring(t *testing.T) {
 	conf := filepath.Join(t.TempDir(), "parley.yaml")
 	do(t, os.WriteFile(conf, fmt.Appendf(nil, "backup: {to: %q, continuous: true}\n", t.TempDir()), 0o600))
 	node := startProgram(t, "parley", filepath.Join(t.TempDir(), "centre"), "--join", "", "--demo", "--config", conf)
-	greets(t, node.at.URL, client.NewSecret(), nil)
+	// The counters of commands appear with the first command of each transport.
+	inbox, start := id.Format(id.Inbox, demo.ShopInbox), protocol.Start{Text: "Hello"}
+	do(t, client.REST(t.Context(), node.at.URL, client.Visitor(inbox, client.NewSecret()), "start", start, new(any)))
+	hello := protocol.Hello{Role: "customer", Inbox: inbox, Secret: client.NewSecret()}
+	customer, err := client.Dial(t.Context(), node.at.URL, hello, nil, func(client.Frame) {})
+	do(t, err)
+	defer customer.Close()
+	do(t, customer.Do(t.Context(), "start", start, nil))
 
 	var metrics []byte
 	eventually(t, "the node has its status", func() bool { // a scrape waits only briefly for it
@@ -45,7 +55,7 @@ func TestMonitoring(t *testing.T) {
 		return strings.Contains(string(metrics), "\nparley_problems{")
 	})
 	asked := string(rules) + strings.Join(expressions, "\n")
-	for _, name := range regexp.MustCompile(`\b(parley|process|go)_[a-z_]+`).FindAllString(asked, -1) {
+	for _, name := range regexp.MustCompile(`\b(parley|process|go)_[a-z0-9_]+`).FindAllString(asked, -1) {
 		if name == "parley_peer_round_trip_seconds" { // a single node has no peer; TestPrometheus has three nodes
 			continue
 		}
@@ -59,6 +69,7 @@ func TestMonitoring(t *testing.T) {
 	for _, args := range [][]string{
 		{"check", "rules", alertRules},
 		{"test", "rules", "../../deploy/prometheus/alerts_test.yaml", "../../deploy/prometheus/alerts_backup_test.yaml"},
+		{"test", "rules", "../../deploy/prometheus/alerts_objectives_test.yaml"},
 		{"check", "rules", recorded},
 	} {
 		if out, err := exec.Command(promtool, args...).CombinedOutput(); err != nil {
@@ -85,7 +96,9 @@ func TestEachAlertLinksToItsRunbook(t *testing.T) {
 	var links, runbooks []string
 	for _, group := range file.Groups {
 		for _, rule := range group.Rules {
-			links = append(links, rule.Alert+" "+rule.Annotations["runbook_url"])
+			if rule.Alert != "" { // otherwise it is a recording rule
+				links = append(links, rule.Alert+" "+rule.Annotations["runbook_url"])
+			}
 		}
 	}
 	for _, heading := range regexp.MustCompile(`<h2 id="(parley\w+)">(\w+)`).FindAllStringSubmatch(page.Body.String(), -1) {

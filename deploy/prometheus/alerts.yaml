@@ -4,6 +4,54 @@
 # every scrape of a minute, so an election or a restart does not fire it. It checks up, because irate repeats the last samples
 # of a node that has stopped. The rules need Prometheus 2.42 or later.
 groups:
+  # Two objectives, with alerts on their burn rates: 14.4 times the budget for an hour, or 6 times for six hours.
+  # The short windows end an alert soon after its cause. 15 times the sum of a rate, which is recorded every 15 s,
+  # is a number of commands: up to 20 bad ones fire no alert, however quiet the centre is.
+  - name: parley-objectives
+    interval: 15s
+    rules:
+      - record: parley:commands:rate2m
+        expr: sum(rate({__name__=~"parley_session_commands_total|parley_rest_answers_total"}[2m]))
+      - record: parley:commands_failed:rate2m
+        expr: >-
+          sum(rate({
+            __name__=~"parley_session_commands_total|parley_rest_answers_total",
+            result=~"busy|unknown|internal|disk_full|quarantined"
+          }[2m]))
+          or 0 * parley:commands:rate2m
+      - record: parley:acks:rate2m
+        expr: sum(rate(parley_session_ack_seconds_count[2m])) + sum(rate(parley_rest_write_seconds_count[2m]))
+      - record: parley:acks_late:rate2m
+        expr: >-
+          parley:acks:rate2m
+          - sum(rate(parley_session_ack_seconds_bucket{le="0.25"}[2m]))
+          - sum(rate(parley_rest_write_seconds_bucket{le="0.25"}[2m]))
+      - alert: ParleyErrorBudgetBurn
+        expr: >-
+          sum_over_time(parley:commands_failed:rate2m[1h]) > 14.4 * 0.001 * sum_over_time(parley:commands:rate2m[1h])
+          and sum_over_time(parley:commands_failed:rate2m[5m]) > 14.4 * 0.001 * sum_over_time(parley:commands:rate2m[5m])
+          and 15 * sum_over_time(parley:commands_failed:rate2m[1h]) > 20
+          or sum_over_time(parley:commands_failed:rate2m[6h]) > 6 * 0.001 * sum_over_time(parley:commands:rate2m[6h])
+          and sum_over_time(parley:commands_failed:rate2m[30m]) > 6 * 0.001 * sum_over_time(parley:commands:rate2m[30m])
+          and 15 * sum_over_time(parley:commands_failed:rate2m[6h]) > 20
+        labels: {severity: critical}
+        annotations:
+          summary: Too many commands fail for the objective of 99.9 %
+          description: At this rate, the error budget of 30 days lasts five days or less.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyerrorbudgetburn
+      - alert: ParleyLatencyBudgetBurn
+        expr: >-
+          sum_over_time(parley:acks_late:rate2m[1h]) > 14.4 * 0.01 * sum_over_time(parley:acks:rate2m[1h])
+          and sum_over_time(parley:acks_late:rate2m[5m]) > 14.4 * 0.01 * sum_over_time(parley:acks:rate2m[5m])
+          and 15 * sum_over_time(parley:acks_late:rate2m[1h]) > 20
+          or sum_over_time(parley:acks_late:rate2m[6h]) > 6 * 0.01 * sum_over_time(parley:acks:rate2m[6h])
+          and sum_over_time(parley:acks_late:rate2m[30m]) > 6 * 0.01 * sum_over_time(parley:acks:rate2m[30m])
+          and 15 * sum_over_time(parley:acks_late:rate2m[6h]) > 20
+        labels: {severity: warning}
+        annotations:
+          summary: Too many acknowledgements are late for the objective of 99 % in 0.25 s
+          description: At this rate, the latency budget of 30 days lasts five days or less.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleylatencybudgetburn
   - name: parley
     interval: 15s
     rules:
@@ -263,7 +311,8 @@ groups:
         expr: >-
           max by (kind) (parley_problems{
             kind!~"upgrade|keys|node|redundancy|leaders|elections|space|latency|shedding|cpu|sync|memory|replica-lag|comparison",
-            kind!~"quarantine|effects|outgoing|webhooks|mail|channels|index-lag|backup|backups|attachments|certificate"
+            kind!~"quarantine|effects|outgoing|webhooks|mail|channels|index-lag|backup|backups|attachments|certificate",
+            kind!~"failures|late-acks"
           }) > 0
           or max by (kind) (parley_problems{kind=~"node|redundancy"}) > 0
           unless on () (up{job="parley"} == 0 or parley_node_degraded == 1 or ALERTS{alertname="ParleyReplicaBehind"})

@@ -15,6 +15,7 @@ func (p *Pool) Apply(queue id.ID, e *que.Event) (conversation id.ID, waits bool)
 	case *que.Event_Waiting:
 		w := Enqueued(queue, b.Waiting)
 		if old := p.waiting[w.Conversation]; old == nil || old.N <= w.N {
+			p.countEntry(&w, old)
 			p.PutWaiting(w)
 			return w.Conversation, true
 		}
@@ -25,6 +26,7 @@ func (p *Pool) Apply(queue id.ID, e *que.Event) (conversation id.ID, waits bool)
 		}
 	case *que.Event_Left:
 		if w := p.waiting[id.FromBytes(b.Left.Conversation)]; w != nil && w.N <= b.Left.N {
+			p.countExit(&w.Waiting, b.Left)
 			p.RemoveWaiting(w.Conversation, b.Left.N)
 			return w.Conversation, false
 		}

@@ -45,6 +45,7 @@ type queueState struct {
 
 	holders  map[int32][]*member // the members who have each skill
 	pullOnly bool                // agents pick the conversations manually
+	flow     Flow
 }
 
 // kind is the part of a queue for live conversations or for tickets. Both have all members, those with capacity apart from the others.
@@ -245,12 +246,14 @@ func (p *Pool) Staffed(queue id.ID) bool {
 		return true
 	}
 	for s := range l.chats.busy.All() {
-		if s.Accepting || l.pullOnly && s.Connected {
+		if l.servedBy(s.member) {
 			return true
 		}
 	}
 	return false
 }
+
+func (l *queueState) servedBy(m *member) bool { return m.Accepting || l.pullOnly && m.Connected }
 
 // Waiting returns the number of conversations that wait in a queue, including offered ones.
 func (p *Pool) Waiting(queue id.ID) int {

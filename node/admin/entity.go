@@ -102,6 +102,7 @@ func (s *Server) entityPages() map[string]http.HandlerFunc {
 		}),
 		"POST /entity/release":    page(s.releaseEntity),
 		"POST /entity/retry":      page(s.retryEffect),
+		"GET /entity/top":         s.topPage(),
 		"GET /entity/quarantined": func(w http.ResponseWriter, r *http.Request) { writeJSON(w, s.quarantined(r.Context())) },
 	}
 }

@@ -11,8 +11,8 @@ import (
 
 // NewRegistry returns a registry with the metrics of the Go runtime and the process, and parley_build_info. There is no
 // global registry, so two nodes in one process have separate ones.
-func NewRegistry(version string) *prometheus.Registry {
-	r := prometheus.NewRegistry()
+func NewRegistry(version string) *Registry {
+	r := NewEmptyRegistry()
 	build := prometheus.NewGauge(prometheus.GaugeOpts{
 		Name:        "parley_build_info",
 		Help:        "Always 1; the version is a label.",

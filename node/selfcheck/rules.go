@@ -17,6 +17,8 @@ type rule struct {
 
 // The texts have no figures that change, so that the status joins the warnings of several nodes.
 var rules = []rule{
+	{"failures", commandsFail},
+	{"late-acks", acksLate},
 	{"elections", leaderChurn},
 	{"space", diskAlmostFull},
 	{"latency", slowAnswers},

@@ -10,7 +10,8 @@ import (
 // sample is one reading of the metrics that the rules use.
 type sample struct {
 	at     time.Time
-	series map[string][]*dto.Metric // by the name of the metric
+	series map[string][]*dto.Metric // by the name of the metric; nil once the sample is older than keepFor
+	counts [objectives]count
 }
 
 // history has at least two samples, the oldest first.
@@ -23,6 +24,7 @@ func newSample(at time.Time, families []*dto.MetricFamily) sample {
 			s.series[family.GetName()] = family.GetMetric()
 		}
 	}
+	s.counts = [objectives]count{success: countFailures(families), promptness: countLateAcks(s)}
 	return s
 }
 
@@ -34,10 +36,13 @@ func (s sample) values(name metric) map[string]float64 {
 		for _, pair := range m.GetLabel() {
 			labels = append(labels, pair.GetValue())
 		}
-		all[strings.Join(labels, " ")] = m.GetGauge().GetValue() + m.GetCounter().GetValue()
+		all[strings.Join(labels, " ")] = valueOf(m)
 	}
 	return all
 }
+
+// valueOf returns the value of a gauge or a counter.
+func valueOf(m *dto.Metric) float64 { return m.GetGauge().GetValue() + m.GetCounter().GetValue() }
 
 // sum adds up the series of a gauge or a counter. It is 0 for a metric that the node does not have.
 func (s sample) sum(name metric) (sum float64) {

@@ -19,7 +19,7 @@ const (
 	// warnAfter is the number of successive samples that begin a warning, and that end it. An election
 	// or a restart of another node shows in two at most.
 	warnAfter = 3
-	// keepFor is the longest time that a rule looks back.
+	// keepFor is the longest time that a rule looks back at series. The objectives keep only their counts for longer.
 	keepFor = 15 * time.Minute
 )
 
@@ -71,7 +71,11 @@ func (m *Monitor) Run(ctx context.Context) {
 func (m *Monitor) read() {
 	families, _ := m.opts.Metrics.Gather() // a scrape logs the error, and the other metrics are complete
 	m.history = append(m.history, newSample(m.opts.Now(), families))
-	m.history = m.history[max(0, len(m.history)-1-int(keepFor/sampleEvery)):]
+	m.history = m.history[max(0, len(m.history)-1-int(longestWindow/sampleEvery)):]
+	outdated := len(m.history) - 2 - int(keepFor/sampleEvery)
+	if outdated >= 0 {
+		m.history[outdated].series = nil
+	}
 }
 
 func (w *warning) load() string { return w.text.Load().(string) }

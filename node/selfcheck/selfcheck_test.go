@@ -53,7 +53,8 @@ func (n *node) healthy() {
 // value returns a gauge, which also stands for a counter.
 func (n *node) value(name string, labels ...string) prometheus.Gauge {
 	if n.gauges[name] == nil {
-		n.gauges[name] = prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: name}, []string{"a", "b"}[:len(labels)])
+		names := []string{"kind", "result"}[:len(labels)]
+		n.gauges[name] = prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: name}, names)
 		n.registry.MustRegister(n.gauges[name])
 	}
 	return n.gauges[name].WithLabelValues(labels...)
@@ -205,4 +206,47 @@ func TestAQuietNodeWhoseAnswersAreSlow(t *testing.T) {
 			t.Errorf("the warnings are %q", got)
 		}
 	})
+}
+
+// commands lets 1,000 commands end, of which some have another result than ok.
+func commands(name, result string, of1000 float64) func(*node) {
+	return both(add(name, of1000, "send", result), add(name, 1000-of1000, "send", "ok"))
+}
+
+func TestBurnRates(t *testing.T) {
+	const socket, rest = "parley_session_commands_total", "parley_rest_answers_total"
+	const acks = "parley_session_ack_seconds"
+	for _, c := range []struct {
+		name          string
+		change        func(*node)   // each second
+		quiet, warned time.Duration // from the start of the node; warned is 0 if there is never a warning
+		want          string
+	}{
+		{"an outage", commands(socket, "unknown", 1000), time.Minute, 2 * time.Minute, "failures: "},
+		{"a fast burn", commands(rest, "internal", 100), 8 * time.Minute, 10 * time.Minute, "failures: "},
+		{"a slow burn", commands(socket, "busy", 12), 175 * time.Minute, 185 * time.Minute, "failures: "},
+		{"within the threshold", commands(socket, "busy", 5), 7 * time.Hour, 0, ""},
+		{"mistakes of clients", commands(rest, "forbidden", 500), time.Hour, 0, ""},
+		{"few commands", add(socket, 1.0/240, "send", "busy"), time.Hour, 0, ""},
+		{"late acknowledgements", slow(acks, 100, 0.9), 17 * time.Minute, 19 * time.Minute, "late-acks: "},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				n := startNode(t)
+				if got := n.run(c.quiet, c.change); got != "" {
+					t.Fatalf("too early, the warnings are %q", got)
+				}
+				if c.warned == 0 {
+					return
+				}
+				if got := n.run(c.warned-c.quiet, c.change); !strings.HasPrefix(got, c.want) {
+					t.Fatalf("the warnings are %q, want %q", got, c.want)
+				}
+				healthy := both(commands(socket, "ok", 0), slow(acks, 0, 0))
+				if got := n.run(31*time.Minute, healthy); got != "" {
+					t.Errorf("after the fault, the warnings are %q", got)
+				}
+			})
+		})
+	}
 }

@@ -16,12 +16,12 @@ var folders = []struct {
 	}},
 	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "go-client", "webhooks", "bots", "channels", "panels", "tools"}},
 	{"operate", "Operate", []string{
-		"operations", "cluster", "upgrading", "keys", "sizing", "overload", "tracing", "kubernetes", "network",
+		"operations", "cluster", "upgrading", "keys", "sizing", "overload", "hot-spots", "tracing", "kubernetes", "network",
 		"backup", "attachments", "alerts", "losses", "repair", "troubleshooting",
 	}},
 	{"reference", "Reference", []string{
 		"settings", "rule-fields", "reports", "csv", "mail", "simulate", "export-format", "import-fields",
-		"tables", "configuration", "performance",
+		"tables", "configuration", "metrics", "performance",
 	}},
 	{"internals", "Internals", []string{"architecture", "development", "rules", "formats", "fault-tests", "benchmarks"}},
 }

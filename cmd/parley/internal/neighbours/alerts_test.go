@@ -38,6 +38,9 @@ type fault struct {
 // dependOnTheMachine are the alerts that may fire for any centre, because they all share one machine.
 const dependOnTheMachine = "DiskAlmostFull CPUSaturated"
 
+// symptoms are the alerts that say what clients notice, which may follow from any fault.
+const symptoms = "ErrorBudgetBurn LatencyBudgetBurn"
+
 // Each fault gets a centre and a Prometheus with the shipped rules, in real time. The status and the fault's
 // alerts must name it within two minutes, and no other alert may fire.
 func TestFaultsAreNamed(t *testing.T) {
@@ -128,7 +131,7 @@ func (i *incident) expect(since time.Time) {
 		for _, alert := range firing {
 			if i.wants(alert) {
 				wanted++
-			} else if !slices.Contains(strings.Fields(i.fault.also+" "+dependOnTheMachine), alert) {
+			} else if !slices.Contains(strings.Fields(i.fault.also+" "+dependOnTheMachine+" "+symptoms), alert) {
 				i.t.Fatalf("after %v, %s fires. The status is %q", passed, alert, line)
 			}
 		}

@@ -164,6 +164,15 @@ func breakContact(i *incident) {
 	})
 }
 
+// failStarts has each customer try once, so that nothing gets into quarantine.
+func failStarts(i *incident) {
+	begin := i.embedWithBug(id.Contact)
+	i.cause(func() {
+		begin()
+		i.customersWrite(250 * time.Millisecond)
+	})
+}
+
 // parkEffect waits for the minute in which a message to a failing queue is repeated.
 func parkEffect(i *incident) {
 	begin := i.embedWithBug(id.Queue)

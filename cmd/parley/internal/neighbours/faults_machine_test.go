@@ -125,6 +125,16 @@ func slowDownDisk(by time.Duration) func(*incident) {
 	}
 }
 
+// delayAcks makes every start of a conversation miss the objective for acknowledgements.
+func delayAcks(i *incident) {
+	delay := i.embedWithSyncDelay()
+	i.open()
+	i.cause(func() {
+		delay.Store(int64(300 * time.Millisecond))
+		i.customersWrite(250 * time.Millisecond)
+	})
+}
+
 // overload lets more customers arrive than a node with a very slow disk can take.
 func overload(i *incident) {
 	delay := i.embedWithSyncDelay()

@@ -29,6 +29,10 @@ var faults = []fault{
 		name: "very slow disk", run: slowDownDisk(1200 * time.Millisecond), status: "one of 100 requests",
 		alerts: "SlowRequests", also: "SlowDisk Shedding",
 	},
+	{
+		name: "slow disk in a busy centre", run: delayAcks, status: "to sync", alerts: "LatencyBudgetBurn",
+		also: "SlowDisk SlowRequests Shedding",
+	},
 	{name: "no CPU time", run: starve, status: "lacks CPU time", alerts: "CPUSaturated", also: "SlowRequests"},
 	{name: "little memory", run: limitMemory, status: "memory limit", alerts: "MemoryHigh"},
 	{
@@ -52,6 +56,7 @@ var faults = []fault{
 		also: "Shedding SlowRequests",
 	},
 	{name: "failing rules", run: breakContact, status: "in quarantine", alerts: "Quarantine"},
+	{name: "commands fail", run: failStarts, status: "too many commands fail", alerts: "ErrorBudgetBurn"},
 	{name: "parked effect", run: parkEffect, status: "were given up", alerts: "EffectsParked"},
 
 	// Other systems.

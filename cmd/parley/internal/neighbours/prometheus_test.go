@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/bench"
 	"parley/client"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
@@ -26,6 +27,8 @@ func TestPrometheus(t *testing.T) {
 	config := fmt.Sprintf("backup: {to: %q, continuous: true}", t.TempDir())
 	first := startNode(t, config, "--name=a", "--join=")
 	hello := protocol.Hello{Role: "agent", Token: first.administrator(t)}
+	_, err := bench.Prepare(t.Context(), first.URL, hello.Token, 0, 1, nil) // creates a queue
+	must(t, err)
 	console, err := client.Dial(t.Context(), first.URL, hello, nil, func(client.Frame) {}) // creates parley_sessions
 	must(t, err)
 	must(t, console.Close())
@@ -52,7 +55,7 @@ func TestPrometheus(t *testing.T) {
 	})
 
 	// Pending alerts count too. Those of disk, CPU and speed depend on the machine of the test.
-	const alerts = `ALERTS{alertname!~"Parley.*(Disk|CPU|Slow|Shedding|Degraded|Churn).*"}`
+	const alerts = `ALERTS{alertname!~"Parley.*(Disk|CPU|Slow|Shedding|Degraded|Churn|Latency).*"}`
 	p.await(t, func() error {
 		active, err := p.query(alerts)
 		if len(active) > 0 {
