@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"strings"
 
 	"parley/demo/server"
 	"parley/node/listen"
@@ -46,7 +45,7 @@ func (c *demoCmd) runNodes(ctx context.Context, s streams) (err error) {
 	if c.JSON {
 		progress = io.Discard
 	}
-	fmt.Fprintf(progress, "starting nodes %s\n", strings.Join(server.NodeNames, ", "))
+	fmt.Fprintln(progress, "starting the nodes")
 	if err := cluster.Start(ctx); err != nil {
 		return err
 	}
@@ -67,7 +66,8 @@ func (c *demoCmd) tellNodes(w io.Writer, at nodesOutput) error {
 	if c.JSON {
 		return writeJSON(w, at)
 	}
-	fmt.Fprintf(w, "\nA contact centre runs on three nodes on this computer. Other computers cannot reach it.\nIt continues when any one node is killed.\n\n")
+	fmt.Fprintf(w, "\nA contact centre runs on %d nodes on this computer. ", len(at.Nodes))
+	fmt.Fprint(w, "Other computers cannot reach it.\nIt continues when any one node is killed.\n\n")
 	fmt.Fprintf(w, "  Nodes, and kill one   %s\n", at.NodesURL)
 	printPeople(w, at.demoOutput)
 	for _, n := range at.Nodes {

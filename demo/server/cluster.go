@@ -24,7 +24,7 @@ import (
 	"parley/node/keystore"
 )
 
-// NodeNames are the nodes of parley demo --nodes 3.
+// NodeNames are the nodes with which parley demo --nodes 3 begins.
 var NodeNames = []string{"a", "b", "c"}
 
 // startWithin bounds how long a node of the demo takes to serve.
@@ -38,7 +38,7 @@ type Cluster struct {
 	dir      string
 	logLevel string
 	stderr   io.Writer
-	nodes    []*process
+	slots    []*process // one for each of NodeNames and addedNames
 	log      *slog.Logger
 	crowd    *demo.Crowd
 
@@ -55,10 +55,17 @@ func NewCluster(dir, logLevel string, stderr io.Writer) *Cluster {
 	c := &Cluster{dir: dir, logLevel: logLevel, stderr: stderr}
 	c.log = slog.New(slog.NewTextHandler(stderr, nil))
 	c.crowd = demo.NewCrowd(c.log)
-	for _, name := range NodeNames {
-		c.nodes = append(c.nodes, &process{name: name})
+	for _, name := range slices.Concat(NodeNames, addedNames) {
+		n := &process{name: name}
+		n.mu.listed = !n.added()
+		c.slots = append(c.slots, n)
 	}
 	return c
+}
+
+// nodes returns the nodes that the cluster has, including those that are down.
+func (c *Cluster) nodes() []*process {
+	return slices.DeleteFunc(slices.Clone(c.slots), func(n *process) bool { return !n.listed() })
 }
 
 // NodeInfo describes a node of the cluster. PID is 0 while the node is down.
@@ -72,19 +79,18 @@ type NodeInfo struct {
 
 // Nodes describes all nodes.
 func (c *Cluster) Nodes() (all []NodeInfo) {
-	for _, n := range c.nodes {
-		at := n.serves()
-		all = append(all, NodeInfo{n.name, n.pid(), at.URL, at.OpsURL, at.Data})
+	for _, n := range c.nodes() {
+		all = append(all, n.info())
 	}
 	return all
 }
 
 // Links returns the addresses for people. The shop is on one node and the agents are on others, so that messages pass between nodes.
 func (c *Cluster) Links() Links {
-	at := *c.nodes[0].serves().Demo
+	at := *c.slots[0].serves().Demo
 	at.Data, at.Agents = c.dir, slices.Clone(at.Agents)
 	for i := range at.Agents {
-		at.Agents[i] = c.nodes[1+i%2].serves().Demo.Agents[i]
+		at.Agents[i] = c.slots[1+i%2].serves().Demo.Agents[i]
 	}
 	return at
 }
@@ -97,7 +103,7 @@ func (c *Cluster) Serve(ctx context.Context, l net.Listener, customers int) erro
 	ctx, cancel := context.WithCancel(ctx)
 	simulated := make(chan error)
 	go func() { simulated <- c.simulate(ctx) }()
-	s := &http.Server{Handler: c.pages(), ReadHeaderTimeout: 5 * time.Second}
+	s := &http.Server{Handler: c.pages(ctx), ReadHeaderTimeout: 5 * time.Second}
 	defer context.AfterFunc(ctx, func() { _ = s.Close() })()
 	err := s.Serve(l)
 	if errors.Is(err, http.ErrServerClosed) {
@@ -112,14 +118,16 @@ func (c *Cluster) Serve(ctx context.Context, l net.Listener, customers int) erro
 // to all new nodes at once.
 func (c *Cluster) Start(ctx context.Context) error {
 	var back, fresh []*process
-	for _, n := range c.nodes {
+	for _, n := range c.slots {
 		empty, err := datadir.Empty(filepath.Join(c.dir, n.name))
 		switch {
 		case err != nil:
 			return err
+		case empty && n.added():
 		case empty:
 			fresh = append(fresh, n)
 		default:
+			n.enlist()
 			back = append(back, n)
 		}
 	}
@@ -153,7 +161,14 @@ func chooseGossip(nodes []*process) error {
 func (c *Cluster) startTogether(ctx context.Context, nodes []*process) error {
 	errs := make(chan error)
 	for _, n := range nodes {
-		go func() { errs <- c.start(ctx, n) }()
+		go func() {
+			err := c.start(ctx, n)
+			if err != nil && n.added() && ctx.Err() == nil { // the page can start or remove it
+				c.log.Warn("the demo continues without an added node", "err", err)
+				err = nil
+			}
+			errs <- err
+		}()
 	}
 	var all []error
 	for range nodes {
@@ -179,7 +194,7 @@ func (c *Cluster) start(ctx context.Context, n *process) error {
 	others := c.gossip(n)
 	args = append(args, "--join", strings.Join(others, ","))
 	if len(others) > 0 {
-		args = append(args, "--keys", filepath.Join(c.dir, c.nodes[0].name, keystore.Folder))
+		args = append(args, "--keys", filepath.Join(c.dir, c.slots[0].name, keystore.Folder))
 	}
 	cmd := exec.Command(program, args...)
 	cmd.Env = append(cmd.Environ(), "PARLEY_OPS_TOKEN=") // the token of another cluster would lock the demo out
@@ -201,10 +216,12 @@ func (c *Cluster) start(ctx context.Context, n *process) error {
 		_ = cmd.Wait()
 		return fmt.Errorf("node %s did not start; its output is above: %w", n.name, err)
 	}
+	exited := make(chan struct{})
 	n.mu.Lock()
-	n.mu.cmd, n.mu.at = cmd, at
+	n.mu.cmd, n.mu.at, n.mu.exited = cmd, at, exited
 	n.mu.Unlock()
 	go func() {
+		defer close(exited)
 		_, _ = io.Copy(io.Discard, out)
 		_ = cmd.Wait()
 		n.mu.Lock()
@@ -218,7 +235,7 @@ func (c *Cluster) start(ctx context.Context, n *process) error {
 
 // gossip returns the gossip addresses of the other nodes.
 func (c *Cluster) gossip(but *process) (addrs []string) {
-	for _, n := range c.nodes {
+	for _, n := range c.nodes() {
 		if at := n.serves().Gossip; n != but && at != "" {
 			addrs = append(addrs, at)
 		}
@@ -228,7 +245,7 @@ func (c *Cluster) gossip(but *process) (addrs []string) {
 
 // alive returns a running node, nil when there is none.
 func (c *Cluster) alive() *process {
-	for _, n := range c.nodes {
+	for _, n := range c.nodes() {
 		if n.pid() != 0 {
 			return n
 		}
@@ -274,17 +291,23 @@ func (c *Cluster) AwaitReplicas(ctx context.Context, w io.Writer) error {
 }
 
 func (c *Cluster) status(ctx context.Context) (status rebalancer.Status, err error) {
+	err = c.operate(ctx, http.MethodGet, "/cluster", nil, &status)
+	return status, err
+}
+
+// operate sends a request to the operations port of a running node.
+func (c *Cluster) operate(ctx context.Context, method, path string, body, answer any) error {
 	n := c.alive()
 	if n == nil {
-		return status, errors.New("no node is running")
+		return errors.New("no node is running")
 	}
-	err = admin.Client{Addr: n.serves().OpsURL}.Call(ctx, http.MethodGet, "/cluster", nil, &status)
-	return status, err
+	return admin.Client{Addr: n.serves().OpsURL}.Call(ctx, method, path, body, answer)
 }
 
 // Stop asks the running processes to end, and waits for them.
 func (c *Cluster) Stop() {
-	for _, n := range c.nodes {
+	for _, n := range c.slots {
+		n.changes.Lock() // a change ends with the context of Serve, and no other one may begin
 		n.mu.Lock()
 		cmd := n.mu.cmd
 		n.mu.Unlock()
@@ -295,7 +318,7 @@ func (c *Cluster) Stop() {
 	for end := time.After(stopWithin); c.alive() != nil; {
 		select {
 		case <-end:
-			for _, n := range c.nodes {
+			for _, n := range c.nodes() {
 				n.kill()
 			}
 			return

@@ -1,70 +1,21 @@
 package server
 
 import (
-	"bytes"
 	"context"
-	"fmt"
-	"io"
+	"encoding/json"
 	"net/http"
-	"sync"
-	"time"
+	"net/url"
+	"slices"
 
-	"parley/node/admin"
 	"parley/web"
 )
 
 // nodesPath is the page that shows the nodes.
 const nodesPath = "/demo/nodes/"
 
-// nodesState is the state of the page that shows the nodes.
-type nodesState struct {
-	Nodes []nodeState `json:"nodes"`
-	Safe  bool        `json:"safe"`
-	Why   []string    `json:"why,omitempty"`
-	Shop  string      `json:"shop"`
-}
-
-type nodeState struct {
-	NodeInfo
-	Leads    int                 `json:"leads"`
-	Held     int                 `json:"held"`
-	Entities []admin.NamedEntity `json:"entities"`
-}
-
-func (c *Cluster) state(ctx context.Context) nodesState {
-	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
-	defer cancel()
-	s := nodesState{Nodes: make([]nodeState, len(c.nodes))}
-	status, err := c.status(ctx)
-	s.Safe, s.Why = err == nil && status.Safe, status.Stands
-	var all sync.WaitGroup
-	for i, at := range c.Nodes() {
-		out := &s.Nodes[i]
-		out.NodeInfo, out.Entities = at, []admin.NamedEntity{}
-		if out.PID == 0 {
-			continue
-		}
-		if s.Shop == "" {
-			s.Shop = at.URL + "/shop/"
-		}
-		for _, l := range status.Nodes {
-			if l.Name == at.Name && l.State == "serving" {
-				out.Leads, out.Held = l.Leads, l.Held
-			}
-		}
-		all.Go(func() {
-			var l admin.LedEntities
-			if (admin.Client{Addr: at.OpsURL}).Call(ctx, http.MethodGet, "/cluster/entities", nil, &l) == nil {
-				out.Entities = l.Entities
-			}
-		})
-	}
-	all.Wait()
-	return s
-}
-
-// pages serves the start page and the page that shows the nodes, to this machine only.
-func (c *Cluster) pages() http.Handler {
+// pages serves the start page and the page that shows the nodes, to this machine only. Changes of nodes
+// end with ctx, and not when a page is closed.
+func (c *Cluster) pages(ctx context.Context) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("/{$}", http.RedirectHandler(nodesPath, http.StatusFound))
 	mux.HandleFunc("/", c.redirectToNode)
@@ -81,33 +32,27 @@ func (c *Cluster) pages() http.Handler {
 		mux.Handle(MailPath, c.Mail)
 	}
 	mux.HandleFunc("GET /nodes/state", func(w http.ResponseWriter, r *http.Request) { writeJSON(w, c.state(r.Context())) })
+	mux.HandleFunc("POST /nodes/add", func(w http.ResponseWriter, r *http.Request) {
+		if requireJSON(w, r) {
+			c.serveResult(w, r, c.add(ctx))
+		}
+	})
 	order := func(do func(context.Context, *process) error) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {
-			if !requireJSON(w, r) {
+			var name string
+			if !readOrder(w, r, &name) {
 				return
 			}
-			name, _ := io.ReadAll(http.MaxBytesReader(w, r.Body, 64))
-			for _, n := range c.nodes {
-				if string(bytes.Trim(name, `"`)) != n.name {
-					continue
-				}
-				if err := do(r.Context(), n); err != nil {
-					http.Error(w, err.Error(), http.StatusConflict)
-					return
-				}
-				writeJSON(w, c.state(r.Context()))
-				return
+			n := c.findNode(w, name)
+			if n != nil {
+				c.serveResult(w, r, do(ctx, n))
 			}
-			http.Error(w, "no such node", http.StatusNotFound)
 		}
 	}
 	mux.HandleFunc("POST /nodes/kill", order(func(_ context.Context, n *process) error { n.kill(); return nil }))
-	mux.HandleFunc("POST /nodes/start", order(func(ctx context.Context, n *process) error {
-		if n.pid() != 0 {
-			return fmt.Errorf("node %s is already running", n.name)
-		}
-		return c.start(context.WithoutCancel(ctx), n)
-	}))
+	mux.HandleFunc("POST /nodes/start", order(c.startAgain))
+	mux.HandleFunc("POST /nodes/remove", order(c.remove))
+	mux.HandleFunc("POST /nodes/crash", c.forwardCrash)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !loopback(r.RemoteAddr) || !loopback(r.Host) {
 			http.NotFound(w, r)
@@ -116,4 +61,58 @@ func (c *Cluster) pages() http.Handler {
 		w.Header().Set("Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self'; connect-src 'self'; frame-ancestors 'none'")
 		mux.ServeHTTP(w, r)
 	})
+}
+
+// mostOrder bounds the body of a request of the page.
+const mostOrder = 1 << 10
+
+// readOrder decodes the body of a request, or refuses it.
+func readOrder(w http.ResponseWriter, r *http.Request, order any) (ok bool) {
+	if !requireJSON(w, r) {
+		return false
+	}
+	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, mostOrder)).Decode(order); err != nil {
+		http.Error(w, "invalid request: "+err.Error(), http.StatusBadRequest)
+		return false
+	}
+	return true
+}
+
+// findNode returns the node with a name, or refuses the request and returns nil.
+func (c *Cluster) findNode(w http.ResponseWriter, name string) *process {
+	nodes := c.nodes()
+	i := slices.IndexFunc(nodes, func(n *process) bool { return n.name == name })
+	if i < 0 {
+		http.Error(w, "no such node", http.StatusNotFound)
+		return nil
+	}
+	return nodes[i]
+}
+
+// serveResult answers with the error of a change, or with the state after it.
+func (c *Cluster) serveResult(w http.ResponseWriter, r *http.Request, err error) {
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusConflict)
+		return
+	}
+	writeJSON(w, c.state(r.Context()))
+}
+
+// forwardCrash asks a node to crash one of its actors.
+func (c *Cluster) forwardCrash(w http.ResponseWriter, r *http.Request) {
+	var order struct{ Node, Kind, Name string }
+	if !readOrder(w, r, &order) {
+		return
+	}
+	n := c.findNode(w, order.Node)
+	if n == nil {
+		return
+	}
+	address := n.serves().URL + crashPath + url.PathEscape(order.Kind) + "/" + url.PathEscape(order.Name)
+	var report crashReport
+	if err := requestJSON(r.Context(), http.MethodPost, address, &report); err != nil {
+		http.Error(w, err.Error(), http.StatusConflict)
+		return
+	}
+	writeJSON(w, report)
 }

@@ -1,12 +1,14 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
+	"io"
 	"net/http"
 	"net/url"
+	"strings"
 	"time"
 
 	"parley/demo"
@@ -29,7 +31,7 @@ func (c *Cluster) simulate(ctx context.Context) error {
 
 // askNode decodes the answer of the first node that gives one.
 func (c *Cluster) askNode(ctx context.Context, method, path string, answer any) (failures error) {
-	for _, n := range c.nodes {
+	for _, n := range c.nodes() {
 		err := requestJSON(ctx, method, n.serves().URL+path, answer)
 		if err == nil {
 			return nil
@@ -53,7 +55,8 @@ func requestJSON(ctx context.Context, method, address string, answer any) error 
 	}
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
-		return fmt.Errorf("%s: %s", address, response.Status)
+		text, _ := io.ReadAll(io.LimitReader(response.Body, 1<<10))
+		return errors.New(cmp.Or(strings.TrimSpace(string(text)), response.Status))
 	}
 	return json.NewDecoder(response.Body).Decode(answer)
 }

@@ -40,7 +40,8 @@ func CheckFolder(dir string, now func() time.Time) (empty bool, err error) {
 	return o == originNew, err
 }
 
-// CheckClusterFolder is CheckFolder for the folder of a demo with three nodes, which has a folder for each.
+// CheckClusterFolder is CheckFolder for the folder of a demo with three nodes, which has a folder for each,
+// and for each added one.
 func CheckClusterFolder(dir string, now func() time.Time) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -50,7 +51,7 @@ func CheckClusterFolder(dir string, now func() time.Time) error {
 	for _, e := range entries {
 		switch {
 		case e.Name() == "lost+found", !e.IsDir() && e.Name() != "PARLEY": // such as a file with the demo's output
-		case slices.Contains(NodeNames, e.Name()):
+		case slices.Contains(NodeNames, e.Name()), slices.Contains(addedNames, e.Name()):
 			o, err := originOf(filepath.Join(dir, e.Name()), now)
 			if err != nil {
 				return err
@@ -65,6 +66,9 @@ func CheckClusterFolder(dir string, now func() time.Time) error {
 	}
 	return nil
 }
+
+// removeFolder deletes the data of a node that has left the demo's cluster.
+func removeFolder(dir string) error { return os.RemoveAll(dir) }
 
 func notDemo(dir string) error { return fmt.Errorf("%s is refused: %w", dir, ErrNotDemo) }
 

@@ -1,8 +1,10 @@
 package server
 
 import (
+	"fmt"
 	"net"
 	"os/exec"
+	"slices"
 	"strings"
 	"sync"
 
@@ -11,13 +13,25 @@ import (
 
 // process is one process of the demo's cluster.
 type process struct {
-	name string
-	mu   struct {
+	name    string
+	changes sync.Mutex // held while the node is started or removed
+	mu      struct {
 		sync.Mutex
-		cmd *exec.Cmd // nil while it is down
-		at  serveOutput
+		listed bool // the node belongs to the demo's cluster
+		change change
+		cmd    *exec.Cmd     // nil while it is down
+		exited chan struct{} // closed when the last cmd has ended
+		at     serveOutput
 	}
 }
+
+// change is what is being done to a node; empty for nothing.
+type change string
+
+const (
+	starting change = "starting"
+	leaving  change = "leaving"
+)
 
 // serveOutput is what parley serve --demo --json prints.
 type serveOutput struct {
@@ -35,6 +49,60 @@ func (s serveOutput) ports() (flags []string) {
 		flags = append(flags, p.flag, port)
 	}
 	return flags
+}
+
+// added reports whether the node is not one of the first three.
+func (n *process) added() bool { return slices.Contains(addedNames, n.name) }
+
+func (n *process) listed() bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.mu.listed
+}
+
+// enlist makes the node part of the demo's cluster. It returns false if the node was that already.
+func (n *process) enlist() bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	was := n.mu.listed
+	n.mu.listed = true
+	return !was
+}
+
+// delist frees the name of a removed node.
+func (n *process) delist() {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.mu.listed, n.mu.at = false, serveOutput{}
+}
+
+// begin reserves the node for a change, until end is called.
+func (n *process) begin(c change) (end func(), err error) {
+	if !n.changes.TryLock() {
+		return nil, fmt.Errorf("node %s is being started or removed", n.name)
+	}
+	n.setChange(c)
+	return func() {
+		n.setChange("")
+		n.changes.Unlock()
+	}, nil
+}
+
+func (n *process) setChange(c change) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.mu.change = c
+}
+
+func (n *process) changing() change {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.mu.change
+}
+
+func (n *process) info() NodeInfo {
+	at := n.serves()
+	return NodeInfo{n.name, n.pid(), at.URL, at.OpsURL, at.Data}
 }
 
 func (n *process) serves() serveOutput {
@@ -59,5 +127,16 @@ func (n *process) kill() {
 	defer n.mu.Unlock()
 	if n.mu.cmd != nil {
 		_ = n.mu.cmd.Process.Kill()
+	}
+}
+
+// killAndWait returns when the process has ended.
+func (n *process) killAndWait() {
+	n.kill()
+	n.mu.Lock()
+	exited := n.mu.exited
+	n.mu.Unlock()
+	if exited != nil {
+		<-exited
 	}
 }

@@ -61,7 +61,7 @@ func (s *Site) Open(ctx context.Context, n *node.Node, o SiteOptions) (Links, er
 	tour := demo.NewTour(actors, seeded && !o.History)
 	s.page.Store(&startPage{
 		node: n, temporary: o.Temporary, crowd: crowd, tour: tour, mail: o.MailPage, ready: o.Elapsed(),
-		clusterURL: o.ClusterURL,
+		clusterURL: o.ClusterURL, elapsed: o.Elapsed,
 	})
 	at, err := linksOf(ctx, n)
 	if o.MailPage != nil {
@@ -131,6 +131,7 @@ func (s *Site) Middleware(gateway http.Handler) http.Handler {
 		}
 	}))
 	mux.HandleFunc("POST "+colleaguePath+"{name}", s.localOnly(serveColleagueLink))
+	mux.HandleFunc("POST "+crashPath+"{kind}/{name}", s.localOnly(serveCrash))
 	mux.HandleFunc("GET /demo/{$}", func(w http.ResponseWriter, r *http.Request) {
 		page := s.page.Load()
 		if page == nil || page.clusterURL == "" {

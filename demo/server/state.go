@@ -71,6 +71,7 @@ func activePeople(n *node.Node) []demo.Person {
 
 // startPage answers GET /demo/state for the demo's start page.
 type startPage struct {
+	elapsed   func() time.Duration // since the demo began to start
 	node      *node.Node
 	temporary bool
 	crowd     *demo.Crowd

@@ -4,11 +4,12 @@ import { Icon } from '../widget/icon';
 import type { Live } from './live';
 import { setRate } from './state';
 
-const MOST = 600;
+/** The most customers in an hour. */
+export const BUSIEST = 600;
 const PRESETS: [string, number][] = [
   ['Quiet', 30],
   ['Monday 9:00', 180],
-  ['Black Friday', MOST],
+  ['Black Friday', BUSIEST],
 ];
 
 /** Simulated customers: how many come in an hour, and whether they are paused. */
@@ -33,10 +34,10 @@ export function Crowd({ live }: { live: Live }) {
         <input
           type="range"
           min="0"
-          max={MOST}
+          max={BUSIEST}
           step="10"
           value={rate}
-          style={`--v: ${(rate / MOST) * 100}%`}
+          style={`--v: ${(rate / BUSIEST) * 100}%`}
           aria-labelledby="simh"
           aria-valuetext={`${rate} an hour`}
           onInput={(e) => setHeld(Number(e.currentTarget.value))}

@@ -21,6 +21,8 @@ after(() => place.close(AWAY));
 const TALK = [
   'Does it hold?',
   'We will see.',
+  'Are you new?',
+  'We are four.',
   'One is gone.',
   'And here we are.',
   'Nobody told you, and yet.',
@@ -57,6 +59,25 @@ test('the page of nodes shows where everything lives', async () => {
   for (const what of ['Marta Kowalczyk', 'Support']) await nodes.page.getByText(what, { exact: true }).waitFor();
   for (const one of place.demo.nodes) await node(one.name).getByText(/held$/).waitFor();
   await accessible(nodes, 'the page of nodes');
+});
+
+test('the actor of their conversation crashes: a new one has its state, and they talk on', async () => {
+  await nodes.page.getByRole('button', { name: /^Crash #/ }).first().click();
+  const restart = nodes.page.getByRole('status').filter({ hasText: 'crashed' });
+  const [, before, after] = (await restart.innerText()).match(/crashed: (.+)\.[^]+ms: (.+)\./);
+  assert.match(before, /^open, at event \d+$/);
+  assert.equal(after, before);
+  await said(anna, marta, 'Are you new?');
+  await accessible(nodes, 'the page of nodes after a crash');
+});
+
+test('a node is added, gets shards, and is removed again', async () => {
+  await nodes.page.getByRole('button', { name: 'Add a node' }).click();
+  await node('d').locator('.share b').getByText(/^[1-9]/).waitFor({ timeout: 90_000 });
+  await said(marta, anna, 'We are four.');
+  await node('d').getByRole('button', { name: 'Remove' }).click();
+  await node('d').waitFor({ state: 'detached', timeout: 90_000 });
+  await nodes.page.getByText('any one may fail').waitFor({ timeout: 90_000 });
 });
 
 test('a node that serves neither of them is killed: they do not notice', async () => {

@@ -1,7 +1,25 @@
+import type { Now } from '../state';
+
 /** An entity with the name that people know. */
-export interface Lives {
+export interface Entity {
   kind: 'agent' | 'queue' | 'conversation';
   name: string;
+}
+
+/** What a node is busy with. */
+export interface Load {
+  clients: number;
+  actors: number;
+  /** The used part of its cores, from 0 to 1. */
+  cpu: number;
+}
+
+/** An index that a node is building. */
+export interface Rebuild {
+  index: string;
+  /** From 0 to 1. */
+  done: number;
+  seconds_left?: number;
 }
 
 export interface Node {
@@ -10,36 +28,51 @@ export interface Node {
   pid: number;
   url: string;
   ops_url: string;
+  /** Whether it is not one of the first three. */
+  added: boolean;
+  change?: 'starting' | 'leaving';
   leads: number;
   held: number;
-  entities: Lives[];
+  /** Shards that are moving to it. */
+  arriving: number;
+  /** Shards that are moving away from it. */
+  leaving: number;
+  load?: Load;
+  rebuilds: Rebuild[];
+  entities: Entity[];
 }
 
 /** The shape of GET /nodes/state. */
 export interface Cluster {
   nodes: Node[];
+  /** The largest number of nodes. */
+  most: number;
   /** Whether the cluster can lose any one node now. */
   safe: boolean;
   why?: string[];
   shop: string;
+  customers: Now['customers'];
 }
 
-export async function fetchCluster(): Promise<Cluster> {
-  return answer(await fetch('/nodes/state'));
+/** The state of an actor before its crash, and that of the new one. */
+export interface Restart {
+  before: string;
+  after: string;
+  /** From the crash to the first answer. */
+  ms: number;
 }
 
-/** Kills or starts the process of a node. Errors: the server's message. */
-export async function order(what: 'kill' | 'start', node: string): Promise<Cluster> {
-  return answer(
-    await fetch(`/nodes/${what}`, {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/json' },
-      body: JSON.stringify(node),
-    }),
-  );
-}
+export type Action = 'kill' | 'start' | 'remove';
 
-async function answer(response: Response): Promise<Cluster> {
-  if (!response.ok) throw new Error((await response.text()).trim() || 'It did not work');
-  return (await response.json()) as Cluster;
+// The errors of these functions have the server's message.
+export const fetchCluster = (): Promise<Cluster> => request('state');
+export const addNode = (): Promise<Cluster> => request('add', {});
+export const changeNode = (action: Action, node: string): Promise<Cluster> => request(action, node);
+export const crashActor = (node: string, entity: Entity): Promise<Restart> => request('crash', { node, ...entity });
+
+async function request<T>(path: string, body?: unknown): Promise<T> {
+  const post = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
+  const response = await fetch(`/nodes/${path}`, body === undefined ? undefined : post);
+  if (!response.ok) throw new Error((await response.text()).trim() || `The demo answered ${response.status}`);
+  return (await response.json()) as T;
 }

@@ -1,0 +1,100 @@
+package server
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"parley/cluster/feed"
+	"parley/cluster/rebalancer"
+	"parley/demo"
+	"parley/node/admin"
+)
+
+// nodesState is the state of the page that shows the nodes (web/demo/nodes/state.ts).
+type nodesState struct {
+	Nodes     []nodeState `json:"nodes"`
+	Most      int         `json:"most"` // number of nodes beyond which none can be added
+	Safe      bool        `json:"safe"`
+	Why       []string    `json:"why,omitempty"`
+	Shop      string      `json:"shop"`
+	Customers demo.Rate   `json:"customers"`
+}
+
+type nodeState struct {
+	NodeInfo
+	Added    bool                `json:"added"`
+	Change   change              `json:"change,omitempty"`
+	Leads    int                 `json:"leads"`
+	Held     int                 `json:"held"`
+	Arriving int                 `json:"arriving"` // shards that are moving to the node
+	Leaving  int                 `json:"leaving"`  // shards that are moving away from it
+	Load     *rebalancer.Load    `json:"load,omitempty"`
+	Rebuilds []indexRebuild      `json:"rebuilds"`
+	Entities []admin.NamedEntity `json:"entities"`
+}
+
+type indexRebuild struct {
+	Index string `json:"index"`
+	feed.Rebuild
+}
+
+func (c *Cluster) state(ctx context.Context) nodesState {
+	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
+	defer cancel()
+	status, err := c.status(ctx)
+	nodes := c.nodes()
+	s := nodesState{
+		Nodes: make([]nodeState, len(nodes)), Most: len(c.slots), Customers: c.crowd.Rate(),
+		Safe: err == nil && status.Safe, Why: status.Stands,
+	}
+	var all sync.WaitGroup
+	for i, n := range nodes {
+		out := &s.Nodes[i]
+		*out = nodeState{
+			NodeInfo: n.info(), Added: n.added(), Change: n.changing(),
+			Rebuilds: []indexRebuild{}, Entities: []admin.NamedEntity{},
+		}
+		if out.PID != 0 || out.Change == starting {
+			out.addStatus(status)
+		}
+		if out.PID == 0 {
+			continue
+		}
+		if s.Shop == "" {
+			s.Shop = out.URL + "/shop/"
+		}
+		all.Go(func() {
+			var l admin.LedEntities
+			if (admin.Client{Addr: out.OpsURL}).Call(ctx, http.MethodGet, "/cluster/entities", nil, &l) == nil {
+				out.Entities = l.Entities
+			}
+		})
+	}
+	all.Wait()
+	return s
+}
+
+// addStatus copies what the status of the cluster says about the node.
+func (n *nodeState) addStatus(status rebalancer.Status) {
+	own, member := memberOf(status, n.Name)
+	if !member || own.State == "gone" {
+		return
+	}
+	n.Leads, n.Held, n.Load = own.Leads, own.Held, own.Load
+	for _, move := range status.Moves {
+		if slices.Contains(move.To, n.Name) {
+			n.Arriving++
+		}
+		if slices.Contains(move.From, n.Name) {
+			n.Leaving++
+		}
+	}
+	for _, consumer := range status.Consumers {
+		if consumer.Node == n.Name && consumer.Rebuild != nil {
+			n.Rebuilds = append(n.Rebuilds, indexRebuild{consumer.Name, *consumer.Rebuild})
+		}
+	}
+}
