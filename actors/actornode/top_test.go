@@ -83,6 +83,20 @@ func TestTopDoesNotWaitForAShardThatHangs(t *testing.T) {
 	})
 }
 
+func TestTopShowsHowLongTheFirstCallInAMailboxHasWaited(t *testing.T) {
+	bubble(t, nil, func(r *rig) {
+		synctest.Wait()
+		target := fakeRef(1)
+		release := r.node.Hold(id.ShardOf(target.Kind, target.ID, id.DefaultShards))
+		defer release()
+		r.send(target, id.ID{}, "add text")
+		time.Sleep(2 * time.Second)
+		if delayed := r.node.Top(r.t.Context(), 10).Delayed; len(delayed) != 1 || delayed[0].Wait < 2*time.Second {
+			t.Errorf("got %+v", delayed)
+		}
+	})
+}
+
 func TestRestartsAreCountedByKind(t *testing.T) {
 	bubble(t, nil, func(r *rig) {
 		r.node.Panics(3, func(error) {})

@@ -1,6 +1,7 @@
 package entityactor
 
 import (
+	"cmp"
 	"sync/atomic"
 	"time"
 
@@ -73,7 +74,10 @@ func (a *Activity) LongestWait(now int64) time.Duration {
 	return time.Duration(max(present, previous)) * time.Millisecond
 }
 
-// CountCall records that the shard's actor passes a call to an entity. A call that is passed on again counts once.
+// WaitingSince implements mailbox.Dated.
+func (c *Call) WaitingSince() int64 { return cmp.Or(c.Forwarded, c.Arrived) }
+
+// CountCall records that the shard's actor passes a call to an entity. It ignores a call that is still waiting.
 func (l *Lease) CountCall(c *Call, to *Activity, now int64) {
 	if c.Forwarded != 0 {
 		return
@@ -87,7 +91,7 @@ func (l *Lease) CountCall(c *Call, to *Activity, now int64) {
 	}
 }
 
-// endWait records how long a call has waited for its first decision.
+// endWait records how long a call has waited for its first decision, its read or its deadline.
 func (e *entityActor) endWait(c *Call, now time.Time) {
 	if c.Forwarded == 0 {
 		return

@@ -128,6 +128,7 @@ func (e *entityActor) runAfter(d time.Duration, a actorFunc) {
 func (e *entityActor) take(c *Call) {
 	switch {
 	case c.Answered():
+		e.endWait(c, e.lease.host.Now())
 	case e.phase == lost:
 		c.Fail(actors.ErrNotHere)
 	case e.lease.host.Quarantine.holds(e.ref):
@@ -159,9 +160,11 @@ func (e *entityActor) decideQueued() {
 		c := e.queue[0]
 		e.queue[0] = nil
 		e.queue = e.queue[1:]
-		if !c.Answered() {
-			e.consider(c)
+		if c.Answered() {
+			e.endWait(c, e.lease.host.Now())
+			continue
 		}
+		e.consider(c)
 	}
 	if len(e.queue) == 0 {
 		e.queue, e.lookup = nil, nil

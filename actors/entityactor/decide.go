@@ -25,6 +25,7 @@ func (e *entityActor) consider(c *Call) {
 	e.mask(c)
 	switch {
 	case c.Read != nil:
+		e.endWait(c, e.lease.host.Now())
 		e.show(c)
 		return
 	case c.mark != nil:

@@ -35,11 +35,27 @@ func (m *Mailbox) SetDeferred(messages int, since int64) {
 	m.deferredSince.Store(uint32(since))
 }
 
-// Backlog returns the number of user messages, including deferred ones, and how long the first deferred one has
-// waited. now is in Unix milliseconds.
+// Dated is a message that knows since when it has waited, in Unix milliseconds; 0 = not known.
+type Dated interface {
+	WaitingSince() int64
+}
+
+// Backlog returns the number of user messages, including deferred ones, and how long the first dated one has waited.
+// now is in Unix milliseconds.
 func (m *Mailbox) Backlog(now int64) (messages int, wait time.Duration) {
-	if since := m.deferredSince.Load(); since != 0 {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	since := m.deferredSince.Load()
+	for _, message := range m.mu.user.Items() {
+		if since != 0 {
+			break
+		}
+		if dated, ok := message.(Dated); ok {
+			since = uint32(dated.WaitingSince())
+		}
+	}
+	if since != 0 {
 		wait = time.Duration(max(0, int32(uint32(now)-since))) * time.Millisecond
 	}
-	return m.UserMessageCount() + int(m.deferred.Load()), wait
+	return m.mu.user.Len() + int(m.deferred.Load()), wait
 }

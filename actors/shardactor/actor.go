@@ -122,6 +122,7 @@ func (s *shardActor) Receive(ctx actor.Context) {
 		s.box.Stop()
 		s.finish(actors.ErrNotHere)
 	}
+	s.countHeld()
 }
 
 // start reads the shard's rows from the log. Calls wait until this is done. All shards except shard 0 also wait for the

@@ -57,12 +57,21 @@ func (t *Top) addDelayed(a ActorLoad, most int) {
 
 // insertTop inserts an actor into a sorted list, and keeps at most the first most.
 func insertTop(list []ActorLoad, a ActorLoad, most int, compare func(a, b ActorLoad) int) []ActorLoad {
-	at, _ := slices.BinarySearchFunc(list, a, compare)
-	if at >= most {
+	if len(list) == most && compare(a, list[most-1]) >= 0 {
 		return list
 	}
+	at, _ := slices.BinarySearchFunc(list, a, compare)
 	list = slices.Insert(list, at, a)
 	return list[:min(len(list), most)]
+}
+
+// countHeld adds the calls that wait for the shard to be read to its mailbox's backlog.
+func (s *shardActor) countHeld() {
+	var since int64
+	if len(s.held) > 0 {
+		since = s.held[0].WaitingSince()
+	}
+	s.box.SetDeferred(len(s.held), since)
 }
 
 // Load returns the load of the shard's own actor. It does not need that actor.

@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -72,26 +73,49 @@ func (p *pebbleMetrics) refresh() {
 
 // writeStalls counts how often and for how long Pebble has stopped writes.
 type writeStalls struct {
-	count, seconds prometheus.Counter
+	count   prometheus.Counter
+	seconds prometheus.CounterFunc
+	now     func() time.Time
+	mu      struct {
+		sync.Mutex
+		began time.Time // of the present stall; zero: there is none
+		ended time.Duration
+	}
 }
 
 // watchWriteStalls sets the functions of the listener that report stalls. Pebble has one stall at a time.
-func watchWriteStalls(l *pebble.EventListener, now func() time.Time) writeStalls {
-	w := writeStalls{
-		count: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "parley_journal_write_stalls_total",
-			Help: "Times that Pebble has stopped writes, because flushes or compactions were behind.",
-		}),
-		seconds: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "parley_journal_write_stall_seconds_total",
-			Help: "Duration of the write stalls that have ended.",
-		}),
-	}
-	var began time.Time
+func watchWriteStalls(l *pebble.EventListener, now func() time.Time) *writeStalls {
+	w := &writeStalls{now: now}
+	w.count = prometheus.NewCounter(prometheus.CounterOpts{
+		Name: "parley_journal_write_stalls_total",
+		Help: "Times that Pebble has stopped writes, because flushes or compactions were behind.",
+	})
+	w.seconds = prometheus.NewCounterFunc(prometheus.CounterOpts{
+		Name: "parley_journal_write_stall_seconds_total",
+		Help: "Duration of the write stalls, including the present one.",
+	}, func() float64 {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		return w.total().Seconds()
+	})
 	l.WriteStallBegin = func(pebble.WriteStallBeginInfo) {
-		began = now()
 		w.count.Inc()
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		w.mu.began = now()
 	}
-	l.WriteStallEnd = func() { w.seconds.Add(max(0, now().Sub(began).Seconds())) }
+	l.WriteStallEnd = func() {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		w.mu.ended, w.mu.began = w.total(), time.Time{}
+	}
 	return w
+}
+
+// total returns the duration of all stalls. The caller holds the lock.
+func (w *writeStalls) total() time.Duration {
+	if w.mu.began.IsZero() {
+		return w.mu.ended
+	}
+	return w.mu.ended + max(0, w.now().Sub(w.mu.began))
 }

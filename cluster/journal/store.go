@@ -45,7 +45,7 @@ type Store struct {
 
 	highestNumber HighestNumber
 	metrics       *metrics
-	stalls        writeStalls
+	stalls        *writeStalls
 	disk          diskProbe
 	onChange      atomic.Pointer[func(shard uint16)] // set by OnChange
 	feedCached    atomic.Int64                       // bytes in the feed caches of all groups

@@ -28,7 +28,7 @@ const maxTop = 1000
 const (
 	reasonGone   = "is gone"
 	reasonSilent = "does not answer"
-	reasonOlder  = "runs an older release"
+	reasonOlder  = "is starting, or runs an older release"
 )
 
 // Top is the answer of GET /entity/top?limit=N. It contains no text of a conversation.
