@@ -92,7 +92,7 @@ type Conn struct {
 // Dial connects to the base URL (http://host:port) and says hello with body; hello's answer is decoded into ok unless nil.
 // events gets every event and push from the reader's goroutine and must not block for long.
 func Dial(ctx context.Context, base string, hello any, ok any, events func(Frame)) (*Conn, error) {
-	c, g, err := dial(ctx, base, hello, SessionOptions{Events: events}, handshakeWithin)
+	c, g, err := dial(ctx, base, "", hello, SessionOptions{Events: events}, handshakeWithin)
 	if err != nil || ok == nil {
 		return c, err
 	}
@@ -111,10 +111,10 @@ const (
 )
 
 // dial is Dial with the options Events, Received, Sent and DialContext. within bounds the handshake.
-func dial(ctx context.Context, base string, hello any, o SessionOptions, within time.Duration) (*Conn, *greeting, error) {
+func dial(ctx context.Context, base, query string, hello any, o SessionOptions, within time.Duration) (*Conn, *greeting, error) {
 	d := websocket.Dialer{Subprotocols: []string{Subprotocol}, HandshakeTimeout: within, ReadBufferSize: 4096, WriteBufferPool: &writeBuffers,
 		NetDialContext: o.DialContext}
-	ws, resp, err := d.DialContext(ctx, "ws"+strings.TrimPrefix(base, "http")+"/ws", http.Header{"Origin": {base}})
+	ws, resp, err := d.DialContext(ctx, "ws"+strings.TrimPrefix(base, "http")+"/ws"+query, http.Header{"Origin": {base}})
 	if err != nil {
 		if resp != nil {
 			return nil, nil, unreachedError{fmt.Errorf("connect to %s: %s: %w", base, resp.Status, err)}

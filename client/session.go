@@ -358,7 +358,7 @@ func (s *Session) dial(within time.Duration) (*Conn, *greeting, error) {
 			s.event(f)
 		}
 	}
-	conn, g, err := dial(ctx, base, body, o, within)
+	conn, g, err := dial(ctx, base, "?"+protocol.MovesQuery, body, o, within)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -61,7 +61,8 @@ func (n *Node) clientLoad() clientshare.Load {
 	load := clientshare.Load{
 		Run: self.Run, URL: self.Client, Clients: n.gateway.Connections(), Overloaded: n.admission.Overloaded(),
 	}
-	if n.conf.Peers.RebalanceClients {
+	bypassesProxy := n.conf.Proxies != "" && n.conf.PublicURL == "" // URL is then the node's own address
+	if n.conf.Peers.RebalanceClients && !bypassesProxy {
 		load.Capacity = n.conf.Limits.Connections
 	}
 	return load

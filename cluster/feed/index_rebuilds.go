@@ -51,8 +51,9 @@ func (r *indexRunner) reset(ctx context.Context, shard uint16, at *indexed, feed
 // mayRebuild reports whether another rebuild may begin. Only those that follow their shard run side by side: the others
 // would hold the changes of all shards back until the last one has ended.
 func (r *indexRunner) mayRebuild() bool {
+	_, deferred := r.index.(Deferred) // it only lists the conversations, and until then takes what it has for complete
 	for _, first := range r.f.indexes {
-		if first != r && first.name() == r.f.opts.RebuildFirst {
+		if !deferred && first != r && first.name() == r.f.opts.RebuildFirst {
 			<-first.started
 			if !first.built.Load() {
 				return false

@@ -32,6 +32,10 @@ type Decommission struct {
 func (s *Rebalancer) Decommission(ctx context.Context, asks *member.PeerRequests, name string, leave func(id.ID) error) (Decommission, error) {
 	view, reports := s.gather(ctx, asks)
 	m, err := findGone(view, name)
+	hasLeft := slices.ContainsFunc(view.Members, func(m member.Member) bool { return m.Name == name && m.Replaced })
+	if errors.Is(err, ErrNoSuchNode) && hasLeft {
+		return Decommission{Name: name, Done: true}, nil
+	}
 	if err != nil && !errors.Is(err, ErrStillAlive) {
 		return Decommission{}, err
 	}
@@ -94,6 +98,9 @@ func (s *Status) delay(view member.View, leaving member.Member) string {
 	}
 	slowest := ConsumerStatus{}
 	for _, c := range s.Consumers {
+		if c.Error != "" {
+			return fmt.Sprintf("the index %s on %s, which fails: %s", c.Name, c.Node, c.Error)
+		}
 		if c.Rebuild != nil && (slowest.Rebuild == nil || c.Rebuild.SecondsLeft > slowest.Rebuild.SecondsLeft) {
 			slowest = c
 		}

@@ -36,12 +36,15 @@ func (s *Rebalancer) yield(g *observation, plan *placement.Plan, shard uint16) b
 	if g.indexed(shard, s.self) || g.now.Sub(s.began) < steady { // a node that starts needs a moment to open them
 		return false
 	}
-	p, looked := s.opts.Host.Progress(shard)
-	others := preference(g, plan, shard)
-	i := slices.IndexFunc(others, func(node id.ID) bool {
+	others := slices.DeleteFunc(slices.Clone(preference(g, plan, shard)), func(node id.ID) bool {
 		// An older node would give the shard back, or may be unable to read it.
-		return g.indexed(shard, node) && g.members[node].Newest >= s.opts.Newest && g.mayLead(plan, &p, node)
+		return !g.indexed(shard, node) || g.members[node].Newest < s.opts.Newest
 	})
+	if len(others) == 0 {
+		return false
+	}
+	p, looked := s.opts.Host.Progress(shard)
+	i := slices.IndexFunc(others, func(node id.ID) bool { return g.mayLead(plan, &p, node) })
 	if !looked || i < 0 {
 		return false
 	}

@@ -16,6 +16,9 @@ import (
 // Subprotocol is the WebSocket subprotocol of both sides.
 const Subprotocol = "parley.v1"
 
+// MovesQuery is the last parameter in the address of a client that connects to the gateway that bye names.
+const MovesQuery = "moves=1"
+
 // Request is a command of a client. Without an ID there is no answer, which is allowed for volatile commands only.
 type Request struct {
 	ID   uint64          `json:"id,omitempty"`

@@ -44,6 +44,7 @@ const manyHellos = 16
 // hello processes the first frame. It may block, because the session reads no other frames until it has returned.
 func (s *Session) hello(data []byte, read time.Time) {
 	defer close(s.ready)
+	defer s.helloAnswered.Store(true)
 	defer func() { s.server.metrics.hello.Observe(s.now().Sub(read).Seconds()) }()
 	var r protocol.Request
 	defer s.answerPanic("hello", func(_ any, err *protocol.Error) {
@@ -170,14 +171,10 @@ func (s *Session) helloOK(self protocol.Self) *protocol.HelloOK {
 	if s.server.Epoch != nil {
 		epoch = strconv.FormatUint(s.server.Epoch(), 36)
 	}
-	gateways := s.server.sockets()
-	if len(gateways) > 0 {
-		s.fallback = gateways[0]
-	}
 	return &protocol.HelloOK{
 		Now: s.now().UnixMilli(), Session: s.id.String(), Epoch: epoch, Self: self,
 		Limits:   protocol.Limits{Text: l.Text, FileBytes: l.FileBytes, Files: l.Files, PingMS: l.Ping.Milliseconds(), FrameBytes: l.FrameBytes()},
-		Gateways: gateways,
+		Gateways: s.server.sockets(),
 	}
 }
 

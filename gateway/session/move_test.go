@@ -21,6 +21,8 @@ func among(others *[]string) option {
 	return func(o *session.Options, _ *hub.Options) { o.OtherGateways = func() []string { return *others } }
 }
 
+const followsMoves = "?" + protocol.MovesQuery
+
 // bye reads up to the end of the connection, and returns its bye.
 func (c *client) bye() (bye protocol.Bye) {
 	c.t.Helper()
@@ -42,6 +44,7 @@ func (r *rig) move(want int, targets ...string) {
 
 func TestIdleClientsMoveFirst(t *testing.T) {
 	in(t, func(t *testing.T, r *rig) {
+		r.query = followsMoves
 		writer, _ := r.customer(1)
 		time.Sleep(time.Second)
 		idle, _ := r.customer(2)
@@ -50,31 +53,11 @@ func TestIdleClientsMoveFirst(t *testing.T) {
 		time.Sleep(time.Second)
 		must[protocol.Empty](idle, "ping", protocol.Empty{})
 		r.move(1, "http://new")
-		if got, want := idle.bye(), (protocol.Bye{Why: "draining", ReconnectMS: 1, Gateway: "ws://new/ws"}); got != want {
+		if got, want := idle.bye(), (protocol.Bye{Why: "draining", Gateway: "ws://new/ws"}); got != want {
 			t.Errorf("bye %+v, want %+v", got, want)
 		}
 		must[protocol.Empty](writer, "ping", protocol.Empty{})
 	}, among(&[]string{"http://b"}))
-}
-
-// A client of 0.5.0 ignores the gateway in bye.
-func TestMovesSuitOlderClients(t *testing.T) {
-	others := []string{"http://gone"}
-	in(t, func(t *testing.T, r *rig) {
-		oldest, _ := r.customer(1)
-		time.Sleep(time.Second)
-		others = []string{"http://new"}
-		knowing, _ := r.customer(2)
-		time.Sleep(3 * time.Second)
-		r.move(1, "http://new")
-		if bye := knowing.bye(); bye.ReconnectMS != 1 {
-			t.Errorf("a client whose fallback is the target gets %+v", bye)
-		}
-		r.move(1, "http://new")
-		if bye := oldest.bye(); bye.ReconnectMS != 0 {
-			t.Errorf("a client whose fallback is gone gets %+v", bye)
-		}
-	}, among(&others))
 }
 
 func TestClientsThatAreNotMoved(t *testing.T) {
@@ -84,6 +67,11 @@ func TestClientsThatAreNotMoved(t *testing.T) {
 	}{
 		{"before hello", func(r *rig) {
 			r.connect()
+			time.Sleep(time.Second)
+		}},
+		{"of 0.5.0", func(r *rig) {
+			r.query = ""
+			r.customer(1)
 			time.Sleep(time.Second)
 		}},
 		{"right after a command", func(r *rig) {
@@ -110,6 +98,7 @@ func TestClientsThatAreNotMoved(t *testing.T) {
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			in(t, func(_ *testing.T, r *rig) {
+				r.query = followsMoves
 				tt.connect(r)
 				r.move(0, "http://b")
 			}, among(&[]string{"http://b"}))
@@ -120,6 +109,7 @@ func TestClientsThatAreNotMoved(t *testing.T) {
 func TestAMoveBeginsNoGracePeriod(t *testing.T) {
 	for _, arrives := range []bool{true, false} {
 		bubble(t, func(t *testing.T, r *rig) {
+			r.query = followsMoves
 			ana, _ := r.agent(gatewaytest.Ana)
 			time.Sleep(time.Second)
 			r.move(1, "http://b")

@@ -29,6 +29,7 @@ import (
 
 // rig is a session server with the centre of gatewaytest behind it.
 type rig struct {
+	query    string // of the address that clients dial
 	t        *testing.T
 	backend  *gatewaytest.Node
 	hub      *hub.Hub
@@ -88,7 +89,7 @@ func (r *rig) dial(address, origin string) (*client, *http.Response, error) {
 	if origin != "" {
 		h.Set("Origin", origin)
 	}
-	ws, resp, err := d.Dial("ws://parley.test/ws", h)
+	ws, resp, err := d.Dial("ws://parley.test/ws"+r.query, h)
 	if err != nil {
 		return nil, resp, err
 	}

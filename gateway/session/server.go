@@ -122,6 +122,7 @@ func (s *Server) randomWord() uint32 {
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	addr, loopback := AddressOf(r.RemoteAddr)
 	session := &Session{server: s, addr: addr, loopback: loopback, origin: r.Header.Get("Origin"), ready: make(chan struct{})}
+	session.followsMoves = strings.HasSuffix(r.URL.RawQuery, protocol.MovesQuery)
 	if code := s.admit(session, r); code != "" {
 		session.endHandshake()
 		s.metrics.refused.WithLabelValues(code).Inc()

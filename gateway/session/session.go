@@ -38,10 +38,11 @@ type Session struct {
 	handshake     func()        // frees its slot among the handshakes of its address; nil: it has none
 	amongVisitors *list.Element // nil: it is not listed; guarded by the lock of the list
 	origin        string        // as sent by the browser; empty if the client is not a browser
-	fallback      string        // the first of the gateways in the answer to hello; empty: there was none
+	followsMoves  bool          // its address had protocol.MovesQuery
 	ws            *websocket.Conn
 	ready         chan struct{} // closed when hello has been answered
 	helloReceived atomic.Bool   // hello was received
+	helloAnswered atomic.Bool
 	ended         atomic.Bool
 	short         atomic.Bool  // hello has asked for the short form
 	seen          atomic.Int64 // time of the peer's last frame, Unix milliseconds

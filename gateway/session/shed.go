@@ -29,6 +29,8 @@ func (s *Server) Shed(request []byte, handler http.Handler) (answer []byte, next
 	if key == "" {
 		return nil, nil
 	}
+	query = bytes.TrimSuffix(query, []byte("?"+protocol.MovesQuery))
+	query = bytes.TrimSuffix(query, []byte("&"+protocol.MovesQuery))
 	if len(query) == 0 && s.mayScreen(request) {
 		kept := bytes.Clone(request)
 		return acceptHandshake(key), func(conn net.Conn) { s.screen(conn, kept, handler) }

@@ -52,7 +52,7 @@ func customerHello(n byte) protocol.Hello {
 }
 
 func TestOnlyTheWholeHandshakeOfAVisitorIsShed(t *testing.T) {
-	const request = "GET /ws?visitor=7 HTTP/1.1\r\nHost: a\r\nsec-websocket-key: dGhlIHNhbXBsZSBub25jZQ==\r\n" +
+	const request = "GET /ws?visitor=7&moves=1 HTTP/1.1\r\nHost: a\r\nsec-websocket-key: dGhlIHNhbXBsZSBub25jZQ==\r\n" +
 		"Sec-Websocket-Protocol:parley.v1\r\n\r\n"
 	bubble(t, func(t *testing.T, r *rig) {
 		shed := func(request string) string {

@@ -136,11 +136,15 @@ func (x *Index) progress(shards []uint32, found *listing.Found) {
 	defer x.changes.Unlock()
 	oldest, missing := time.Time{}, 0
 	for _, n := range shards {
-		if n >= id.MaxShards || !x.changes.shards[n].known {
+		if n >= id.MaxShards {
+			continue
+		}
+		c := &x.changes.shards[n]
+		awaitsReset := c.written == 0 && c.at == 0
+		if !c.known || awaitsReset {
 			continue
 		}
 		found.Shards = append(found.Shards, n)
-		c := &x.changes.shards[n]
 		missing += len(c.history) + len(c.waiting) + c.writing
 		if len(c.history) > 0 && (oldest.IsZero() || c.historySince.Before(oldest)) {
 			oldest = c.historySince

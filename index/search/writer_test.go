@@ -2,6 +2,7 @@ package search
 
 import (
 	"iter"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -13,6 +14,7 @@ import (
 	"parley/cluster/journal"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/listing"
 	"parley/engine/msg/conv"
 	"parley/internal/cpushare"
 )
@@ -167,6 +169,27 @@ func TestARebuildDoesNotHoldOtherShardsUp(t *testing.T) {
 		cursor, _ = x.Cursor(rebuilt)
 		if left := x.Backlog(rebuilt); left != 0 || cursor != 7 || x.Erasing() {
 			t.Errorf("at the end: %d left, cursor %d, erasing: %v", left, cursor, x.Erasing())
+		}
+	})
+}
+
+func TestAShardIsNotCoveredBeforeItsReset(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		x, err := Open(Options{Now: time.Now, Config: emptyConfig})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer x.Close()
+		if _, err := x.Cursor(1); err != nil {
+			t.Fatal(err)
+		}
+		if err := x.Reset(2, history(0)); err != nil {
+			t.Fatal(err)
+		}
+		var found listing.Found
+		x.progress([]uint32{1, 2}, &found)
+		if !slices.Equal(found.Shards, []uint32{2}) {
+			t.Errorf("covered: %v", found.Shards)
 		}
 	})
 }

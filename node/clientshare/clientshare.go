@@ -59,7 +59,7 @@ type Planner struct {
 	settled bool     // the last call had the same nodes, and none was overloaded
 	moving  bool
 	trial   trial
-	pause   time.Duration // length of the last pause; 0: moves have helped since
+	pause   time.Duration // length of the last pause; 0: the shares have been even since
 	resume  time.Time     // end of the last pause
 }
 
@@ -96,7 +96,11 @@ func (p *Planner) Plan(now time.Time, self Load, others []Load) []string {
 		return nil
 	}
 	excess := excesses(all)
-	p.moving = excess[0] > 0 && uneven(all, excess, p.moving)
+	isUneven := uneven(all, excess, p.moving)
+	if !isUneven {
+		p.pause = 0
+	}
+	p.moving = excess[0] > 0 && isUneven
 	if !p.moving {
 		p.trial = trial{}
 		return nil
@@ -115,6 +119,7 @@ func (p *Planner) Plan(now time.Time, self Load, others []Load) []string {
 
 // Moved records how many clients of the last plan were asked to move.
 func (p *Planner) Moved(clients int) {
+	p.moving = clients > 0
 	p.trial.rounds++
 	p.trial.moves += clients
 }
@@ -145,7 +150,7 @@ func (p *Planner) helps(imbalance float64) bool {
 		if p.trial.imbalance-imbalance < minProgress*float64(p.trial.moves) {
 			return false
 		}
-		p.trial, p.pause = trial{}, 0
+		p.trial = trial{}
 	}
 	if p.trial.moves == 0 {
 		p.trial = trial{imbalance: imbalance}

@@ -129,19 +129,22 @@ describe('reconnecting', () => {
     peer.say({ ev: 'bye', body: { why: 'draining', reconnect_ms: 1, gateway: 'ws://new/ws' } });
     peer.drop(1001);
     expect(world.urls).toEqual(['ws://x/ws', 'ws://new/ws']);
+    expect(world.asksForMoves).toBe(true);
     (await world.connect()).drop();
     expect(connection.state.kind).toBe('waiting'); // the move is over, so this is an ordinary interruption
     expect(connection.address).toBe('ws://new/ws');
   });
 
-  test.each(['refuses', 'is silent'])('a client returns within 2 s if the gateway of a move %s', async (fault) => {
+  test.each(['refuses', 'is silent', 'is forbidden'])('a client returns and stays if its target %s', async (fault) => {
     const { world, connection } = client();
     const peer = await world.connect({ gateways: ['ws://y/ws'] });
     peer.say({ ev: 'bye', body: { why: 'draining', reconnect_ms: 1, gateway: 'ws://new/ws' } });
     peer.drop(1001);
     if (fault === 'refuses') world.peer.drop();
-    else await world.pass(1_500);
+    if (fault === 'is forbidden') world.peer.forbid();
+    await world.pass(fault === 'is silent' ? 1_500 : 1);
     expect(world.urls).toEqual(['ws://x/ws', 'ws://new/ws', 'ws://x/ws']);
+    expect(world.asksForMoves).toBe(false);
     await world.connect();
     expect(connection.online).toBe(true);
   });

@@ -106,6 +106,8 @@ export class Connection extends Emitter<Heard> {
   #moveTo?: string;
   /** Whether the first address is such a gateway, and has not answered hello yet. */
   #moving = false;
+  /** Whether the last move has failed. The next connection then asks for no further ones. */
+  #stays = false;
   #cancelRetry = () => {};
 
   constructor(options: Options) {
@@ -253,7 +255,7 @@ export class Connection extends Emitter<Heard> {
     this.#set({ kind: 'connecting', since: this.#lostAt, ...(why && { why }) });
     let socket: Socket;
     try {
-      socket = this.env.open(this.address + (this.#options.visitor?.() ? `?visitor=${this.#nextId}` : ''), PROTOCOL);
+      socket = this.env.open(this.address + this.#query(), PROTOCOL);
     } catch {
       // Some browsers throw an exception if the page's policy forbids the address, such as that of a gateway that
       // joined later.
@@ -274,6 +276,8 @@ export class Connection extends Emitter<Heard> {
     socket.onmessage = ({ data }) => {
       if (this.#socket === socket && typeof data === 'string') this.#frame(data);
     };
+    // Chromium reports only an error, and no close, if the page's policy forbids the address.
+    socket.onerror = () => void this.env.after(0, () => this.#socket === socket && this.#lost(SILENT));
     socket.onclose = ({ code, reason }) => {
       if (this.#socket !== socket) return;
       // Of a refusal that comes with the handshake, Firefox often reports only the close frame.
@@ -281,6 +285,12 @@ export class Connection extends Emitter<Heard> {
       this.#reached = true;
       this.#lost(SILENT, '', refused('busy', 'Busy'));
     };
+  }
+
+  #query(): string {
+    const parameters = [this.#options.visitor?.() && `visitor=${this.#nextId}`, !this.#stays && 'moves=1'];
+    this.#stays = false;
+    return parameters.some(Boolean) ? `?${parameters.filter(Boolean).join('&')}` : '';
   }
 
   #hello(socket: Socket): void {
@@ -372,6 +382,7 @@ export class Connection extends Emitter<Heard> {
   /** Returns to the previous gateway after a move has failed. */
   #moveBack(): void {
     this.#moving = false;
+    this.#stays = true;
     this.#addresses.push(this.#addresses.shift()!);
     this.#connect();
   }
@@ -420,7 +431,7 @@ export class Connection extends Emitter<Heard> {
     this.#socket = null;
     this.#cancelListen();
     if (socket) {
-      socket.onopen = socket.onmessage = socket.onclose = null;
+      socket.onopen = socket.onmessage = socket.onerror = socket.onclose = null;
       // Browsers throw an exception for codes other than 1000 and 3000-4999. Closing a closed socket has no effect.
       socket.close(code);
     }

@@ -16,6 +16,7 @@ export interface Socket {
   close(code?: number, reason?: string): void;
   onopen: (() => void) | null;
   onmessage: ((event: { data: unknown }) => void) | null;
+  onerror?: (() => void) | null;
   onclose: ((event: { code: number; reason: string }) => void) | null;
 }
 

@@ -44,11 +44,17 @@ export class Peer {
   drop(code = 1006, reason = ''): void {
     this.#socket.onclose?.({ code, reason });
   }
+
+  /** As Chromium does for an address that the page's policy forbids. */
+  forbid(): void {
+    this.#socket.onerror?.();
+  }
 }
 
 class FakeSocket implements Socket {
   onopen: (() => void) | null = null;
   onmessage: ((event: { data: unknown }) => void) | null = null;
+  onerror: (() => void) | null = null;
   onclose: ((event: { code: number; reason: string }) => void) | null = null;
   peer = new Peer(this);
 
@@ -67,6 +73,8 @@ export class World implements Env {
   readonly peers: Peer[] = [];
   /** The address of each socket. */
   readonly urls: string[] = [];
+  /** Of the last address, whose parameter for this is not in urls. */
+  asksForMoves = false;
   #sockets: FakeSocket[] = [];
   #timers: { at: number; run: () => void }[] = [];
   #dice = 1;
@@ -89,7 +97,8 @@ export class World implements Env {
   }
 
   open(url: string): Socket {
-    this.urls.push(url);
+    this.urls.push(url.replace(/[?&]moves=1$/, ''));
+    this.asksForMoves = url.endsWith('moves=1');
     const socket = new FakeSocket();
     this.#sockets.push(socket);
     this.peers.push(socket.peer);

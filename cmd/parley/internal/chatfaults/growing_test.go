@@ -29,7 +29,8 @@ const repository = "../../../.."
 func TestChatsGrowing(t *testing.T) {
 	roundsOr(t, 1)
 	proxy := "127.0.0.1:" + testport.Reserve(t)
-	c := prepareNodes(t, 6, nil, func(int) []string { return []string{"PARLEY_PUBLIC_URL=http://" + proxy} })
+	env := []string{"PARLEY_PUBLIC_URL=http://" + proxy, "PARLEY_PEERS_REBALANCE_CLIENTS=true"}
+	c := prepareNodes(t, 6, nil, func(int) []string { return env })
 	c.startHAProxy(proxy)
 	spare := c.startWithHistory()
 	c.awaitReady("http://" + proxy)
@@ -136,9 +137,8 @@ func (c *nodes) awaitReady(url string) {
 func (c *nodes) decommissionLast() {
 	c.t.Helper()
 	last := c.all[len(c.all)-1]
-	last.down = true
 	c.t.Logf("%s", c.run("cluster", "decommission", last.name, "--ops", strings.TrimPrefix(c.all[0].at.Ops, "http://")))
-	c.until(patience, last.name+" ends by itself", last.gone, last.log.String)
+	last.kill()
 	c.all = c.all[:len(c.all)-1]
 }
 
