@@ -255,7 +255,8 @@ export class Connection extends Emitter<Heard> {
     this.#set({ kind: 'connecting', since: this.#lostAt, ...(why && { why }) });
     let socket: Socket;
     try {
-      socket = this.env.open(this.address + this.#query(), PROTOCOL);
+      const visitor = this.#options.visitor?.() ? `visitor=${this.#nextId}&` : '';
+      socket = this.env.open(`${this.address}?${visitor}moves=${Number(!this.#stays)}`, PROTOCOL);
     } catch {
       // Some browsers throw an exception if the page's policy forbids the address, such as that of a gateway that
       // joined later.
@@ -263,34 +264,24 @@ export class Connection extends Emitter<Heard> {
     }
     this.#socket = socket;
     // If packets are dropped, no error is ever reported, so the client stops waiting itself.
-    const within = this.#moving ? MOVE_MS : ANSWER_MS;
-    const cancel = this.env.after(within, () => this.#socket === socket && this.#lost(SILENT));
+    const giveUp = () => this.#socket === socket && this.#lost(SILENT);
+    const cancel = this.env.after(this.#moving ? MOVE_MS : ANSWER_MS, giveUp);
     this.#cancelRetry = cancel;
     this.#reached = false;
     socket.onopen = () => {
-      if (this.#socket !== socket) return;
       this.#reached = true;
       cancel();
       this.#hello(socket);
     };
-    socket.onmessage = ({ data }) => {
-      if (this.#socket === socket && typeof data === 'string') this.#frame(data);
-    };
+    socket.onmessage = ({ data }) => typeof data === 'string' && this.#frame(data);
     // Chromium reports only an error, and no close, if the page's policy forbids the address.
-    socket.onerror = () => void this.env.after(0, () => this.#socket === socket && this.#lost(SILENT));
+    socket.onerror = () => this.env.after(0, giveUp);
     socket.onclose = ({ code, reason }) => {
-      if (this.#socket !== socket) return;
       // Of a refusal that comes with the handshake, Firefox often reports only the close frame.
       if (this.#reached || code !== 1001 || !reason) return this.#lost(code, reason);
       this.#reached = true;
       this.#lost(SILENT, '', refused('busy', 'Busy'));
     };
-  }
-
-  #query(): string {
-    const parameters = [this.#options.visitor?.() && `visitor=${this.#nextId}`, !this.#stays && 'moves=1'];
-    this.#stays = false;
-    return parameters.some(Boolean) ? `?${parameters.filter(Boolean).join('&')}` : '';
   }
 
   #hello(socket: Socket): void {
@@ -370,20 +361,15 @@ export class Connection extends Emitter<Heard> {
   }
 
   /**
-   * Connects to the gateway that `bye` has named, or to the same address, which may be that of a load balancer. It
-   * sets no timer, because browsers delay those of hidden pages.
+   * Connects to the gateway that `bye` has named, or to the same address, which may be that of a load balancer. After
+   * a failed move it returns. It sets no timer, because browsers delay those of hidden pages.
    */
-  #move(to: string): void {
-    this.#moving = to !== this.address && this.#usable(to);
-    if (this.#moving) this.#addresses = [...new Set([to, ...this.#addresses])];
-    this.#connect();
-  }
-
-  /** Returns to the previous gateway after a move has failed. */
-  #moveBack(): void {
-    this.#moving = false;
-    this.#stays = true;
-    this.#addresses.push(this.#addresses.shift()!);
+  #move(): void {
+    const to = this.#moveTo ?? this.address;
+    const moves = to !== this.address && this.#usable(to);
+    if (this.#moving) this.#addresses.shift();
+    if (moves) this.#addresses.unshift(to);
+    this.#moving = moves;
     this.#connect();
   }
 
@@ -395,8 +381,8 @@ export class Connection extends Emitter<Heard> {
     if (what === 'sign_in') return this.#halt({ code: 'sign_in_again', message: reason });
     if (what === 'stop') return this.#halt({ code: 'not_allowed', message: reason });
     if (this.#broken >= BROKEN_LIMIT) return this.#halt({ code: 'broken_frames', message: reason });
-    if (this.#moving) return this.#moveBack();
-    if (this.#moveTo) return this.#move(this.#moveTo);
+    this.#stays = this.#moving;
+    if (this.#moving || this.#moveTo) return this.#move();
     this.#lostAt ||= this.env.now();
     // If a node failed, is stopping or does not answer, the next one is tried. After a mere interruption the same one
     // is tried once more.

@@ -97,7 +97,7 @@ export class World implements Env {
   }
 
   open(url: string): Socket {
-    this.urls.push(url.replace(/[?&]moves=1$/, ''));
+    this.urls.push(url.replace(/[?&]moves=.$/, ''));
     this.asksForMoves = url.endsWith('moves=1');
     const socket = new FakeSocket();
     this.#sockets.push(socket);

@@ -76,12 +76,9 @@ export class Streams {
 
   accept(event: Event): void {
     const { conv, seq } = event;
-    let s = this.#streams.get(conv);
-    if (!s) {
-      // A conversation that was not known before starts with its first frame.
-      s = { cursor: seq - 1, newest: seq, ahead: new Map(), filling: false, tries: 0, cancel: () => {} };
-      this.#streams.set(conv, s);
-    }
+    // A conversation that was not known before starts with its first frame.
+    if (!this.#streams.has(conv)) this.follow(conv, seq - 1);
+    const s = this.#streams.get(conv)!;
     if (seq <= s.cursor) return;
     s.ahead.set(seq, event);
     this.#drain(conv, s);

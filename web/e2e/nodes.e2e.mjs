@@ -62,18 +62,24 @@ test('the page of nodes shows where everything lives', async () => {
 });
 
 test('the actor of their conversation crashes: a new one has its state, and they talk on', async () => {
-  await nodes.page.getByRole('button', { name: /^Crash #/ }).first().click();
+  await nodes.page
+    .getByRole('button', { name: /^Crash #/ })
+    .first()
+    .click();
   const restart = nodes.page.getByRole('status').filter({ hasText: 'crashed' });
-  const [, before, after] = (await restart.innerText()).match(/crashed: (.+)\.[^]+ms: (.+)\./);
-  assert.match(before, /^open, at event \d+$/);
-  assert.equal(after, before);
+  const [, crashed, restarted] = (await restart.innerText()).match(/crashed: (.+)\.[^]+ms: (.+)\./);
+  assert.match(crashed, /^open, at event \d+$/);
+  assert.equal(restarted, crashed);
   await said(anna, marta, 'Are you new?');
   await accessible(nodes, 'the page of nodes after a crash');
 });
 
 test('a node is added, gets shards, and is removed again', async () => {
   await nodes.page.getByRole('button', { name: 'Add a node' }).click();
-  await node('d').locator('.share b').getByText(/^[1-9]/).waitFor({ timeout: 90_000 });
+  await node('d')
+    .locator('.share b')
+    .getByText(/^[1-9]/)
+    .waitFor({ timeout: 90_000 });
   await said(marta, anna, 'We are four.');
   await node('d').getByRole('button', { name: 'Remove' }).click();
   await node('d').waitFor({ state: 'detached', timeout: 90_000 });

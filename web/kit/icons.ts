@@ -7,7 +7,6 @@ export const at =
   '<path d="M15.5 12a3.5 3.5 0 1 1-7 0 3.5 3.5 0 0 1 7 0zM15.5 12v1.5c0 3 5 2.5 5-1.5a8.5 8.5 0 1 0-3.5 6.9"/>';
 export const ban = '<path d="M12 20.5a8.5 8.5 0 1 0 0-17 8.5 8.5 0 0 0 0 17zM6 6l12 12"/>';
 export const bell = '<path d="M6.5 16.5v-6a5.5 5.5 0 0 1 11 0v6l1.5 2H5zM10.5 21h3"/>';
-export const bot = '<path d="M5 9h14v10H5zM12 9V5.5M10.5 4.5h3M9.5 13.2v1M14.5 13.2v1M3 13v3M21 13v3"/>';
 export const cart = '<path d="M3 4.5h2.5L8 15.5h9.5l2.5-8H6.2M9.5 19.5h.01M16.5 19.5h.01"/>';
 export const cdown = '<path d="M6.5 9.5 12 15l5.5-5.5"/>';
 export const chart = '<path d="M3.5 20h17M7 16.5v-5M12 16.5v-10M17 16.5v-7"/>';
@@ -15,15 +14,12 @@ export const chat = '<path d="M4 5h16v11.5h-8.5L7 20.5v-4H4z"/>';
 export const check = '<path d="M5 12.5l4.5 4.5L19 7.5"/>';
 export const checks = '<path d="M2.5 12.5 7 17l8.5-9.5M12 15.5l1.7 1.5 7.8-9.5"/>';
 export const cleft = '<path d="M14.5 6.5 9 12l5.5 5.5"/>';
-export const clip =
-  '<path d="M20 11.5l-7.8 7.8a5 5 0 0 1-7-7L13 4.5a3.3 3.3 0 0 1 4.7 4.7l-7.7 7.7a1.7 1.7 0 0 1-2.4-2.4l7-7"/>';
 export const clock = '<path d="M12 20.5a8.5 8.5 0 1 0 0-17 8.5 8.5 0 0 0 0 17zM12 7.5V12l3 2"/>';
 export const copy = '<path d="M9 9h11v11H9zM15 9V4H4v11h5"/>';
 export const cright = '<path d="M9.5 6.5 15 12l-5.5 5.5"/>';
 export const cutoff =
   '<path d="M3 3l18 18M8.5 16a5 5 0 0 1 5.8-.9M5.5 12.7A9.5 9.5 0 0 1 10 10.2M14.5 10.3a9.5 9.5 0 0 1 4 2.4M2.5 9.3a13.5 13.5 0 0 1 4.3-2.7M11 5.6a13.5 13.5 0 0 1 10.5 3.7M12 19.5v.1"/>';
 export const dots = '<path d="M6 12h.01M12 12h.01M18 12h.01"/>';
-export const down = '<path d="M12 4v11M7 10.5l5 5 5-5M5 20h14"/>';
 export const eye =
   '<path d="M2.5 12c2.3-4 5.5-6 9.5-6s7.2 2 9.5 6c-2.3 4-5.5 6-9.5 6s-7.2-2-9.5-6zM12 14.5a2.5 2.5 0 1 0 0-5 2.5 2.5 0 0 0 0 5z"/>';
 export const file = '<path d="M6 3.5h8l4.5 4.5v12.5H6zM14 3.5V8h4.5"/>';
@@ -43,7 +39,6 @@ export const lock = '<path d="M6 11h12v9H6zM8.5 11V8a3.5 3.5 0 0 1 7 0v3"/>';
 export const logo =
   '<path d="M4 11.5C4 7.4 7.4 4.5 12 4.5s8 2.9 8 7-3.4 7-8 7c-.9 0-1.7-.1-2.5-.3L5 20l.9-3.6C4.7 15.1 4 13.4 4 11.5z" fill="currentColor" stroke="none"/><path d="M8.5 11.6h.01M12 11.6h.01M15.5 11.6h.01" stroke="var(--logo-dot,var(--surface))" stroke-width="2.4"/>';
 export const mail = '<path d="M3.5 6h17v12h-17zM4 7l8 6 8-6"/>';
-export const meh = '<path d="M12 20.5a8.5 8.5 0 1 0 0-17 8.5 8.5 0 0 0 0 17zM8.5 15h7M9 9.7v.6M15 9.7v.6"/>';
 export const merge = '<path d="M4 6h3.5l5 6H20M4 18h3.5l5-6M17 9l3 3-3 3"/>';
 export const moon = '<path d="M19.5 14.5A8 8 0 0 1 9.5 4.5a8 8 0 1 0 10 10z"/>';
 export const note = '<path d="M5 4.5h14v10L14.5 19.5H5zM14.5 19.5v-5H19M8.5 9h7M8.5 12.5h4"/>';
@@ -55,16 +50,11 @@ export const play = '<path d="M7 5l12 7-12 7z"/>';
 export const plus = '<path d="M12 5v14M5 12h14"/>';
 export const power = '<path d="M12 4v8M7 6.5a8 8 0 1 0 10 0"/>';
 export const refresh = '<path d="M19.5 12a7.5 7.5 0 1 1-2.2-5.3L20 9.5M20 4.5v5h-5"/>';
-export const reply = '<path d="M10 7 5 12l5 5M5 12h9a5 5 0 0 1 5 5v1"/>';
-export const sad =
-  '<path d="M12 20.5a8.5 8.5 0 1 0 0-17 8.5 8.5 0 0 0 0 17zM8.5 16c.8-1.3 2-2 3.5-2s2.7.7 3.5 2M9 9.7v.6M15 9.7v.6"/>';
 export const search = '<path d="M11 17.5a6.5 6.5 0 1 0 0-13 6.5 6.5 0 0 0 0 13zM16 16l4.5 4.5"/>';
 export const settings =
   '<path d="M5 7h8M17 7h2M5 17h2M11 17h8M15 9.2a2.2 2.2 0 1 0 0-4.4 2.2 2.2 0 0 0 0 4.4zM9 19.2a2.2 2.2 0 1 0 0-4.4 2.2 2.2 0 0 0 0 4.4z"/>';
 export const shield = '<path d="M12 3.5 5 6v5.5c0 4.5 3 7.5 7 9 4-1.5 7-4.5 7-9V6zM9 12l2.3 2.3L15.2 10"/>';
 export const slash = '<path d="M15.5 4.5l-7 15"/>';
-export const smile =
-  '<path d="M12 20.5a8.5 8.5 0 1 0 0-17 8.5 8.5 0 0 0 0 17zM8.5 14c.8 1.3 2 2 3.5 2s2.7-.7 3.5-2M9 9.7v.6M15 9.7v.6"/>';
 export const split = '<path d="M5 12h5l5-6h4M10 12l5 6h4M17 3.5 19.5 6 17 8.5M17 15.5l2.5 2.5-2.5 2.5"/>';
 export const stClosed = '<circle cx="12" cy="12" r="8"/><path d="M9 12h6"/>';
 export const stHold = '<circle cx="12" cy="12" r="8"/><path d="M10 9.2v5.6M14 9.2v5.6"/>';

@@ -1,6 +1,7 @@
 import { download, type FileRef } from '@parley/client';
 import { useEffect, useState } from 'preact/hooks';
-import { clip, oct } from '../kit/icons';
+import { clip } from '../kit/conversationIcons';
+import { oct } from '../kit/icons';
 import { isPicture } from '../kit/picture';
 import { save } from '../kit/save';
 import { useEffectEvent } from '../kit/useEffectEvent';

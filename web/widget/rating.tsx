@@ -1,7 +1,8 @@
 import './rating.css';
 import { type Conv, Refusal, type Score } from '@parley/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { check, down, mail as envelope, meh, oct, reply, sad, smile } from '../kit/icons';
+import { down, meh, reply, sad, smile } from '../kit/conversationIcons';
+import { check, mail as envelope, oct } from '../kit/icons';
 import { useCalm } from './hooks';
 import { Icon } from './icon';
 import type { Session } from './session';

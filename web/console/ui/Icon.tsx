@@ -1,8 +1,9 @@
+import * as conversationIcons from '../../kit/conversationIcons';
 import * as icons from '../../kit/icons';
 
-export type IconName = keyof typeof icons;
+const drawings = { ...icons, ...conversationIcons };
 
-const drawings: Record<IconName, string> = { ...icons };
+export type IconName = keyof typeof drawings;
 
 /** Icons with a horizontal direction, which are mirrored in right-to-left languages. */
 const TURNS: ReadonlySet<IconName> = new Set(['cleft', 'cright', 'arrow', 'reply', 'forward', 'hist', 'merge']);
