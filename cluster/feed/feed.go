@@ -49,7 +49,7 @@ type Options struct {
 	Lag func(shard uint16) uint64
 	// HasReaders reports whether all shards keep their changes for ReadersFor, also without a call of Keep; nil: they do not.
 	HasReaders func() bool
-	// RebuildFirst names an index. After Start, the others rebuild nothing until its rebuilds have ended, unless they are Deferred.
+	// RebuildFirst names an index. After Start, the others rebuild nothing until its rebuilds have ended; empty: none waits.
 	RebuildFirst string
 }
 

@@ -56,6 +56,9 @@ type Live interface {
 
 // Deferred is an Index whose Reset only records what is to be done.
 type Deferred interface {
+	// Invalidate says that the shard is outdated until its next Reset or Drop, which may have to wait for other indexes.
+	Invalidate(shard uint16)
+
 	// Backlog returns the number of conversations of a Reset that queries do not find yet, and at least 1 while the index
 	// cannot answer for another reason. It is called from any goroutine.
 	Backlog(shard uint16) int

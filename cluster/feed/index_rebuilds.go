@@ -25,6 +25,9 @@ func (r *indexRunner) reset(ctx context.Context, shard uint16, at *indexed, feed
 		}
 	}
 	at.current = at.current && rereads
+	if d, ok := r.index.(Deferred); ok && !rereads {
+		d.Invalidate(shard)
+	}
 	if !at.building {
 		r.forgetEndedRebuilds()
 		at.building, at.rebuilt, at.total, at.done = true, true, 0, 0
@@ -51,9 +54,8 @@ func (r *indexRunner) reset(ctx context.Context, shard uint16, at *indexed, feed
 // mayRebuild reports whether another rebuild may begin. Only those that follow their shard run side by side: the others
 // would hold the changes of all shards back until the last one has ended.
 func (r *indexRunner) mayRebuild() bool {
-	_, deferred := r.index.(Deferred) // it only lists the conversations, and until then takes what it has for complete
 	for _, first := range r.f.indexes {
-		if !deferred && first != r && first.name() == r.f.opts.RebuildFirst {
+		if first != r && first.name() == r.f.opts.RebuildFirst {
 			<-first.started
 			if !first.built.Load() {
 				return false
@@ -61,6 +63,23 @@ func (r *indexRunner) mayRebuild() bool {
 		}
 	}
 	return !slices.ContainsFunc(r.rebuilds, func(b *rebuild) bool { return b.live == nil })
+}
+
+// runSlices continues the rebuilds until the next round is due: at next, after gatherFor, when a rebuild has ended, or
+// when a query asks. It appends that query to waiting.
+func (r *indexRunner) runSlices(next time.Time, waiting []waiter) []waiter {
+	end := r.f.opts.Now().Add(gatherFor)
+	if !next.IsZero() && next.Before(end) {
+		end = next
+	}
+	for !r.resume() && r.f.opts.Now().Before(end) {
+		select {
+		case w := <-r.asked:
+			return append(waiting, w)
+		default:
+		}
+	}
+	return waiting
 }
 
 // resume continues the rebuild that has waited longest. It reports whether that has ended.

@@ -90,13 +90,14 @@ func (r *indexRunner) loop(ctx context.Context) {
 	defer timer.Stop()
 	var woken chan struct{} // nil while the timer is set for changes or for remaining work
 	var waiting []waiter
+	var next time.Time // of the next round; zero: after the next change
 	started := sync.OnceFunc(func() { close(r.started) })
 	defer started()
 	defer r.endRebuilds()
 	for {
-		var resume <-chan time.Time
 		if len(r.rebuilds) > 0 {
-			resume = atOnce
+			waiting = r.runSlices(next, waiting)
+			due, woken = atOnce, nil
 		}
 		select {
 		case <-ctx.Done():
@@ -107,15 +108,11 @@ func (r *indexRunner) loop(ctx context.Context) {
 			continue
 		case w := <-r.asked:
 			waiting = append(waiting, w)
-		case <-resume:
-			if !r.resume() {
-				continue
-			}
 		case <-due:
 		}
 		waiting = r.appendAsking(waiting)
 		r.idle.Store(false)
-		next := r.round(ctx)
+		next = r.round(ctx)
 		building, buildingLed := r.building()
 		if !building {
 			r.built.Store(true)

@@ -176,6 +176,8 @@ type deferredIndex struct {
 	backlog *atomic.Int64
 }
 
+func (deferredIndex) Invalidate(uint16) {}
+
 func (d deferredIndex) Backlog(shard uint16) int {
 	if shard != shard7 {
 		return 0

@@ -220,10 +220,12 @@ func FuzzDecodeMembers(f *testing.F) {
 
 func TestTurnsDifferAndFollowOn(t *testing.T) {
 	m := members{voters: []uint64{1, 4, 9}, nodes: map[uint64]id.ID{1: {1}, 4: {4}, 9: {9}}}
+	host := &Host{}
+	host.opts.EnsureDefaults()
 	for shard := range uint16(4) {
 		seen := map[int]bool{}
 		for _, r := range m.voters[1:] {
-			g := &group{shard: shard, replica: r, members: m}
+			g := &group{h: host, shard: shard, replica: r, members: m}
 			seen[g.campaignRank(id.ID{1})] = true
 		}
 		if len(seen) != 2 || !seen[0] || !seen[1] {

@@ -37,7 +37,7 @@ func TestMonitoring(t *testing.T) {
 	do(t, os.WriteFile(conf, fmt.Appendf(nil, "backup: {to: %q, continuous: true}\n", t.TempDir()), 0o600))
 	node := startProgram(t, "parley", filepath.Join(t.TempDir(), "centre"), "--join", "", "--demo", "--config", conf)
 	// The counters of commands appear with the first command of each transport.
-	inbox, start := id.Format(id.Inbox, demo.ShopInbox), protocol.Start{Text: "Hello"}
+	inbox, start := id.Format(id.Inbox, demo.ShopInbox), protocol.Start{Name: "Anna", Email: "anna@example.org", Text: "Hello"}
 	do(t, client.REST(t.Context(), node.at.URL, client.Visitor(inbox, client.NewSecret()), "start", start, new(any)))
 	hello := protocol.Hello{Role: "customer", Inbox: inbox, Secret: client.NewSecret()}
 	customer, err := client.Dial(t.Context(), node.at.URL, hello, nil, func(client.Frame) {})

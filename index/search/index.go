@@ -116,14 +116,15 @@ type Index struct {
 
 // changes are what is not yet written of a shard.
 type changes struct {
-	known   bool               // the feed has asked for the cursor
-	dropped bool               // the documents of the shard are deleted first
-	erased  bool               // some of those that wait may have lost words by an erasure
-	at      uint64             // the feed has reported all changes up to here
-	written uint64             // the cursor in the index
-	lively  map[id.ID]lively   // have changed, and are likely to change again soon
-	waiting map[id.ID]struct{} // are written in the next round
-	since   time.Time          // the oldest of those that wait
+	known    bool               // the feed has asked for the cursor
+	dropped  bool               // the documents of the shard are deleted first
+	outdated bool               // the feed has announced a Reset
+	erased   bool               // some of those that wait may have lost words by an erasure
+	at       uint64             // the feed has reported all changes up to here
+	written  uint64             // the cursor in the index
+	lively   map[id.ID]lively   // have changed, and are likely to change again soon
+	waiting  map[id.ID]struct{} // are written in the next round
+	since    time.Time          // the oldest of those that wait
 
 	history      []id.ID   // of a rebuild, and not yet among those that wait
 	historySince time.Time // counts as their time of change

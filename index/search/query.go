@@ -140,8 +140,7 @@ func (x *Index) progress(shards []uint32, found *listing.Found) {
 			continue
 		}
 		c := &x.changes.shards[n]
-		awaitsReset := c.written == 0 && c.at == 0
-		if !c.known || awaitsReset {
+		if !c.known || c.outdated {
 			continue
 		}
 		found.Shards = append(found.Shards, n)

@@ -22,10 +22,15 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 		if c.written == 0 { // the index has nothing of the shard, which searches report at once
 			c.historySince = c.historySince.Add(-behindAfter)
 		}
-		c.drafts = nil
+		c.drafts, c.outdated = nil, false
 		c.known, c.at, c.erased = true, at.Index(), c.erased || len(all) > 0
 	})
 	return nil
+}
+
+// Invalidate implements feed.Deferred.
+func (x *Index) Invalidate(shard uint16) {
+	x.change(shard, func(c *changes) { c.outdated = true })
 }
 
 // takeHistory lets at most limit conversations of a rebuild wait for the writer, and returns their number.

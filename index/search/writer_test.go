@@ -183,6 +183,8 @@ func TestAShardIsNotCoveredBeforeItsReset(t *testing.T) {
 		if _, err := x.Cursor(1); err != nil {
 			t.Fatal(err)
 		}
+		x.Invalidate(1)
+		x.Invalidate(2)
 		if err := x.Reset(2, history(0)); err != nil {
 			t.Fatal(err)
 		}
