@@ -33,9 +33,10 @@ func (n *Node) Query(ctx context.Context, q actors.Query) []event.Message {
 	return nil
 }
 
-// A query waits for a shard's next leader until transferWithin after its start, and looks for one every leaderLook.
+// A query waits for a shard's next leader until transferWithin after its start, and looks for one every leaderLook. A
+// node without a replica of the shard learns of it from a heartbeat, which comes every second.
 const (
-	transferWithin = 500 * time.Millisecond
+	transferWithin = 1250 * time.Millisecond
 	leaderLook     = 20 * time.Millisecond
 )
 

@@ -325,9 +325,11 @@ func (c *Cluster) end(goodbye bool) (err error) {
 		c.cancel()
 		c.done.Wait()
 		if goodbye {
-			err = c.list.Leave(leaveWithin)
+			if err := c.list.Leave(leaveWithin); err != nil { // they may all be stopping too
+				c.opts.Logger.Warn("member: the other nodes were not informed", "err", err)
+			}
 		}
-		err = errors.Join(err, c.list.Shutdown())
+		err = c.list.Shutdown()
 	})
 	return err
 }

@@ -94,7 +94,9 @@ func (g *group) stepMove(w *worker) {
 				w.touch(g)
 				return
 			}
-			changes = append(changes, single(pb.ConfChangeRemoveNode, m.Replica))
+			if !g.hasLearnerOn(*want) { // otherwise it stays until that one votes, which saves an election
+				changes = append(changes, single(pb.ConfChangeRemoveNode, m.Replica))
+			}
 		case !wanted:
 			changes = append(changes, single(pb.ConfChangeRemoveNode, m.Replica))
 		}
@@ -102,6 +104,10 @@ func (g *group) stepMove(w *worker) {
 	if len(changes) > 0 {
 		g.propose(w, nil, changes...)
 	}
+}
+
+func (g *group) hasLearnerOn(nodes []id.ID) bool {
+	return slices.ContainsFunc(g.members.list(), func(m Member) bool { return m.Learner && slices.Contains(nodes, m.Node) })
 }
 
 // neededForIndexes returns the unwanted voters that stay for now, because they have indexes that a wanted node still lacks.

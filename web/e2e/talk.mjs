@@ -31,7 +31,7 @@ const browser = await launch();
 try {
   const marta = await agent(browser, consoleLink);
   await marta.presence('Online');
-  const anna = await visitor(browser, chatUrl);
+  const anna = await visitor(browser, chatUrl, { hosted: true });
   const said = ['Does it hold?'];
   await anna.begin({ ...ANNA, text: said[0] });
   await marta.accept(ANNA.name);
@@ -45,7 +45,7 @@ try {
     await pause(PACE_MS);
   }
   assert.deepEqual(await anna.lines(), said);
-  assert.deepEqual((await marta.lines()).slice(-20), said.slice(-20));
+  assert.deepEqual((await marta.lines()).slice(-10), said.slice(-10)); // the console draws only what is in view
   console.log(JSON.stringify({ lines: said.length, away_ms: [anna, marta].flatMap(absences) }));
 } finally {
   await browser.close();

@@ -72,6 +72,7 @@ export function Card({ node, last, onChange }: CardProps) {
       </header>
       <p class="share">
         <b>{node.leads}</b> <span class="meta">shards led, {node.held} held</span>{' '}
+        {up && !busy && node.held + node.arriving === 0 && <span class="chip">shards come within 30 s</span>}
         {node.arriving > 0 && <span class="chip acc">{node.arriving} arriving</span>}{' '}
         {node.leaving > 0 && <span class="chip">{node.leaving} leaving</span>}
       </p>

@@ -2,11 +2,11 @@
 import { person } from './browser.mjs';
 import { listen } from './listen.mjs';
 
-export async function visitor(browser, url, { url: _, ...options } = {}) {
+export async function visitor(browser, url, { url: _, hosted = false, ...options } = {}) {
   const one = listen(await person(browser, options));
   const { page } = one;
   await page.goto(url);
-  one.frame = page.frameLocator('iframe[title=Chat]');
+  one.frame = hosted ? page : page.frameLocator('iframe[title=Chat]');
   const { frame } = one;
   one.box = frame.getByLabel('Write a message');
   return Object.assign(one, {

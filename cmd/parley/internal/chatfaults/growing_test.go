@@ -137,7 +137,7 @@ func (c *nodes) awaitReady(url string) {
 func (c *nodes) decommissionLast() {
 	c.t.Helper()
 	last := c.all[len(c.all)-1]
-	c.t.Logf("%s", c.run("cluster", "decommission", last.name, "--ops", strings.TrimPrefix(c.all[0].at.Ops, "http://")))
+	c.t.Logf("%s", c.run("cluster", "decommission", last.name, "--ops", c.all[0].opsAddress()))
 	last.kill()
 	c.all = c.all[:len(c.all)-1]
 }

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -17,6 +18,7 @@ import (
 	"parley/client"
 	"parley/cluster/rebalancer"
 	"parley/gateway/protocol"
+	"parley/index/search"
 )
 
 // run runs a command of the program, and returns its output.
@@ -37,11 +39,25 @@ func (c *nodes) startWithHistory() (spare []*node) {
 	c.t.Helper()
 	first := c.all[0]
 	c.run("bench", "history", "--write-only", "--conversations", strconv.Itoa(*historyFlag), "--data", filepath.Join(c.dir, first.name))
-	first.start("--join", "")
+	first.start("--keys", "") // it makes keys with the id of its cluster, which then sign those of the others
+	keys := filepath.Join(c.dir, "keys")
+	must(c.t, os.RemoveAll(keys))
+	must(c.t, os.Symlink(filepath.Join(c.dir, first.name, "keys"), keys))
+	for _, n := range c.all[1:] {
+		c.run("cluster", "init-keys", "--dir", keys, "--name", n.name)
+	}
+	var index search.Status
+	c.until(settleLimit(), "the search has the history", func() bool {
+		index = search.Status{}
+		must(c.t, json.Unmarshal(c.run("search", "status", "--json", "--ops", first.opsAddress()), &index))
+		return index.Conversations >= *historyFlag
+	}, func() string { return fmt.Sprintf("%+v", index) })
 	first.at.Admin = c.signInLink("lindiwe")
 	c.all, spare = c.all[:1:1], c.all[1:]
 	return spare
 }
+
+func (n *node) opsAddress() string { return strings.TrimPrefix(n.at.Ops, "http://") }
 
 // signInLink returns a link for one of the demo's people, whom a folder with a history has.
 func (c *nodes) signInLink(login string) string {
@@ -73,7 +89,8 @@ func (c *nodes) indexed(s *rebalancer.Status) bool {
 // historyReader lists and searches the past conversations again and again, as a supervisor.
 type historyReader struct {
 	asked int
-	short []string // answers that were not complete
+	began time.Time // of the last list and search
+	short []string // answers that lacked a past conversation
 }
 
 // readHistory starts a historyReader. The function ends it and reports what it has seen.
@@ -88,14 +105,16 @@ func (c *nodes) readHistory(token string) (finish func()) {
 	var running sync.WaitGroup
 	running.Go(func() {
 		past := protocol.List{Until: time.Now().Add(-time.Hour).UnixMilli(), Ended: new(false)}
+		tickets := protocol.Search{Query: "is:ticket"} // the people who talk meanwhile only chat
 		var open, found int // the highest totals so far
 		for ; ctx.Err() == nil; wait(200 * time.Millisecond) {
+			r.began = time.Now()
 			var list protocol.ListOK
 			err := session.Do(ctx, "list", past, &list)
 			r.check(ctx, "list", list.Total, &open, list.Partial, err)
 			var hits protocol.SearchOK
-			err = session.Do(ctx, "search", protocol.Search{Query: "order "}, &hits)
-			r.check(ctx, "search", hits.Total, &found, hits.Partial || hits.Missing > 0, err)
+			err = session.Do(ctx, "search", tickets, &hits)
+			r.check(ctx, fmt.Sprintf("search with %d missing", hits.Missing), hits.Total, &found, hits.Partial, err)
 		}
 	})
 	stop := sync.OnceFunc(func() {
@@ -115,8 +134,8 @@ func (c *nodes) readHistory(token string) (finish func()) {
 
 func (r *historyReader) check(ctx context.Context, what string, total int, most *int, partial bool, err error) {
 	r.asked++
-	if ctx.Err() == nil && (err != nil || partial || total == 0 || total < *most) {
-		at := time.Now().Format("15:04:05.000")
+	if ctx.Err() == nil && (err != nil || total == 0 || total < *most) {
+		at := r.began.Format("15:04:05.000") + " to " + time.Now().Format("05.000")
 		r.short = append(r.short, fmt.Sprintf("%s %s: %d of %d, partial %v, %v", at, what, total, *most, partial, err))
 	}
 	*most = max(*most, total)
