@@ -51,8 +51,12 @@ func (n *Node) uncovered(q actors.Query, answers []event.Message) (shards []uint
 	return shards
 }
 
-// awaitNewLeader reports whether one of the shards gets another leader than the one that was asked, before end.
+// awaitNewLeader reports whether one of the shards gets another leader than the one that was asked, before end. It
+// does not wait for shards that this node has answered for and still leads.
 func (n *Node) awaitNewLeader(ctx context.Context, shards []uint32, asked map[id.ID][]uint32, end time.Time) bool {
+	shards = slices.DeleteFunc(shards, func(shard uint32) bool {
+		return n.shards[shard].Load() != nil && slices.Contains(asked[id.ID{}], shard)
+	})
 	for left := end.Sub(n.options.Now()); len(shards) > 0 && left > 0 && ctx.Err() == nil; left -= leaderLook {
 		for node, led := range n.leaders(0) {
 			isNew := func(shard uint32) bool { return slices.Contains(led, shard) && !slices.Contains(asked[node], shard) }

@@ -22,6 +22,7 @@ func TestTopListsTheBusiestActors(t *testing.T) {
 			}
 			time.Sleep(100 * time.Millisecond)
 		}
+		synctest.Wait() // a timer of this moment may have put a message into a mailbox
 		top := r.node.Top(r.t.Context(), 2)
 		if len(top.Busiest) != 2 || len(top.Delayed) != 0 {
 			t.Fatalf("got %+v", top)
@@ -91,7 +92,9 @@ func TestTopShowsHowLongTheFirstCallInAMailboxHasWaited(t *testing.T) {
 		defer release()
 		r.send(target, id.ID{}, "add text")
 		time.Sleep(2 * time.Second)
-		if delayed := r.node.Top(r.t.Context(), 10).Delayed; len(delayed) != 1 || delayed[0].Wait < 2*time.Second {
+		synctest.Wait()
+		delayed := r.node.Top(r.t.Context(), 10).Delayed
+		if len(delayed) != 1 || delayed[0].Wait < 2*time.Second {
 			t.Errorf("got %+v", delayed)
 		}
 	})

@@ -23,7 +23,7 @@ const (
 
 // Want sets the nodes that should hold the shard's replicas. It may be called on any node; the leader makes the change step by
 // step. It adds a learner for each new node, and when all of them have caught up, one joint change makes them voters and removes
-// the unwanted replicas. nil: no change.
+// the unwanted replicas, unless their indexes are still needed. nil: no change.
 func (h *Host) Want(shard uint16, nodes []id.ID) {
 	if shard >= h.Shards() {
 		return

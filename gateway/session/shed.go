@@ -29,8 +29,9 @@ func (s *Server) Shed(request []byte, handler http.Handler) (answer []byte, next
 	if key == "" {
 		return nil, nil
 	}
-	query = bytes.TrimSuffix(query, []byte("?"+protocol.MovesQuery))
-	query = bytes.TrimSuffix(query, []byte("&"+protocol.MovesQuery))
+	if at := bytes.Index(query, []byte("moves=")); at > 0 {
+		query = query[:at-1] // it is the last parameter
+	}
 	if len(query) == 0 && s.mayScreen(request) {
 		kept := bytes.Clone(request)
 		return acceptHandshake(key), func(conn net.Conn) { s.screen(conn, kept, handler) }

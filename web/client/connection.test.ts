@@ -149,6 +149,16 @@ describe('reconnecting', () => {
     expect(connection.online).toBe(true);
   });
 
+  test('a client returns if its target does not let it sign in', async () => {
+    const { world, connection } = client();
+    const peer = await world.connect();
+    peer.say({ ev: 'bye', body: { why: 'draining', reconnect_ms: 0, gateway: 'ws://new/ws' } });
+    peer.drop(1001);
+    world.peer.drop(4403);
+    await world.connect();
+    expect([connection.online, connection.address]).toEqual([true, 'ws://x/ws']);
+  });
+
   test.each(['wss://x/ws', 'ws://y/ws'])('a move to %s goes through the load balancer again', async (gateway) => {
     const { world } = client(new World(), 'wss://x/ws');
     const peer = await world.connect({ gateways: [gateway] });

@@ -22,7 +22,7 @@ const LIFE_MS = 10_000;
 const LOOK_MS = 5_000;
 /** If nothing has arrived for this long while an answer is awaited, the gateway may be frozen and gets a ping. */
 const DOUBT_MS = 2_000;
-/** How long the gateway that `bye` names may take to accept the connection. Pages report an outage after 2 s. */
+/** How long the gateway that `bye` names may take to answer hello. Pages report an outage after 2 s. */
 const MOVE_MS = 1_500;
 /** How long `call` repeats a command with one key. */
 export const PATIENCE_MS = 20_000;
@@ -270,7 +270,7 @@ export class Connection extends Emitter<Heard> {
     this.#reached = false;
     socket.onopen = () => {
       this.#reached = true;
-      cancel();
+      if (!this.#moving) cancel();
       this.#hello(socket);
     };
     socket.onmessage = ({ data }) => typeof data === 'string' && this.#frame(data);
@@ -294,6 +294,7 @@ export class Connection extends Emitter<Heard> {
         this.#broken = 0;
         this.#lostAt = 0;
         this.#moving = false;
+        this.#cancelRetry();
         this.#others(ok.gateways ?? []);
         this.offset = ok.now - this.env.now();
         this.#quietMs = (ok.limits.ping_ms ?? 0) * 0.6 || QUIET_MS;
@@ -315,7 +316,7 @@ export class Connection extends Emitter<Heard> {
       },
       (refusal: Refusal) => {
         if (this.#socket !== socket) return;
-        if (refusal.do === 'retry') this.#lost(SILENT, '', refusal);
+        if (refusal.do === 'retry' || this.#moving) this.#lost(SILENT, '', refusal);
         else this.#halt({ code: refusal.code, message: refusal.message, details: refusal.details });
       },
     );
@@ -376,13 +377,13 @@ export class Connection extends Emitter<Heard> {
   /** The current socket is no longer used. */
   #lost(code: number, reason = '', refusal?: Refusal): void {
     this.#drop(code >= 4000 ? code : 1000);
+    this.#stays = this.#moving;
+    if (this.#moving || this.#moveTo) return this.#move();
     const what = afterClose(code);
     if (what === 'fix') this.#broken++;
     if (what === 'sign_in') return this.#halt({ code: 'sign_in_again', message: reason });
     if (what === 'stop') return this.#halt({ code: 'not_allowed', message: reason });
     if (this.#broken >= BROKEN_LIMIT) return this.#halt({ code: 'broken_frames', message: reason });
-    this.#stays = this.#moving;
-    if (this.#moving || this.#moveTo) return this.#move();
     this.#lostAt ||= this.env.now();
     // If a node failed, is stopping or does not answer, the next one is tried. After a mere interruption the same one
     // is tried once more.

@@ -90,7 +90,7 @@ func (c *nodes) indexed(s *rebalancer.Status) bool {
 type historyReader struct {
 	asked int
 	began time.Time // of the last list and search
-	short []string // answers that lacked a past conversation
+	short []string  // answers that lacked a past conversation
 }
 
 // readHistory starts a historyReader. The function ends it and reports what it has seen.
@@ -106,7 +106,7 @@ func (c *nodes) readHistory(token string) (finish func()) {
 	running.Go(func() {
 		past := protocol.List{Until: time.Now().Add(-time.Hour).UnixMilli(), Ended: new(false)}
 		tickets := protocol.Search{Query: "is:ticket"} // the people who talk meanwhile only chat
-		var open, found int // the highest totals so far
+		var open, found int                            // the highest totals so far
 		for ; ctx.Err() == nil; wait(200 * time.Millisecond) {
 			r.began = time.Now()
 			var list protocol.ListOK
