@@ -1,1 +1,0 @@
-import{tt as e}from"./index-BXxlI_OW.js";function t(t){let n=e(t);return n.current=t,()=>n.current()}export{t};
