@@ -101,6 +101,31 @@ func TestADrainSendsClientsElsewhereOneByOne(t *testing.T) {
 	})
 }
 
+// No client leaves before a load balancer can have noticed the drain.
+func TestADrainWaitsForTheLoadBalancer(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		var clients []*client
+		for i := range 40 {
+			c, _ := r.customer(byte(i + 1))
+			clients = append(clients, c)
+		}
+		began := time.Now()
+		r.server.Drain()
+		var reading sync.WaitGroup
+		for _, c := range clients {
+			reading.Go(func() {
+				c.bye()
+				if after := time.Since(began); after < 500*time.Millisecond || after > 5*time.Second {
+					t.Errorf("bye came after %v", after)
+				}
+			})
+		}
+		reading.Wait()
+	}, func(o *session.Options, _ *hub.Options) {
+		o.OtherGateways = func() []string { return []string{"https://b.example"} }
+	})
+}
+
 // A server that closes has less time than a drain takes. It informs every client nevertheless before it disconnects them.
 func TestACloseTellsEveryClient(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -397,7 +397,9 @@ func (s *Server) drain(spread time.Duration) {
 			n.bye("draining", protocol.CloseDraining, wait)
 			continue
 		}
-		time.AfterFunc(wait, func() {
+		// Nobody leaves in the first tenth. A load balancer needs that time to notice the drain, and would send the client
+		// back to this node, which refuses it.
+		time.AfterFunc(spread/10+wait*9/10, func() {
 			s.mu.Lock()
 			draining := s.mu.draining
 			s.mu.Unlock()
