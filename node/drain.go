@@ -30,13 +30,16 @@ func (d *drainState) refusal(name string) string {
 
 // drain makes this node hand over its shards and clients, or take part again. That also ends the calm period after a fault.
 func (n *Node) drain(on bool) error {
-	if on {
-		n.log.Info("an operator drains this node")
-	} else {
+	if !on {
 		n.log.Info("an operator ends the drain of this node")
 		n.peers.health.Reset()
 	}
-	return n.changeDrain(func(d *drainState) { d.ordered, d.leaving = on, d.leaving && on })
+	return n.changeDrain(func(d *drainState) {
+		if on && !d.ordered { // a decommission repeats its request
+			n.log.Info("an operator drains this node")
+		}
+		d.ordered, d.leaving = on, d.leaving && on
+	})
 }
 
 // leave makes this node hand over its replicas too.

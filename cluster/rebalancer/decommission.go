@@ -26,10 +26,13 @@ type Decommission struct {
 }
 
 // Decommission takes the next step for a node that is to leave, and has to be repeated until the result is Done. It
-// keeps no state, so it also continues after a restart of any node. leave makes the node report member.Leaving.
+// keeps no state, so it also continues after a restart of any node. order puts the node into the state
+// member.Draining or member.Leaving.
 //
-// Errors: ErrNoSuchNode, ErrStays, ErrNotReplaced, and those of leave.
-func (s *Rebalancer) Decommission(ctx context.Context, asks *member.PeerRequests, name string, leave func(id.ID) error) (Decommission, error) {
+// Errors: ErrNoSuchNode, ErrStays, ErrNotReplaced, and those of order.
+func (s *Rebalancer) Decommission(
+	ctx context.Context, asks *member.PeerRequests, name string, order func(id.ID, member.State) error,
+) (Decommission, error) {
 	view, reports := s.gather(ctx, asks)
 	m, err := findGone(view, name)
 	hasLeft := slices.ContainsFunc(view.Members, func(m member.Member) bool { return m.Name == name && m.Replaced })
@@ -39,21 +42,22 @@ func (s *Rebalancer) Decommission(ctx context.Context, asks *member.PeerRequests
 	if err != nil && !errors.Is(err, ErrStillAlive) {
 		return Decommission{}, err
 	}
-	if m.State != member.Leaving {
-		if err := s.mayLeave(view, m); err != nil {
-			return Decommission{}, err
-		}
-		if err := leave(m.ID); err != nil {
-			return Decommission{}, err
-		}
-	}
 	status := Combine(s.opts.Host.Shards(), view, reports, s.opts.Now())
 	n := status.Nodes[slices.IndexFunc(status.Nodes, func(n NodeStatus) bool { return n.ID == m.ID })]
 	d := Decommission{Name: name, Leads: n.Leads, Held: n.Held, Waits: status.delay(view, m)}
 	if n.Load != nil {
 		d.Clients = n.Load.Clients
 	}
-	if m.State != member.Leaving || d.Held > 0 || d.Clients > 0 || status.Led < status.Shards {
+	if m.State != member.Leaving {
+		if err := s.mayLeave(view, m); err != nil {
+			return Decommission{}, err
+		}
+		if d.Clients > 0 { // they leave first, because the other nodes answer slowly while they index the replicas
+			return d, order(m.ID, member.Draining)
+		}
+		return d, order(m.ID, member.Leaving)
+	}
+	if d.Held > 0 || d.Clients > 0 || status.Led < status.Shards {
 		return d, nil
 	}
 	_, err = s.recordReplaced(ctx, asks, view, reports, replacedRecord(m))

@@ -14,9 +14,9 @@ import (
 // decommission takes one step at the first node.
 func (w *world) decommission(name string) (rebalancer.Decommission, error) {
 	first := w.nodes[0]
-	return first.rebalancer.Decommission(w.t.Context(), first.asks, name, func(leaving id.ID) error {
+	return first.rebalancer.Decommission(w.t.Context(), first.asks, name, func(leaving id.ID, to member.State) error {
 		n := w.nodes[slices.IndexFunc(w.nodes, func(n *node) bool { return n.id == leaving })]
-		w.tell(n, func(m *member.Member) { m.State = member.Leaving })
+		w.tell(n, func(m *member.Member) { m.State = to })
 		return nil
 	})
 }
@@ -64,6 +64,21 @@ func TestDecommission(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestDecommissionMovesClientsBeforeReplicas(t *testing.T) {
+	inBubble(t, func(w *world) {
+		a, b, c, d := w.add("a"), w.add("b"), w.add("c"), w.add("d")
+		w.until("on four nodes", 2*time.Minute, func() bool { return w.settled(a, b, c, d) })
+		d.clients.Store(5)
+		first := w.step("d")
+		w.pass(time.Minute)
+		if later := w.step("d"); !d.draining() || later.Leads > 0 || later.Held != first.Held {
+			t.Errorf("with clients it went from %+v to %+v", first, later)
+		}
+		d.clients.Store(0)
+		w.until("done", 45*time.Second, func() bool { return w.step("d").Done })
+	})
 }
 
 func TestDecommissionKeepsThreeCopies(t *testing.T) {

@@ -58,6 +58,7 @@ type node struct {
 
 	detours    map[id.ID]id.ID
 	rebuilding atomic.Bool // its indexes are incomplete
+	clients    atomic.Int64
 
 	zone    string
 	unheard []id.ID // nodes of which its gossip knows nothing while they are gone
@@ -184,7 +185,8 @@ func (n *node) start() {
 		t.Fatal(err)
 	}
 	n.rebalancer, err = rebalancer.New(rebalancer.Options{Host: n.host, Members: ownView{w, n, n.unheard}, Now: time.Now, Newest: n.newest, Unsupported: n.beyond, Older: func(err error) { n.older.Store(errors.Is(err, member.ErrOlder)) },
-		Detours: func() map[id.ID]id.ID { return n.detours }, Indexed: n.indexed})
+		Detours: func() map[id.ID]id.ID { return n.detours }, Indexed: n.indexed,
+		Load: func() *rebalancer.Load { return &rebalancer.Load{Clients: int(n.clients.Load())} }})
 	if err != nil {
 		t.Fatal(err)
 	}

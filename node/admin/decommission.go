@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"time"
 
+	"parley/cluster/member"
 	"parley/engine/id"
 )
 
@@ -26,7 +27,10 @@ func (s *Server) decommissionPage(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	c := s.opts.Cluster
-	progress, err := c.Rebalancer.Decommission(r.Context(), c.Requests, o.Node, func(node id.ID) error {
+	progress, err := c.Rebalancer.Decommission(r.Context(), c.Requests, o.Node, func(node id.ID, to member.State) error {
+		if to == member.Draining {
+			return s.requestDrain(r.Context(), DrainRequest{Node: o.Node})
+		}
 		if node == c.Self {
 			return c.Leave()
 		}

@@ -66,6 +66,9 @@ func TestChatsGrowing(t *testing.T) {
 		if n.What == client.Resumed || n.What == client.Moved {
 			away = append(away, n.Away)
 		}
+		if n.Away > time.Second/2 {
+			t.Logf("%s: a client was away for %v", n.at.Format("15:04:05.000"), n.Away)
+		}
 	}
 	slices.Sort(away)
 	t.Logf("clients were away: %v", away)
