@@ -2,7 +2,6 @@ package gateway
 
 import (
 	"fmt"
-	"io"
 	"net/http"
 	"regexp"
 	"strings"
@@ -35,10 +34,12 @@ func (g *Gateway) pages(w http.ResponseWriter, r *http.Request) {
 	}
 	if r.URL.Path == "/widget-page.js" {
 		h.Set("Vary", "Origin")
-		if origin := r.Header.Get("Origin"); !g.shownOn(r, origin) {
-			h.Set("Content-Type", "text/javascript; charset=utf-8")
-			h.Set("Cache-Control", "no-cache")
-			_, _ = io.WriteString(w, "console.warn('parley: no chat here, because its inbox does not allow the site ' + location.origin)\n")
+		if g.inboxOf(r).GetArchived() {
+			withoutChat(w, "'is archived'")
+			return
+		}
+		if !g.shownOn(r, r.Header.Get("Origin")) {
+			withoutChat(w, "'does not allow the site ' + location.origin")
 			return
 		}
 		if g.placed(w, r) {

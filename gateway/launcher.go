@@ -47,3 +47,10 @@ func (g *Gateway) placed(w http.ResponseWriter, r *http.Request) bool {
 		id.Format(id.Inbox, inbox), bare, attach, g.hub.Availability(r.Context(), inbox).State)
 	return true
 }
+
+// withoutChat serves a module in place of widget-page.js with which the loader draws nothing. reason is an expression.
+func withoutChat(w http.ResponseWriter, reason string) {
+	w.Header().Set("Content-Type", "text/javascript; charset=utf-8")
+	w.Header().Set("Cache-Control", "no-cache")
+	_, _ = fmt.Fprintf(w, "console.warn('parley: no chat here, because its inbox ' + %s)\n", reason)
+}

@@ -42,7 +42,7 @@ func (e *entityActor) write(c *Call, out entity.Outcome, f *flight, env *entity.
 	case id.Conversation, id.Agent, id.Queue, id.Contact: // other kinds may change messages that their state shares with an event
 		b.Decoded = events
 	}
-	if deliveries := webhook.Effects(e.lease.host.Node.Config(), events); deliveries != nil {
+	if deliveries := webhook.Effects(e.lease.host.Node.Config(), events); deliveries != nil && !e.hiddenFromPrograms() {
 		out.Effects = slices.Concat(out.Effects, deliveries)
 	}
 	for i := range out.Effects {
@@ -57,6 +57,12 @@ func (e *entityActor) write(c *Call, out entity.Outcome, f *flight, env *entity.
 		f.candidate = new(a.Candidate(e.ref.ID, e.lease.host.Node.Config()))
 	}
 	return true
+}
+
+// hiddenFromPrograms reports whether the entity belongs to a load test whose events no webhook gets.
+func (e *entityActor) hiddenFromPrograms() bool {
+	c, hasInbox := e.machine.(interface{ Inbox() id.ID })
+	return e.ref.ID.HiddenFromPrograms() || hasInbox && c.Inbox().HiddenFromPrograms()
 }
 
 // discardState discards a state to which only a part of a decision was applied.

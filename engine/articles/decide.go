@@ -111,7 +111,8 @@ func ManagedBy(a *art.Article, config *centre.Config, who id.ID) bool {
 		return true
 	}
 	for i, inbox := range config.Inboxes {
-		if (len(a.Inbox) == 0 || id.FromBytes(a.Inbox) == i) && !config.Manages(who, id.FromBytes(inbox.Queue)) {
+		shows := len(a.Inbox) == 0 && inbox.ServesCustomers() || id.FromBytes(a.Inbox) == i
+		if shows && !config.Manages(who, id.FromBytes(inbox.Queue)) {
 			return false
 		}
 	}

@@ -359,8 +359,9 @@ type Inbox struct {
 	CloseLiveMs              int64                  `protobuf:"varint,746,opt,name=close_live_ms,json=closeLiveMs,proto3" json:"close_live_ms,omitempty"`
 	CloseLiveReturnMs        int64                  `protobuf:"varint,747,opt,name=close_live_return_ms,json=closeLiveReturnMs,proto3" json:"close_live_return_ms,omitempty"`
 	CloseMessagingMs         int64                  `protobuf:"varint,748,opt,name=close_messaging_ms,json=closeMessagingMs,proto3" json:"close_messaging_ms,omitempty"`
-	HandoverText             string                 `protobuf:"bytes,1171,opt,name=handover_text,json=handoverText,proto3" json:"handover_text,omitempty"`          // empty = the built-in sentence
-	PublicName               string                 `protobuf:"bytes,1800,opt,name=public_name,json=publicName,proto3" json:"public_name,omitempty"`                // empty = the centre's name
+	HandoverText             string                 `protobuf:"bytes,1171,opt,name=handover_text,json=handoverText,proto3" json:"handover_text,omitempty"` // empty = the built-in sentence
+	PublicName               string                 `protobuf:"bytes,1800,opt,name=public_name,json=publicName,proto3" json:"public_name,omitempty"`       // empty = the centre's name
+	Archived                 bool                   `protobuf:"varint,2500,opt,name=archived,proto3" json:"archived,omitempty"`
 	RememberOnSite           bool                   `protobuf:"varint,1900,opt,name=remember_on_site,json=rememberOnSite,proto3" json:"remember_on_site,omitempty"` // the page's origin keeps what a visitor needs to resume
 	unknownFields            protoimpl.UnknownFields
 	sizeCache                protoimpl.SizeCache
@@ -877,6 +878,13 @@ func (x *Inbox) GetPublicName() string {
 		return x.PublicName
 	}
 	return ""
+}
+
+func (x *Inbox) GetArchived() bool {
+	if x != nil {
+		return x.Archived
+	}
+	return false
 }
 
 func (x *Inbox) GetRememberOnSite() bool {
@@ -3484,7 +3492,7 @@ var File_engine_centre_centre_proto protoreflect.FileDescriptor
 
 const file_engine_centre_centre_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/centre/centre.proto\x12\rparley.centre\x1a engine/sensitive/sensitive.proto\"\xac\x14\n" +
+	"\x1aengine/centre/centre.proto\x12\rparley.centre\x1a engine/sensitive/sensitive.proto\"\xc9\x14\n" +
 	"\x05Inbox\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12*\n" +
@@ -3562,7 +3570,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x12close_messaging_ms\x18\xec\x05 \x01(\x03R\x10closeMessagingMs\x12*\n" +
 	"\rhandover_text\x18\x93\t \x01(\tB\x04\x80\xb5\x18\x01R\fhandoverText\x12&\n" +
 	"\vpublic_name\x18\x88\x0e \x01(\tB\x04\x80\xb5\x18\x01R\n" +
-	"publicName\x12)\n" +
+	"publicName\x12\x1b\n" +
+	"\barchived\x18\xc4\x13 \x01(\bR\barchived\x12)\n" +
 	"\x10remember_on_site\x18\xec\x0e \x01(\bR\x0erememberOnSite\"U\n" +
 	"\vIdentityKey\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1c\n" +

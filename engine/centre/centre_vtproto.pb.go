@@ -50,6 +50,20 @@ func (m *Inbox) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Archived {
+		i--
+		if m.Archived {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x9c
+		i--
+		dAtA[i] = 0xa0
+	}
 	if m.ForwardRecipientsPerHour != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ForwardRecipientsPerHour))
 		i--
@@ -3385,6 +3399,9 @@ func (m *Inbox) SizeVT() (n int) {
 	if m.ForwardRecipientsPerHour != 0 {
 		n += 3 + protohelpers.SizeOfVarint(uint64(m.ForwardRecipientsPerHour))
 	}
+	if m.Archived {
+		n += 4
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -6286,6 +6303,26 @@ func (m *Inbox) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 2500:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Archived", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Archived = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

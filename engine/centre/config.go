@@ -123,6 +123,20 @@ func (c *Config) Serving(queue id.ID) id.ID {
 // Inbox returns the inbox with the given id, or nil if there is none.
 func (c *Config) Inbox(i id.ID) *Inbox { return c.Inboxes[i] }
 
+// HasSeveralInboxes reports whether more than one inbox serves customers.
+func (c *Config) HasSeveralInboxes() bool {
+	serving := 0
+	for _, inbox := range c.Inboxes {
+		if inbox.ServesCustomers() {
+			serving++
+		}
+		if serving > 1 {
+			return true
+		}
+	}
+	return false
+}
+
 // Queue returns the queue with the given id, or nil if there is none.
 func (c *Config) Queue(i id.ID) *Queue { return c.Queues[i] }
 

@@ -43,6 +43,11 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 		Section: "work", Label: "Handover message", Hint: "Tells customers in messaging channels that an agent is taking over from the bot.", Doc: "Tells customers in messaging channels that an agent is taking over from the bot. It can have variables and a version for each language. The built-in text is English if the channel does not name the customer’s language, as with WhatsApp.", TakesEffect: atOnce},
 	{Name: "pull_only", Type: Flag, Since: 3,
 		Section: "work", Label: "Manual assignment for this inbox", Doc: "Conversations are not offered. Agents pick them from the list.", TakesEffect: nextConversation},
+	{Name: "archived", Type: Flag, Since: 7,
+		Section: "work", Label: "Archive inbox", TakesEffect: atOnce,
+		Hint: "Remove the chat from your sites and keep its past conversations.",
+		Doc: "The chat no longer appears on your sites, and no new conversations start. Existing ones go on. " +
+			"An archived inbox can have no incoming e-mail and no messaging channel."},
 	{Name: "anonymous", Type: Flag,
 		Section: "form", Label: "Allow anonymous chats", Hint: "Customers can start without giving their name and e-mail address.", Doc: "Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them.", TakesEffect: atOnce},
 	{Name: "verified_only", Type: Flag, Since: 3,
@@ -253,4 +258,9 @@ func (i *Inbox) CloseAfter(style Style) time.Duration {
 // Retention returns how long conversations are kept after their end. 0 means for ever.
 func (i *Inbox) Retention() time.Duration {
 	return time.Duration(i.GetRetentionDays()) * 24 * time.Hour
+}
+
+// ServesCustomers reports whether real customers can start conversations in the inbox.
+func (i *Inbox) ServesCustomers() bool {
+	return i != nil && !i.Archived && !id.FromBytes(i.Id).OfLoadTest()
 }

@@ -11,7 +11,7 @@ var (
 	ErrNameInvalid      = entity.Refuse("name_invalid", "a name has at most 200 characters and no control characters")
 	ErrFormInvalid      = entity.Refuse("form_invalid", "a field of the form is missing or not allowed")
 	ErrConsentRequired  = entity.Refuse("consent_required", "this inbox asks for a consent")
-	ErrUnknownInbox     = entity.Refuse("unknown_inbox", "no such inbox, or its queue is gone")
+	ErrUnknownInbox     = entity.Refuse("unknown_inbox", "no such inbox, it is archived, or its queue is gone")
 	ErrTokenUsed        = entity.Refuse("identity_used", "another browser has used this token")
 	ErrSignedIn         = entity.Refuse("identity_joined", "the browser has signed in, and its former secret has expired")
 	ErrSameContact      = entity.Refuse("same_contact", "a record cannot be merged with itself")

@@ -199,7 +199,7 @@ func checkStart(c *ctc.Start, key id.ID, env *entity.Env) (*centre.Inbox, error)
 		return nil, entity.ErrInvalid
 	}
 	inbox := env.Config.Inbox(id.FromBytes(c.Inbox))
-	if inbox == nil || env.Config.Queue(id.FromBytes(inbox.Queue)) == nil {
+	if inbox == nil || inbox.Archived || env.Config.Queue(id.FromBytes(inbox.Queue)) == nil {
 		return nil, ErrUnknownInbox
 	}
 	return inbox, nil

@@ -53,7 +53,7 @@ func (s *State) createTicket(c *ctc.CreateTicket, in entity.Input, env *entity.E
 		return entity.Outcome{}, entity.ErrForbidden
 	case env.ClusterVersion < 3:
 		return entity.Outcome{}, entity.ErrClusterVersion
-	case inbox == nil:
+	case inbox == nil, inbox.Archived:
 		return entity.Outcome{}, ErrUnknownInbox
 	case c.Ticket.GetEmail() == "" && s.email == "":
 		return entity.Outcome{}, ErrEmailRequired

@@ -73,6 +73,7 @@ func (d *draft) react(set *rules.Set, why cause) {
 		case r == nil:
 			return
 		case d.hasActed(r.ID), !r.Concerns(why.of, why.changed):
+		case d.inbox.OfLoadTest(): // a rule could hand a simulated customer to a real agent
 		case r.AfterMs == 0:
 			d.act(r)
 		case d.status != conv.Status_CLOSED:

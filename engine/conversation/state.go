@@ -157,6 +157,9 @@ func (c *core) waitDeadline() int64 {
 // Dormant reports whether further commands are unlikely, so that the host may remove the conversation from memory first.
 func (s *State) Dormant() bool { return s.ended() }
 
+// Inbox returns the inbox in which the conversation has started.
+func (s *State) Inbox() id.ID { return s.inbox }
+
 // ended reports whether the conversation is resolved or closed.
 func (c *core) ended() bool {
 	return c.status == conv.Status_RESOLVED || c.status == conv.Status_CLOSED

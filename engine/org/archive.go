@@ -9,8 +9,13 @@ import (
 	"parley/engine/id"
 )
 
-// validArchive refuses to archive a queue that is in use, and to use one that is archived. Errors: ErrQueueArchived.
+// validArchive refuses to archive a queue or an inbox that is in use, and to use one that is archived.
+//
+// Errors: ErrQueueArchived, ErrInboxArchived.
 func (m *Machine) validArchive(o object) error {
+	if m.deliversToArchived(o) {
+		return ErrInboxArchived
+	}
 	archived := func(queue []byte) bool { return m.stored.Queues[id.FromBytes(queue)].GetArchived() }
 	if slices.ContainsFunc(queuesOf(o), archived) {
 		return ErrQueueArchived
@@ -19,6 +24,20 @@ func (m *Machine) validArchive(o object) error {
 		return ErrQueueArchived
 	}
 	return nil
+}
+
+// deliversToArchived reports whether e-mail or a channel would deliver to an archived inbox, whose customers would get no
+// answer. validConnector checks a new channel.
+func (m *Machine) deliversToArchived(o object) bool {
+	receives := func(box *centre.Mailbox) bool { return box.GetImap() != nil || box.GetPush() != nil }
+	switch o := o.(type) {
+	case *centre.Inbox:
+		inbox := id.FromBytes(o.Id)
+		return o.Archived && (receives(m.stored.Mailboxes[inbox]) || m.Config().ChannelOf(inbox) != nil)
+	case *centre.Mailbox:
+		return receives(o) && m.stored.Inboxes[id.FromBytes(o.Id)].GetArchived()
+	}
+	return false
 }
 
 // uses reports whether one of the objects serves a queue or leads to it.
@@ -31,7 +50,7 @@ func uses[T object](objects map[id.ID]T, q *centre.Queue) bool {
 	return false
 }
 
-// queuesOf returns the queues that an object serves or leads to. An archived queue leads nowhere.
+// queuesOf returns the queues that an object serves or leads to. An archived queue or inbox leads nowhere.
 func queuesOf(o object) (all [][]byte) {
 	switch o := o.(type) {
 	case *centre.Agent:
@@ -39,6 +58,9 @@ func queuesOf(o object) (all [][]byte) {
 			all = append(all, member.Queue)
 		}
 	case *centre.Inbox:
+		if o.Archived {
+			return nil
+		}
 		all = append(all, o.Queue)
 		for _, t := range o.Topics {
 			all = append(all, t.Queue)

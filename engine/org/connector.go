@@ -16,7 +16,7 @@ const maxReplyWindow = 365 * 24 * time.Hour
 // validConnector checks a messaging channel. An inbox has at most one, and its inbox and kind never change, because the identifiers of its
 // customers would mean other people.
 //
-// Errors: entity.ErrInvalid with the field.
+// Errors: entity.ErrInvalid with the field, ErrInboxArchived.
 func (m *Machine) validConnector(i *centre.Integration) error {
 	c, config := i.GetConnector(), m.Config()
 	inbox, limits := id.FromBytes(c.Inbox), c.Capabilities
@@ -24,6 +24,8 @@ func (m *Machine) validConnector(i *centre.Integration) error {
 	switch {
 	case config.Inbox(inbox) == nil, present != nil && !bytes.Equal(present.Id, i.Id), old != nil && present == nil:
 		return entity.Invalid("inbox")
+	case config.Inbox(inbox).Archived:
+		return ErrInboxArchived
 	case !channel.Of(c.Kind).Messaging, old != nil && old.Kind != c.Kind:
 		return entity.Invalid("kind")
 	case c.Kind == channel.API.Via && i.Url == "":

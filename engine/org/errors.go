@@ -11,6 +11,7 @@ var (
 	ErrTooManyGroups       = entity.Refuse("too_many_groups", "the centre has as many groups as it may have")
 	ErrTeamFull            = entity.Refuse("team_full", "a group maps to a team that would have too many members")
 	ErrQueueNameTaken      = entity.Refuse("queue_name_taken", "another queue has this name")
+	ErrInboxArchived       = entity.Refuse("inbox_archived", "an archived inbox has no incoming e-mail and no channel")
 	ErrQueueArchived       = entity.Refuse("queue_archived", "an archived queue has no members, and nothing leads to it")
 	ErrPoolFixed           = entity.Refuse("pool_fixed", "a queue's pool never changes")
 	ErrTeamNameTaken       = entity.Refuse("team_name_taken", "another team has this name")

@@ -49,6 +49,7 @@ type ShownInbox struct {
 	Mail  bool   `json:"mail,omitempty" doc:"it sends e-mail"`
 
 	PublicName string `json:"public_name,omitempty" class:"plain" doc:"the value of the variable inbox.name"`
+	Archived   bool   `json:"archived,omitempty" doc:"no conversations start in it any more"`
 }
 
 // Colleague is an agent as other agents know them.

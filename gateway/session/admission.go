@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"parley/engine/id"
 	"parley/gateway/protocol"
 )
 
@@ -69,9 +70,12 @@ func (s *Session) endHandshake() {
 	}
 }
 
-// countCustomer counts the session among the customers of its address, or refuses it.
-func (s *Session) countCustomer() *protocol.Error {
-	if s.loopback {
+// countCustomer counts the session among the customers of its address, or refuses it. Those of a running load test are
+// not counted.
+func (s *Session) countCustomer(inbox string) *protocol.Error {
+	i, _ := id.Parse(id.Inbox, inbox) // the sign-in refuses an invalid one
+	b := s.server.Env.Backend.Config().Inbox(i)
+	if s.loopback || i.OfLoadTest() && b != nil && !b.Archived {
 		return nil
 	}
 	if s.counted = s.server.customers.acquire(s.addr, s.server.Limits.PerAddress); s.counted {

@@ -180,7 +180,7 @@ func (s *Session) helloOK(self protocol.Self) *protocol.HelloOK {
 
 // customer signs in a customer and follows all of its conversations.
 func (s *Session) customer(ctx context.Context, re uint64, h *protocol.Hello) *protocol.Error {
-	if err := s.countCustomer(); err != nil { // before a token of the site is used up
+	if err := s.countCustomer(h.Inbox); err != nil { // before a token of the site is used up
 		return err
 	}
 	caller, err := s.visitor(ctx, h)

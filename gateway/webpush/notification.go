@@ -121,7 +121,7 @@ func short(text string) string {
 // sourceOf returns where an offer comes from: its queue, behind its inbox if the centre has several.
 func sourceOf(v *conv.View, c *centre.Config) string {
 	queue := c.Queue(id.FromBytes(v.Queue)).GetName()
-	if inbox := c.Inbox(id.FromBytes(v.Inbox)); inbox != nil && len(c.Inboxes) > 1 {
+	if inbox := c.Inbox(id.FromBytes(v.Inbox)); inbox != nil && c.HasSeveralInboxes() {
 		return inbox.Name + " · " + queue
 	}
 	return queue

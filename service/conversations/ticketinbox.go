@@ -24,7 +24,7 @@ func inboxFor(ctx context.Context, x *service.Exec, b *protocol.Ticket) (id.ID, 
 	config := x.Backend.Config()
 	choice := inboxChoice{config: config, caller: x.Caller.ID}
 	choice.queue = id.FromBytes(r.OptionalID(id.Queue, "queue", b.Queue))
-	if len(config.Inboxes) < 2 || b.Contact == "" && !x.Caller.Can(service.ContactRead) {
+	if !config.HasSeveralInboxes() || b.Contact == "" && !x.Caller.Can(service.ContactRead) {
 		return choice.best(), nil
 	}
 	records, err := recordsOfTicket(ctx, x, b)
@@ -115,6 +115,7 @@ func (c *inboxChoice) rank(inbox id.ID) (rank int) {
 		return config.PublicName(config.Inbox(site)) == config.PublicName(config.Inbox(inbox))
 	}
 	for _, reason := range []bool{
+		config.Inbox(inbox).ServesCustomers(),
 		// Without a queue the ticket waits in that of the inbox, so a program's key must have it.
 		c.queue.IsZero() && config.APIKeys[c.caller].Covers(queue),
 		// An inbox that cannot send e-mail passes its users only to one with the same public name.

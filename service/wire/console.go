@@ -30,6 +30,7 @@ func ConsoleConfig(c *centre.Config) protocol.ConsoleConfig {
 	for i, inbox := range c.Inboxes {
 		out.Inboxes = append(out.Inboxes, protocol.ShownInbox{
 			ID: id.Format(id.Inbox, i), Name: inbox.Name, PublicName: c.BrandName(inbox), Queue: id.Format(id.Queue, id.FromBytes(inbox.Queue)), Mail: c.Mailboxes[i].GetSmtp() != nil,
+			Archived: inbox.Archived,
 		})
 		if slices.ContainsFunc(c.IntegrationsOf(id.Bot), func(b *centre.Integration) bool { return !b.Disabled && slices.Equal(b.Id, inbox.Bot) }) {
 			out.BotInboxes = append(out.BotInboxes, id.Format(id.Inbox, i))

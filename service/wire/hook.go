@@ -27,12 +27,12 @@ func HookID(source id.Ref, e *event.Event) string {
 func HookTime(at time.Time) string { return at.UTC().Format("2006-01-02T15:04:05.000Z") }
 
 // Hook returns an event as programs get it. view is the present view of a conversation or a contact; an agent needs none. The result is nil
-// for an internal event, and for one of an erased entity, of which only the erasure is told.
+// for an internal event, for one of a load test, and for one of an erased entity, of which only the erasure is told.
 func Hook(source id.Ref, e *event.Event, view event.Message, c *centre.Config) *protocol.Hook {
 	h := &protocol.Hook{ID: HookID(source, e), Type: webhook.TypeOf(e), Timestamp: HookTime(e.At)}
 	switch v := view.(type) {
 	case *conv.View:
-		if v.ErasedAt != 0 && h.Type != webhook.ConversationErased {
+		if v.ErasedAt != 0 && h.Type != webhook.ConversationErased || id.FromBytes(v.Inbox).HiddenFromPrograms() {
 			return nil
 		}
 		h.Data = convData(e, v, c)
@@ -52,7 +52,7 @@ func Hook(source id.Ref, e *event.Event, view event.Message, c *centre.Config) *
 		set := body.GetPresenceSet()
 		h.Data = protocol.PresenceData{Agent: Named(source.ID, c), Seq: e.Seq, Presence: presences[set.GetPresence()], Reason: set.GetReason()}
 	}
-	if h.Type == "" {
+	if h.Type == "" || source.ID.HiddenFromPrograms() {
 		return nil
 	}
 	return h

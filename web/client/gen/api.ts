@@ -10396,6 +10396,8 @@ export interface components {
             address_starts?: number;
             /** @description Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them. */
             anonymous?: boolean;
+            /** @description The chat no longer appears on your sites, and no new conversations start. Existing ones go on. An archived inbox can have no incoming e-mail and no messaging channel. A change without this field leaves it as it is. */
+            archived?: boolean;
             /** @description Customers see articles that may answer their first question. They can continue to an agent at any time. A change without this field leaves it as it is. */
             articles?: boolean;
             /** @description Ask customers without an e-mail address for one after their first message. A change without this field leaves it as it is. */
@@ -12568,6 +12570,8 @@ export interface components {
             address_starts?: number;
             /** @description Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them. */
             anonymous?: boolean;
+            /** @description The chat no longer appears on your sites, and no new conversations start. Existing ones go on. An archived inbox can have no incoming e-mail and no messaging channel. A change without this field leaves it as it is. */
+            archived?: boolean;
             /** @description Customers see articles that may answer their first question. They can continue to an agent at any time. A change without this field leaves it as it is. */
             articles?: boolean;
             /** @description Ask customers without an e-mail address for one after their first message. A change without this field leaves it as it is. */
@@ -14742,6 +14746,8 @@ export interface components {
             etag: string;
         };
         ShownInbox: {
+            /** @description no conversations start in it any more */
+            archived?: boolean;
             id: string;
             /** @description it sends e-mail */
             mail?: boolean;

@@ -7,6 +7,7 @@ import { useCommand } from '../keyboard/KeyListener';
 import { useLive } from '../session/context';
 import { Unsaved } from '../settings/ConfirmLeave';
 import { useEditorState } from '../settings/editorContext';
+import { activeInboxes } from '../settings/model/config';
 import { FormBar } from '../settings/FormBar';
 import { t as s } from '../settings/locales';
 import { Page } from '../settings/Page';
@@ -61,7 +62,7 @@ export function ArticleEditor({ opened, prefilled = {}, deleted = false, list }:
   const foreign = !manages(form.inbox) || (saved.article !== undefined && !own);
   const valid = fits(form.title, MAX_TITLE) && fits(form.text, MAX_TEXT) && questionsFit(form);
   const ready = valid && !busy && !converting && !foreign;
-  const shownIn = saved.inbox || config?.inboxes[0]?.id;
+  const shownIn = saved.inbox || activeInboxes(config)[0]?.id;
 
   async function finish(action: () => Promise<boolean>) {
     finished.current = await action();

@@ -1,6 +1,7 @@
 import { useId, useState } from 'react';
 import { Link } from 'react-router';
 import { useEditorState } from '../settings/editorContext';
+import { activeInboxes } from '../settings/model/config';
 import { LanguageInput } from '../settings/LanguageInput';
 import { Icon } from '../ui/Icon';
 import { type Form, MAX_QUESTION, MAX_QUESTIONS, questionsFit, STATE_TEXTS, STATES } from './article';
@@ -34,7 +35,7 @@ export function ArticleSettings({ form, disabled, change }: Props & { disabled: 
         <span className="lbl">{t('articleInbox')}</span>
         <select className="in" value={form.inbox} onChange={(e) => change({ inbox: e.target.value })}>
           <option value="">{t('allInboxes')}</option>
-          {config?.inboxes.map((one) => (
+          {activeInboxes(config, form.inbox).map((one) => (
             <option key={one.id} value={one.id} dir="auto">
               {one.name}
             </option>

@@ -1,5 +1,6 @@
 import { Link, useNavigate, useSearchParams } from 'react-router';
 import { useEditorState } from '../settings/editorContext';
+import { activeInboxes } from '../settings/model/config';
 import { t as s } from '../settings/locales';
 import { Page } from '../settings/Page';
 import { Icon } from '../ui/Icon';
@@ -20,7 +21,7 @@ export function ArticlesPage() {
   const [typed, setTyped] = useTyped('q');
   const { categories = [] } = useCategories();
   const state = STATES.find((one) => one === search.get('state'));
-  const inboxes = useEditorState().config?.inboxes ?? [];
+  const inboxes = activeInboxes(useEditorState().config);
   const inbox = search.get('inbox') ?? '';
   const category = search.get('category') ?? '';
   const deleted = !['', 'none', ...categories.map((one) => one.category)].includes(category);

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useEditorState } from '../settings/editorContext';
+import { activeInboxes } from '../settings/model/config';
 import { Copy } from '../settings/Install';
 import { t as s } from '../settings/locales';
 import { helpCentreAddress } from './links';
@@ -7,7 +8,7 @@ import { t } from './locales';
 
 /** The address of the public help centre. Each inbox has its own. */
 export function HelpCentreAddress() {
-  const inboxes = useEditorState().config?.inboxes ?? [];
+  const inboxes = activeInboxes(useEditorState().config);
   const [chosen, choose] = useState('');
   const inbox = inboxes.find((one) => one.id === chosen) ?? inboxes[0];
   const url = inbox && helpCentreAddress(inbox.id);

@@ -2,6 +2,7 @@ import { type DragEvent, type RefObject, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { replaceText } from '../conversation/composer/replaceText';
 import { useEditorState } from '../settings/editorContext';
+import { activeInboxes } from '../settings/model/config';
 import { type ArticleRow, MAX_TEXT } from './article';
 import { ChooseArticle } from './ChooseArticle';
 import { LengthHint } from './LengthHint';
@@ -34,7 +35,7 @@ export function TextEditor({ box, text, inbox, language, direction, readOnly, on
   const [pictures, setPictures] = useState<File[]>([]);
   const { onPaste, status } = usePaste(setPictures, onConverting);
   const [linking, setLinking] = useState(false);
-  const firstInbox = useEditorState().config?.inboxes[0]?.id;
+  const firstInbox = activeInboxes(useEditorState().config)[0]?.id;
 
   function insertLink(target: ArticleRow) {
     flushSync(() => setLinking(false));

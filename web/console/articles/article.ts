@@ -1,6 +1,7 @@
 import type { components } from '../../client/gen/api';
 import type { Config } from '../settings/model/config';
 import { managed } from '../settings/model/members';
+import { activeInboxes } from '../settings/model/config';
 
 export type ArticleRow = components['schemas']['ArticleRow'];
 
@@ -95,5 +96,5 @@ function mergeLists(base: string[], mine: string[], theirs: string[]): string[] 
 /** Reports whether a person may change the articles of an inbox, or with '' those of all inboxes. */
 export function managesInbox(config: Config, person: string, inbox: string): boolean {
   const queues = new Set(managed(config, person).map((queue) => queue.id));
-  return config.inboxes.every((one) => (inbox && one.id !== inbox) || queues.has(one.queue));
+  return activeInboxes(config, inbox).every((one) => (inbox && one.id !== inbox) || queues.has(one.queue));
 }

@@ -8,6 +8,7 @@ import { number } from '../i18n';
 import { TextField } from '../integrations/IntegrationForm';
 import { useSubscription } from '../session/useSubscription';
 import { useEditorState } from '../settings/editorContext';
+import { activeInboxes } from '../settings/model/config';
 import { useScrollIntoView } from '../ui/useScrollIntoView';
 import { t } from './locales';
 import { ModelStatus } from './ModelStatus';
@@ -29,7 +30,7 @@ const SAMPLE_ADDRESS = 'customer@example.org';
 /** The tokens that a saved assistant has used today, and a question to try it with. */
 export function AssistantTrial({ id, hasTools }: { id: string; hasTools: boolean }) {
   const { config } = useEditorState();
-  const inboxes = config?.inboxes ?? [];
+  const inboxes = activeInboxes(config);
   const usage = useSubscription('assistant_usage', { id });
   const model = useModel();
   const select = useId();

@@ -1,7 +1,7 @@
 import type { SendCommand } from '@parley/client';
 import { t as lists } from '../lists/locales';
 import { type Key as Text, t } from '../settings/locales';
-import { type Config, type Key, keyOf, type Kind } from '../settings/model/config';
+import { activeInboxes, type Config, type Key, keyOf, type Kind } from '../settings/model/config';
 import { fieldsOf } from '../settings/model/fields';
 import { managed } from '../settings/model/members';
 import { mayOpen, pathOf, PLACES, TABS } from '../settings/paths';
@@ -14,7 +14,7 @@ const KINDS: readonly [Kind, name: Text, objects?: (config: Config, self: string
   [
     ['settings', 'centre'],
     ['queue', 'queues', managed],
-    ['inbox', 'inboxes', (config) => config.inboxes],
+    ['inbox', 'inboxes', (config) => activeInboxes(config)],
     // There may be thousands of agents, so their page is opened, which has a search.
     ['agent', 'agents'],
     ['team', 'teams', (config) => config.teams],

@@ -141,6 +141,7 @@ export const words = {
     label_name_taken: 'Inna etykieta ma już tę nazwę',
     attribute_key_taken: 'Inny atrybut ma już ten klucz',
     attribute_fixed: 'Klucz, typ i przedmiot atrybutu się nie zmieniają. Utwórz nowy',
+    inbox_archived: 'Zarchiwizowana skrzynka nie może odbierać e-maili ani mieć kanału komunikatora',
     queue_archived:
       'Zarchiwizowana kolejka nie może mieć członków i nie może do niej prowadzić żadna skrzynka ani inna kolejka',
     invitation_not_sent: 'Zaproszenie nie zostało wysłane',

@@ -55,7 +55,8 @@ const fieldsOf = (panel: Panel | undefined) => ({
 
 function PanelForm({ panel, saved }: FormProps) {
   const { connection } = useLive();
-  const all = useEditorState().config?.inboxes ?? [];
+  const stored = useEditorState().config?.inboxes ?? [];
+  const all = stored.filter((inbox) => !inbox.archived || panel?.inboxes?.includes(inbox.id));
   const draft = useDraft(panel, fieldsOf, async () =>
     (await connection.call('panels', {})).panels.find((one) => one.id === panel?.id),
   );

@@ -168,7 +168,7 @@ export class Vocabulary {
     const { inboxes, queues, agents, labels } = this.#config;
     switch (field) {
       case 'inbox':
-        return choice(inboxes);
+        return choice(inboxes.map(({ id, name, archived }) => ({ id, name, hidden: archived })));
       case 'queue':
         return choice(queues.map(({ id, name, archived }) => ({ id, name, hidden: archived })));
       case 'agent':

@@ -38,6 +38,8 @@ export interface Properties {
   panels?: Config['panels'];
   /** By name. */
   inboxes?: readonly Inbox[];
+  /** Their names are still needed for past conversations. */
+  archivedInboxes?: readonly Inbox[];
   /** Ids of the inboxes that have an active bot. */
   botInboxes?: readonly string[];
   /** The public aliases of the known agents, by id. */
@@ -85,7 +87,8 @@ export function namesOf(
       archived: config.archived,
       skills: skills.toSorted(compareNames),
       panels: panels && sortedByName(panels),
-      inboxes: inboxes && sortedByName(inboxes),
+      inboxes: inboxes && sortedByName(inboxes.filter((i) => !i.archived)),
+      archivedInboxes: inboxes?.filter((i) => i.archived),
       botInboxes: config.bot_inboxes ?? [],
       aliases: Object.fromEntries(known.map((a) => [a.id, a.public_name])),
     },

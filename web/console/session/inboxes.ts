@@ -13,7 +13,10 @@ export function shownInboxes({ properties }: Known): readonly Inbox[] {
 
 /** Returns the name of an inbox; undefined if the centre has only one. */
 export function inboxName(state: Known, id: string | undefined): string | undefined {
-  return shownInboxes(state).find((inbox) => inbox.id === id)?.name;
+  const shown = shownInboxes(state);
+  if (shown.length === 0) return undefined;
+  const matches = (inbox: Inbox) => inbox.id === id;
+  return (shown.find(matches) ?? state.properties?.archivedInboxes?.find(matches))?.name;
 }
 
 /** Returns where an offer comes from: `Shop · Sales`, or only the queue if the centre has one inbox. */

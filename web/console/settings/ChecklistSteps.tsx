@@ -8,7 +8,7 @@ import { Icon } from '../ui/Icon';
 import { useEditor, useEditorState } from './editorContext';
 import { type Key as Text, t } from './locales';
 import { type Progress, type Step, STEPS } from './model/checklist';
-import { activeIn, type Agent, idOf, keyOf } from './model/config';
+import { activeInboxes, activeIn, type Agent, idOf, keyOf } from './model/config';
 import { FIRST, memberCounts, withRank } from './model/members';
 import { beginInbox, beginQueue } from './model/newObjects';
 import { useSave } from './SaveBar';
@@ -25,7 +25,7 @@ const TEXTS: Record<Step, [name: Text, means: Text]> = {
 export function ChecklistSteps({ done, hide }: { done: Progress; hide: () => void }) {
   const { config } = useEditorState();
   const next = STEPS.find((step) => !done[step]);
-  const inbox = config!.inboxes[0];
+  const inbox = activeInboxes(config)[0];
   return (
     <div id="begin" className="begin">
       <h2>{t(next ? 'untilFirst' : 'centreRuns')}</h2>
@@ -67,7 +67,7 @@ function Controls({ step }: { step: Step }) {
   const editor = useEditor();
   const { config, edits, saving } = useEditorState();
   const [save, question] = useSave();
-  const [queues, inbox, members] = [activeIn(config), config!.inboxes[0], memberCounts(config!)];
+  const [queues, inbox, members] = [activeIn(config), activeInboxes(config)[0], memberCounts(config!)];
   const queue = queues.find((q) => (inbox ? q.id === inbox.queue : members[q.id])) ?? queues[0];
   const join = (id: string) => {
     const self = keyOf('agent', live.session.agent.id);

@@ -14,6 +14,7 @@ import { t } from './locales';
 import { LogoField } from './LogoField';
 import { MailPart } from './MailPart';
 import { type Inbox, keyOf } from './model/config';
+import { field } from './model/fields';
 import { previewText } from './model/versions';
 import { Gone, Page } from './Page';
 import { RULE_PAGES, type Tab, TABS } from './paths';
@@ -174,6 +175,7 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
             of={key}
             names={['close_messaging_ms', 'close_live_return_ms', 'close_live_ms']}
           />
+          {!fresh && <Group id="archive" title={field('inbox', 'archived').label} of={key} names={['archived']} />}
         </>
       );
     case 'privacy':

@@ -83,6 +83,7 @@ export function InboxesPage() {
                               {i.name || t('newInbox')}
                             </span>
                           </Link>
+                          {i.archived && <span className="chip">{t('archivedColumn')}</span>}
                           <Unsaved of={key} />
                         </td>
                         <td data-of={t('style')}>{field('inbox', 'style').words(i.style, {})}</td>

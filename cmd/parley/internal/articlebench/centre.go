@@ -24,10 +24,15 @@ func FindInbox(inboxes []protocol.InboxConfig, inbox string) (*protocol.InboxCon
 	return &inboxes[at], nil
 }
 
+// ActiveInboxes returns the inboxes that are not archived.
+func ActiveInboxes(all []protocol.InboxConfig) []protocol.InboxConfig {
+	return slices.DeleteFunc(slices.Clone(all), func(i protocol.InboxConfig) bool { return i.Archived != nil && *i.Archived })
+}
+
 // InboxNames lists inboxes for an error.
 func InboxNames(inboxes []protocol.InboxConfig) string {
 	var names []string
-	for _, i := range inboxes {
+	for _, i := range ActiveInboxes(inboxes) {
 		names = append(names, strconv.Quote(i.Name))
 	}
 	return strings.Join(names, ", ")
@@ -58,7 +63,7 @@ func FromCentre(ctx context.Context, api centrefile.API, inbox string) (source s
 			return "", nil, err
 		}
 		for _, a := range ok.Articles {
-			if a.Inbox != "" && inbox == "" && len(config.Inboxes) > 1 {
+			if a.Inbox != "" && inbox == "" && len(ActiveInboxes(config.Inboxes)) > 1 {
 				return "", nil, fmt.Errorf("the inboxes have different articles; choose one with --inbox: %s", InboxNames(config.Inboxes))
 			}
 			article := Article{ID: a.ID, Title: a.Title, Text: a.Text, Language: a.Language}

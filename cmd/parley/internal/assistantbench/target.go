@@ -36,7 +36,7 @@ func findTarget(ctx context.Context, api centrefile.API, o *Options) (*target, e
 	if err := api(ctx, "config", protocol.Empty{}, &config); err != nil {
 		return nil, err
 	}
-	inbox, err := chooseInbox(config.Inboxes, o.Inbox)
+	inbox, err := chooseInbox(articlebench.ActiveInboxes(config.Inboxes), o.Inbox)
 	if err != nil {
 		return nil, err
 	}

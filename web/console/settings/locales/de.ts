@@ -314,6 +314,10 @@ export const words = {
     'inbox.topic_label.doc': 'Ersetzt „Worum geht es?“ im Formular, in jeder Sprache.',
     'inbox.text_label': 'Beschriftung des Nachrichtenfelds',
     'inbox.text_label.doc': 'Ersetzt „Wie können wir helfen?“ im Formular, in jeder Sprache.',
+    'inbox.archived': 'Posteingang archivieren',
+    'inbox.archived.hint': 'Entfernt den Chat von Ihren Websites und behält seine bisherigen Gespräche.',
+    'inbox.archived.doc':
+      'Der Chat erscheint nicht mehr auf Ihren Websites, und es beginnen keine neuen Gespräche. Bestehende laufen weiter. Ein archivierter Posteingang kann keine E-Mails empfangen und keinen Messaging-Kanal haben.',
     'inbox.form_senders': 'Absender von Kontaktformularen',
     'inbox.form_senders.hint': 'Bei E-Mails von diesen Adressen ist der Kunde die Reply-To-Adresse.',
     'inbox.form_senders.doc':

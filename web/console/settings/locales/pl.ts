@@ -305,6 +305,10 @@ export const words = {
     'inbox.topic_label.doc': 'Zastępuje „Czego dotyczy sprawa?” w formularzu, w każdym języku.',
     'inbox.text_label': 'Nazwa pola wiadomości',
     'inbox.text_label.doc': 'Zastępuje „W czym możemy pomóc?” w formularzu, w każdym języku.',
+    'inbox.archived': 'Archiwizuj skrzynkę',
+    'inbox.archived.hint': 'Usuwa czat z Twoich witryn i zachowuje dotychczasowe rozmowy.',
+    'inbox.archived.doc':
+      'Czat nie pojawia się już w Twoich witrynach i nie zaczynają się nowe rozmowy. Istniejące trwają dalej. Zarchiwizowana skrzynka nie może odbierać e-maili ani mieć kanału komunikatora.',
     'inbox.form_senders': 'Nadawcy formularzy kontaktowych',
     'inbox.form_senders.hint': 'W e-mailach z tych adresów klientem jest adres Reply-To.',
     'inbox.form_senders.doc':

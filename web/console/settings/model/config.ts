@@ -69,6 +69,10 @@ export function thing(config: Config, key: Key): Thing | undefined {
   return byId((config[LISTS[kind]] ?? []) as { id: string }[]).get(idOf(key)) as Thing | undefined;
 }
 
+/** Returns the inboxes that can be chosen: those that are not archived, and the one that is chosen already. */
+export const activeInboxes = (config: Config | null | undefined, chosen?: string): Inbox[] =>
+  (config?.inboxes ?? []).filter((i) => !i.archived || i.id === chosen);
+
 /** Returns the queues that can be chosen: those that are not archived. */
 export const activeIn = (config: Config | null): Queue[] => (config?.queues ?? []).filter((q) => !q.archived);
 

@@ -32,7 +32,7 @@ const STEPS = 25;
 /** The settings that came with the newest cluster version. Every cluster whose upgrade is not complete refuses them. */
 const NEWEST: Partial<Record<Kind, string[]>> = {
   queue: ['service_level_ms', 'service_level_goal'],
-  inbox: ['remember_on_site', 'public_name'],
+  inbox: ['archived', 'remember_on_site', 'public_name'],
   agent: ['alias'],
 };
 
@@ -417,6 +417,7 @@ export class SettingsEditor {
     if (code === 'role_base') return kindOf(key) === 'role' ? 'base' : 'role';
     if (code === 'attribute_key_taken') return 'key';
     if (code === 'queue_archived' && this.#state.edits.edit(key, 'archived')) return 'archived';
+    if (code === 'inbox_archived' && this.#state.edits.edit(key, 'archived')) return 'archived';
     if (code === 'cluster_version') return NEWEST[kindOf(key)]?.find((name) => this.of<Thing>(key)?.[name]) ?? '';
     if (code === 'overflow_cycle') return 'overflow';
     if (code === 'unknown_skill') return 'topics';

@@ -20,7 +20,7 @@ export function usesOf(id: string, { inboxes, queues }: Pick<Config, 'inboxes' |
   const uses: Use[] = [];
   const add = (name: string, icon: Use['icon'], path: string, how: (string | false | undefined)[]) =>
     how.some(Boolean) && uses.push({ name, icon, path, how: how.filter(Boolean).join(', ') });
-  for (const { id: inbox, name, queue, topics = [] } of inboxes) {
+  for (const { id: inbox, name, queue, topics = [] } of inboxes.filter((i) => !i.archived)) {
     const setting = queue === id ? 'queue' : 'topics';
     add(name, 'inbox', `${pathOf(keyOf('inbox', inbox), setting)}#${setting}`, [
       queue === id && t('inbox'),
