@@ -14,6 +14,8 @@ import (
 // agent is one simulated agent. It accepts every offer and passes each event to the customer of its conversation.
 type agent struct {
 	id       string
+	token    string
+	limit    int // of its conversations; 0 = unknown
 	conn     *client.Session
 	registry *registry
 	console  *console                  // may be nil
@@ -21,8 +23,10 @@ type agent struct {
 
 	mu struct {
 		sync.Mutex
-		tracks   map[string]*sequence
-		accepted map[string]string // the last accepted offer, by conversation
+		tracks    map[string]*sequence
+		accepted  map[string]string // the last accepted offer, by conversation
+		held      map[string]bool   // conversations that take room
+		roomSince time.Time         // as in offered
 	}
 }
 
@@ -56,7 +60,7 @@ type actor struct {
 
 // startAgent signs an agent in and makes them accept work.
 func (d *registry) startAgent(ctx context.Context, token string) error {
-	s, err := d.openAgent(ctx, d.options(d.agentsAt(), map[string]any{"role": "agent", "token": token}, nil))
+	s, err := d.openAgent(ctx, d.options(d.agentsAt(), map[string]any{"role": "agent", "token": token}, nil), 0)
 	if err != nil {
 		return err
 	}
@@ -64,8 +68,9 @@ func (d *registry) startAgent(ctx context.Context, token string) error {
 }
 
 // openAgent signs an agent in. It replaces the option Events.
-func (d *registry) openAgent(ctx context.Context, o client.SessionOptions) (*agent, error) {
-	s := &agent{registry: d}
+func (d *registry) openAgent(ctx context.Context, o client.SessionOptions, limit int) (*agent, error) {
+	s := &agent{registry: d, token: o.Hello["token"].(string), limit: limit}
+	s.mu.held = map[string]bool{}
 	s.mu.tracks, s.mu.accepted = make(map[string]*sequence), make(map[string]string)
 	ready := make(chan struct{})
 	var hello struct {
@@ -104,11 +109,15 @@ func (s *agent) event(ctx context.Context, f client.Frame) {
 			s.accept(ctx, f.Conv, textOf(f.Body, "offer"), now)
 		}
 	case "unassigned":
-		s.registry.tally.note(&s.registry.tally.taken, "%s was taken from agent %s: %s", f.Conv, s.id, f.Body)
+		s.registry.Counters.note(&s.registry.Counters.taken, "%s was taken from agent %s: %s", f.Conv, s.id, f.Body)
 	case "message":
+		key := textOf(f.Body, "key")
+		if key == "" { // it is automatic
+			return
+		}
 		t := s.registry.slot(f.Conv)
 		select {
-		case t.lines <- delivery{textOf(f.Body, "key"), f.Seq, s.id, now}:
+		case t.lines <- delivery{key, f.Seq, s.id, now}:
 		case <-t.over:
 		}
 	}
@@ -126,7 +135,9 @@ func (s *agent) fresh(f client.Frame, now time.Time) bool {
 	case "closed":
 		delete(s.mu.tracks, f.Conv)
 		delete(s.mu.accepted, f.Conv)
+		s.releaseLocked(f.Conv, now)
 	case "offer_ended", "unassigned":
+		s.releaseLocked(f.Conv, now)
 		if t != nil {
 			t.left = true
 		}
@@ -143,7 +154,7 @@ func (s *agent) row(ctx context.Context, r row, now time.Time) {
 	s.mu.Lock()
 	t := s.mu.tracks[r.Conv]
 	if t == nil {
-		s.mu.tracks[r.Conv] = &sequence{who: "agent " + s.id, conv: r.Conv, last: r.Seq, all: s.registry.tally}
+		s.mu.tracks[r.Conv] = &sequence{who: "agent " + s.id, conv: r.Conv, last: r.Seq, all: s.registry.Counters}
 	} else if t.left {
 		t.resume(r.Seq)
 	}
@@ -158,20 +169,40 @@ func (s *agent) accept(ctx context.Context, conv, offer string, now time.Time) {
 	s.mu.Lock()
 	again := s.mu.accepted[conv] == offer
 	s.mu.accepted[conv] = offer
+	if !again {
+		s.mu.held[conv] = true
+	}
+	roomSince := s.mu.roomSince
 	s.mu.Unlock()
 	if again {
 		return
 	}
 	if at := s.freed.Swap(nil); at != nil {
-		s.registry.freed.add(now.Sub(*at))
+		s.registry.Freed.add(now.Sub(*at))
 	}
 	select {
-	case s.registry.slot(conv).offers <- now:
+	case s.registry.slot(conv).offers <- offered{now, roomSince}:
 	default:
 	}
 	go func() {
-		if err := s.conn.Do(ctx, "accept", map[string]any{"conv": conv, "offer": offer}, nil); err != nil && ctx.Err() == nil {
-			s.registry.tally.note(&s.registry.tally.failed, "accept of %s: %v", conv, err)
+		err := s.conn.Do(ctx, "accept", map[string]any{"conv": conv, "offer": offer}, nil)
+		// A customer who has an arrival may leave at any time. If the offer has lapsed instead, the wait shows that.
+		if err != nil && ctx.Err() == nil && (CodeOf(err) == "" || !s.registry.hasArrivals.Load()) {
+			s.registry.Fail("accept of %s: %v", conv, err)
 		}
 	}()
+}
+
+// release notes that a conversation takes no room from the given time on.
+func (s *agent) release(conv string, at time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.releaseLocked(conv, at)
+}
+
+func (s *agent) releaseLocked(conv string, at time.Time) {
+	if s.mu.held[conv] && len(s.mu.held) >= s.limit {
+		s.mu.roomSince = at
+	}
+	delete(s.mu.held, conv)
 }

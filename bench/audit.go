@@ -1,18 +1,16 @@
 package bench
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"sync"
-	"time"
 
 	"parley/client"
 )
 
-// ledger stores what every finished conversation must contain.
+// ledger stores what every conversation must contain.
 type ledger struct {
 	mu struct {
 		sync.Mutex
@@ -21,37 +19,48 @@ type ledger struct {
 }
 
 type entry struct {
-	conv string
-	keys []string // of its messages, in order
+	conv       string
+	keys       []string // of its messages, in order
+	unanswered string   // key of a last message without an acknowledgement, which may be stored or not
+	reader     string   // token with which it is read; empty: the administrator's
 }
 
-func (b *ledger) add(conv string, keys []string) {
+func (b *ledger) add(e entry) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.mu.all = append(b.mu.all, entry{conv, keys})
+	b.mu.all = append(b.mu.all, e)
 }
 
-// audit reads every finished conversation again, from each node in turn. Every acknowledged message must be there once, in
-// order, and no other.
-func (c Chats) audit(ctx context.Context, b *ledger, all *counters) error {
+// RecordStart adds a conversation of one message to those of the audit.
+func (d *registry) RecordStart(conv, key string) {
+	d.ledger.add(entry{conv: conv, keys: []string{key}})
+}
+
+// AuditAll reads every recorded conversation again, from each node in turn. Every acknowledged message must be there
+// once, in order, and no other.
+func (d *registry) AuditAll(ctx context.Context, token string, progress Progress) error {
+	b := &d.ledger
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	gateways := c.Gateways()
-	return forAll("reading conversations again", len(b.mu.all), c.Progress, func(i int) error {
+	var nodes []*API
+	for i := range d.Gateways {
+		nodes = append(nodes, &API{Gateways: slices.Concat(d.Gateways[i:], d.Gateways[:i]), Patience: d.Patience})
+	}
+	return forAll("reading conversations again", len(b.mu.all), progress, func(i int) error {
 		e := b.mu.all[i]
-		got, err := c.keysOf(ctx, gateways[i%len(gateways)], e.conv)
+		got, err := keysOf(ctx, nodes[i%len(nodes)], cmp.Or(e.reader, token), e.conv)
 		if err != nil {
 			return fmt.Errorf("read %s again: %w", e.conv, err)
 		}
-		all.audited.Add(1)
-		e.check(got, all)
+		d.Counters.audited.Add(1)
+		e.check(got, d.Counters)
 		return nil
 	})
 }
 
 // check counts the differences between the keys in a history and those that were acknowledged.
 func (e entry) check(got []string, all *counters) {
-	if slices.Equal(got, e.keys) {
+	if slices.Equal(got, e.keys) || e.unanswered != "" && slices.Equal(got, append(slices.Clip(e.keys), e.unanswered)) {
 		return
 	}
 	for _, key := range e.keys {
@@ -66,13 +75,13 @@ func (e entry) check(got []string, all *counters) {
 }
 
 // keysOf returns the keys of a conversation's messages, whose numbers must run from 1 without a gap.
-func (c Chats) keysOf(ctx context.Context, base, conv string) (keys []string, err error) {
+func keysOf(ctx context.Context, api *API, token, conv string) (keys []string, err error) {
 	for last, more := uint64(0), true; more; {
 		var page struct {
 			Events []client.Frame `json:"events"`
 			More   bool           `json:"more"`
 		}
-		if err := c.patiently(ctx, base, "history", map[string]any{"conv": conv, "after": last, "limit": 200}, &page); err != nil {
+		if err := api.doAs(ctx, token, "history", map[string]any{"conv": conv, "after": last, "limit": 200}, &page); err != nil {
 			return nil, err
 		}
 		for _, f := range page.Events {
@@ -80,35 +89,13 @@ func (c Chats) keysOf(ctx context.Context, base, conv string) (keys []string, er
 				return nil, fmt.Errorf("number %d after %d", f.Seq, last)
 			}
 			last = f.Seq
-			var body struct {
-				Key string `json:"key"`
-			}
-			if f.Ev == "message" && json.Unmarshal(f.Body, &body) == nil {
-				keys = append(keys, body.Key)
+			if key := textOf(f.Body, "key"); f.Ev == "message" && key != "" {
+				keys = append(keys, key)
 			}
 		}
 		more = page.More
 	}
 	return keys, nil
-}
-
-// leastAgain is the wait after a temporary refusal that does not name one.
-const leastAgain = 250 * time.Millisecond
-
-// patiently repeats a REST request until it is answered.
-func (c Chats) patiently(ctx context.Context, base, cmd string, body, ok any) error {
-	ctx, cancel := context.WithTimeout(ctx, c.Patience)
-	defer cancel()
-	for {
-		err := client.REST(ctx, base, c.Token, cmd, body, ok)
-		var refusal *client.Error
-		if err == nil || !errors.As(err, &refusal) || !refusal.Retry() {
-			return err
-		}
-		if !pause(ctx, max(leastAgain, time.Duration(refusal.RetryAfterMS)*time.Millisecond)) {
-			return err
-		}
-	}
 }
 
 func count(all []string, one string) (n int) {

@@ -8,13 +8,14 @@ import (
 func TestTheAuditFindsWhatIsWrongInAHistory(t *testing.T) {
 	for history, want := range map[string][3]int64{ // lost, duplicated, out of order
 		"a b c":   {},
+		"a b c x": {},
 		"a c":     {1, 0, 1},
 		"a b b c": {0, 1, 1},
 		"a c b":   {0, 0, 1},
 		"a b c d": {0, 0, 1},
 	} {
 		all := &counters{}
-		entry{"cnv_1", []string{"a", "b", "c"}}.check(strings.Fields(history), all)
+		entry{conv: "cnv_1", keys: []string{"a", "b", "c"}, unanswered: "x"}.check(strings.Fields(history), all)
 		if got := [3]int64{all.lost.Load(), all.duplicated.Load(), all.outOfOrder.Load()}; got != want {
 			t.Errorf("%s: %v, want %v", history, got, want)
 		}

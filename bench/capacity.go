@@ -13,12 +13,6 @@ import (
 	"parley/gateway/protocol"
 )
 
-// The delays that a load must keep, in milliseconds at the 99th percentile.
-const (
-	ackLimit   = 100
-	offerLimit = 250
-)
-
 // Capacity is the search for the most simultaneous conversations at a real pace that keep the limits. Each step is a run of Chats.Mixed in
 // which everybody acts Speed times as fast as real people, so one simulated customer does the work of Speed real ones.
 type Capacity struct {
@@ -61,8 +55,8 @@ func (c Capacity) scenario(load int) Chats {
 // FirstConnections returns how many connections the first step has at a time.
 func (c Capacity) FirstConnections() int { return c.scenario(c.Conversations).Connections() }
 
-// Run searches for the limit. measure runs a step; connections is the most that a step may have.
-func (c Capacity) Run(ctx context.Context, connections int, measure func(context.Context, Chats) (*Report, error)) (*CapacityReport, error) {
+// Run searches for the limit. runStep runs a step; connections is the most that a step may have.
+func (c Capacity) Run(ctx context.Context, connections int, runStep func(context.Context, Chats) (*Report, error)) (*CapacityReport, error) {
 	m := c.model()
 	places := float64(connections-2) / (1 + 1.0/mixedPerAgent + 1.0/mixedPerSupervisor) // agents and supervisors are rounded up
 	search := limitSearch{first: c.Conversations, least: int(math.Ceil(m.perPlace())), most: int(math.Floor(places) * m.perPlace())}
@@ -70,7 +64,7 @@ func (c Capacity) Run(ctx context.Context, connections int, measure func(context
 		Talk: m.talk.Seconds(), Started: time.Now().UTC()}
 	for load := search.next(nil); load > 0 && len(rep.Steps) < c.Steps && rep.OK(); load = search.next(rep.Steps) {
 		c.Progress(fmt.Sprintf("step %d of at most %d, %d conversations:", len(rep.Steps)+1, c.Steps, load), 0, 0)
-		step, run, err := c.step(ctx, load, measure)
+		step, run, err := c.step(ctx, load, runStep)
 		if err != nil {
 			return nil, err
 		}
@@ -84,7 +78,7 @@ func (c Capacity) Run(ctx context.Context, connections int, measure func(context
 }
 
 // step measures one load. A step that meets a barrier ends at once, and has an empty report.
-func (c Capacity) step(ctx context.Context, load int, measure func(context.Context, Chats) (*Report, error)) (Step, *Report, error) {
+func (c Capacity) step(ctx context.Context, load int, runStep func(context.Context, Chats) (*Report, error)) (Step, *Report, error) {
 	running, abort := context.WithCancelCause(ctx)
 	defer abort(nil)
 	run := c.scenario(load)
@@ -99,11 +93,11 @@ func (c Capacity) step(ctx context.Context, load int, measure func(context.Conte
 		}
 	}
 	step := Step{Conversations: load, Connections: run.Connections()}
-	rep, err := measure(running, run)
+	rep, err := runStep(running, run)
 	if err != nil {
 		run.Fault(err.Error())
 	}
-	if b, met := errors.AsType[Resource](context.Cause(running)); met && !errors.Is(err, ErrNotRestored) {
+	if b, met := errors.AsType[Resource](context.Cause(running)); met && !errors.Is(err, ErrNotRemoved) {
 		step.Resource = b
 		return step, &Report{}, nil
 	}

@@ -65,6 +65,7 @@ type CentreSize struct {
 	ShowAck     Quantiles `json:"show_ack_ms,omitzero"`
 
 	Lost       int64  `json:"lost"`
+	Late       int64  `json:"late"`
 	Duplicated int64  `json:"duplicated"`
 	OutOfOrder int64  `json:"out_of_order"`
 	Failed     int64  `json:"failed"`
@@ -77,6 +78,7 @@ type CentreSize struct {
 
 func (s *CentreSize) tell(t *counters) {
 	s.Lost, s.Duplicated, s.OutOfOrder, s.Failed = t.lost.Load(), t.duplicated.Load(), t.outOfOrder.Load(), t.failed.Load()
+	s.Late = t.late.Load()
 	s.Audited, s.TurnedAway, s.FirstFault = t.audited.Load(), t.turnedAway.Load(), t.firstFault()
 }
 
@@ -86,10 +88,10 @@ func (c Centre) Compare(started time.Time, small, large CentreSize) *CentreRepor
 		CPUOfSmall: ratio(large.CPU, small.CPU), BytesOfSmall: ratio(large.Bytes, small.Bytes)}
 }
 
-// OK reports whether no message was lost, duplicated or out of order.
+// OK reports whether no message was lost, late, duplicated or out of order.
 func (r *CentreReport) OK() bool {
 	s, l := r.Small, r.Large
-	return s.Lost+s.Duplicated+s.OutOfOrder+l.Lost+l.Duplicated+l.OutOfOrder == 0
+	return s.Lost+s.Late+s.Duplicated+s.OutOfOrder+l.Lost+l.Late+l.Duplicated+l.OutOfOrder == 0
 }
 
 // Write prints the report for people.
@@ -146,11 +148,12 @@ func (r *CentreReport) Write(w io.Writer) {
 		}
 	}
 	for _, size := range sizes {
-		fmt.Fprintf(w, "  %d agents: lost %d, duplicated %d, out of order %d, failed %d; %d conversations read again\n",
-			size.Agents, size.Lost, size.Duplicated, size.OutOfOrder, size.Failed, size.Audited)
+		fmt.Fprintf(w, "  %d agents: lost %d, duplicated %d, out of order %d, failed %d, late %d; %d conversations read again\n",
+			size.Agents, size.Lost, size.Duplicated, size.OutOfOrder, size.Failed, size.Late, size.Audited)
 		if size.FirstFault != "" {
 			fmt.Fprintf(w, "  first fault: %s\n", size.FirstFault)
 		}
 		size.Profile.Write(w)
 	}
+	writeVerdict(w, r.OK() && s.Failed+l.Failed == 0)
 }

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"parley/client"
+	"parley/engine/id"
 )
 
 // The centre of the scenario. These are assumptions, not measurements of a real centre.
@@ -68,13 +68,13 @@ func (c Centre) BeforeKill() time.Duration {
 // centreRun is the state of one run.
 type centreRun struct {
 	Centre
-	fixture                    Fixture
-	registry                   *registry
-	agents, supervisors, walls consoles
-	noGap                      bool // as in mix
-	killed                     time.Time
-	leaver                     string // a further agent, who is deactivated
-	report                     CentreSize
+	fixture                               *Fixture
+	group                                 *registry
+	inboxes                               []string
+	everybody, agents, supervisors, walls consoles
+	noGap                                 bool // as in mix
+	killed                                time.Time
+	report                                CentreSize
 }
 
 // Run measures one centre. Figures with faults are no error; an error means that nothing could be measured.
@@ -82,106 +82,100 @@ func (c Centre) Run(ctx context.Context) (CentreSize, error) {
 	ctx, abort := context.WithCancelCause(ctx)
 	defer abort(nil)
 	pace, noGap := time.Duration(float64(MixedPace)/c.Speed), c.Conversations > 0
-	c.WarmUp, c.Patience, c.Watch = pace, time.Minute, func(Message) {}
+	c.WarmUp, c.Patience = pace, time.Minute
 	if noGap {
 		c.WarmUp *= fillPaces
 	} else {
 		c.Conversations = c.Agents
 	}
 	c.Rate, c.Mixed, c.Audit = float64(c.Conversations)/pace.Seconds(), true, true
-	all := &counters{abort: abort}
-	r := &centreRun{Centre: c, noGap: noGap, registry: newRegistry(all, c.Chats), report: CentreSize{Agents: c.Agents, Queues: c.Queues}}
-	defer r.registry.closeAgents()
-	for _, step := range []func(context.Context) error{r.signIn, r.deactivate, r.work} {
-		if err := step(ctx); err != nil {
-			return CentreSize{}, explain(ctx, err)
+	r := &centreRun{Centre: c, noGap: noGap, group: c.newGroup(abort), report: CentreSize{Agents: c.Agents, Queues: c.Queues}}
+	r.group.Speed, r.group.Record = c.Speed, c.Record
+	err := c.withFixture(ctx, mixedPerAgent, func(f *Fixture) error {
+		r.fixture = f
+		defer r.group.closeAgents()
+		if most := c.MaxConversations() / mixedPerAgent * f.Limit; c.Conversations > most {
+			return fmt.Errorf("the centre allows %d conversations for each agent, so these can hold only %d", f.Limit, most)
 		}
-	}
-	r.report.tell(all)
-	return r.report, nil
+		for _, step := range []func(context.Context) error{r.signIn, r.deactivate, r.work} {
+			if err := step(ctx); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	r.report.tell(r.group.Counters)
+	return r.report, explain(ctx, err)
 }
 
-func (r *centreRun) everybody() consoles { return slices.Concat(r.agents, r.supervisors, r.walls) }
+// leaver returns the number of a further agent, who is deactivated. The agents, supervisors and walls come before it.
+func (r *centreRun) leaver() int { return r.Agents + r.Queues + centreWalls }
 
-// create creates the centre, and returns the tokens of everybody.
-func (r *centreRun) create(ctx context.Context) (tokens []string, err error) {
+// agentFields returns the settings of the person with a number.
+func (r *centreRun) agentFields(number int) object {
+	switch f := r.fixture; {
+	case number < r.Agents:
+		return f.AgentFields(number, nil, number%r.Queues)
+	case number < r.Agents+r.Queues:
+		return f.AgentFields(number, object{"role": "supervisor", "access": "own_queues"}, number-r.Agents)
+	case number < r.leaver():
+		return f.AgentFields(number, object{"role": "supervisor", "access": "all_queues"})
+	default:
+		return f.AgentFields(number, nil, 0)
+	}
+}
+
+// create creates the centre, and returns the seats of everybody.
+func (r *centreRun) create(ctx context.Context) (seats []Seat, err error) {
 	r.Progress("creating queues", 0, 0)
-	if r.fixture, err = newFixture(ctx, r.URL, r.Token, mixedPerAgent, r.Queues, true); err != nil {
+	if r.inboxes, err = putQueues(ctx, r.fixture, r.Queues, true); err != nil {
 		return nil, err
 	}
-	for range r.Agents {
-		r.agents = append(r.agents, &console{})
-	}
-	for _, q := range r.fixture.queues {
-		r.supervisors = append(r.supervisors, &console{supervises: true, queue: q, team: newID("tem")})
-	}
-	for range centreWalls {
-		r.walls = append(r.walls, &console{supervises: true})
-	}
-	r.leaver = newID("agt")
-	if err := client.REST(ctx, r.URL, r.Token, "put_agent", r.agentFields(r.leaver, 0), nil); err != nil {
-		return nil, err
-	}
-	people := r.everybody()
-	tokens, ids := make([]string, len(people)), make([]string, len(people))
-	err = forAll("creating agents", len(people), r.Progress, func(i int) (err error) {
-		ids[i] = newID("agt")
-		body := r.agentFields(ids[i], i)
-		if p := people[i]; p.queue != "" {
-			body["role"], body["access"], body["queues"] = "supervisor", "own_queues", []map[string]any{{"queue": p.queue}}
-		} else if p.supervises {
-			body["role"], body["access"], body["queues"] = "supervisor", "all_queues", []map[string]any{}
-		}
-		if err = client.REST(ctx, r.URL, r.Token, "put_agent", body, nil); err == nil {
-			tokens[i], err = signIn(ctx, r.URL, r.Token, ids[i])
-		}
-		return err
-	})
+	tokens, err := r.fixture.Enrol(ctx, r.leaver()+1, r.agentFields)
 	if err != nil {
 		return nil, err
 	}
-	return tokens, r.createTeams(ctx, ids[:r.Agents], ids[r.Agents:])
+	for i, token := range tokens[:r.leaver()] {
+		seat := Seat{Token: token, Supervises: i >= r.Agents}
+		if seat.Supervises && i < r.Agents+r.Queues {
+			seat.Team = r.fixture.ID(id.Team, i-r.Agents)
+		}
+		seats = append(seats, seat)
+	}
+	return seats, r.createTeams(ctx)
 }
 
 // createTeams gives each supervisor a team of the first members of their queue.
-func (r *centreRun) createTeams(ctx context.Context, agents, supervisors []string) error {
+func (r *centreRun) createTeams(ctx context.Context) error {
+	f := r.fixture
 	return forAll("creating teams", r.Queues, r.Progress, func(q int) error {
 		members := []string{}
 		if q == 0 {
-			members = append(members, r.leaver)
+			members = append(members, f.ID(id.Agent, r.leaver()))
 		}
-		for i := q; i < len(agents) && len(members) < teamSize; i += r.Queues {
-			members = append(members, agents[i])
+		for i := q; i < r.Agents && len(members) < teamSize; i += r.Queues {
+			members = append(members, f.ID(id.Agent, i))
 		}
-		return client.REST(ctx, r.URL, r.Token, "put_team", map[string]any{
-			"id": r.supervisors[q].team, "name": fmt.Sprintf("Team %03d", q+1), "members": members, "supervisors": supervisors[q : q+1],
+		return f.API.Do(ctx, "put_team", object{
+			"id": f.ID(id.Team, q), "name": fmt.Sprintf("%s.%03d", f.Name, q+1), "members": members,
+			"supervisors": []string{f.ID(id.Agent, r.Agents+q)}, "archived": false,
 		}, nil)
 	})
 }
 
-func (r *centreRun) agentFields(agent string, index int) map[string]any {
-	return map[string]any{"id": agent, "name": fmt.Sprintf("Seat %05d", index+1), "login": agent, "role": "agent", "limit": mixedPerAgent,
-		"queues": []map[string]any{{"queue": r.fixture.queues[index%r.Queues]}}}
-}
-
 // signIn creates the centre, and measures how its consoles sign in. All say hello first, so that its CPU time can be told apart.
 func (r *centreRun) signIn(ctx context.Context) error {
-	tokens, err := r.create(ctx)
+	seats, err := r.create(ctx)
 	if err != nil {
 		return err
 	}
-	people, before := r.everybody(), r.cpu()
-	if err := forAll("connecting agents", len(people), r.Progress, func(i int) error { return people[i].open(ctx, r, tokens[i]) }); err != nil {
-		return fmt.Errorf("connect an agent: %w", err)
+	before := r.cpu()
+	if r.everybody, err = r.group.ConnectConsoles(ctx, seats, r.Progress); err != nil {
+		return err
 	}
-	r.report.HelloCPU, r.report.HelloBytes = microseconds(r.cpu()-before)/float64(len(people)), float64(r.agents[0].helloBytes.Load())
-	if err := forAll("loading consoles", len(people), r.Progress, func(i int) error { return people[i].signIn(ctx) }); err != nil {
-		return fmt.Errorf("load a console: %w", err)
-	}
-	if fault := r.registry.tally.firstFault(); fault != "" {
-		return fmt.Errorf("load a console: %s", fault)
-	}
-	if err := people.await(ctx, "the first value of a subscription", (*console).shown); err != nil {
+	r.agents, r.supervisors, r.walls = r.everybody[:r.Agents], r.everybody[r.Agents:][:r.Queues], r.everybody[r.Agents+r.Queues:]
+	r.report.HelloCPU, r.report.HelloBytes = microseconds(r.cpu()-before)/float64(len(seats)), r.agents.HelloBytes()
+	if err := r.everybody.Load(ctx, r.Progress); err != nil {
 		return err
 	}
 	r.report.SignInBytes, r.report.WallSignInBytes = r.agents.bytes()/float64(r.Agents), r.walls.bytes()/centreWalls
@@ -189,29 +183,20 @@ func (r *centreRun) signIn(ctx context.Context) error {
 }
 
 // deactivate measures the most that one watcher receives when an agent is deactivated. The wall of the first team shows that agent.
-func (r *centreRun) deactivate(ctx context.Context) error {
+func (r *centreRun) deactivate(ctx context.Context) (err error) {
 	rest(ctx, wallsSettle, "deactivating an agent", r.Progress)
-	watchers := slices.Concat(r.walls, r.supervisors[:1])
-	for _, c := range watchers {
-		c.agentBytes.Store(0)
-	}
-	body := r.agentFields(r.leaver, 0)
+	body := r.agentFields(r.leaver())
 	body["deactivated"] = true
-	if err := client.REST(ctx, r.URL, r.Token, "put_agent", body, nil); err != nil {
-		return err
-	}
-	err := watchers.await(ctx, "the push of a deactivation", func(c *console) bool { return c.agentBytes.Load() > 0 })
-	pause(ctx, wallsSettle)
-	for _, c := range watchers {
-		r.report.DeactivationBytes = max(r.report.DeactivationBytes, float64(c.agentBytes.Load()))
-	}
+	r.report.DeactivationBytes, err = slices.Concat(r.walls, r.supervisors[:1]).LargestAgentPush(ctx, wallsSettle, func() error {
+		return r.fixture.API.Do(ctx, "put_agent", body, nil)
+	})
 	return err
 }
 
 // work lets everybody work, measures them after a warm-up, and reads the conversations again.
 func (r *centreRun) work(ctx context.Context) error {
-	book, all := &ledger{}, r.registry.tally
-	talks, err := r.connect(ctx, r.registry, r.fixture.inboxes, book, nil, nil)
+	talks, err := r.connect(ctx, r.group, r.inboxes, nil, nil)
+	defer closeCustomers(talks)
 	if err != nil {
 		return err
 	}
@@ -222,22 +207,19 @@ func (r *centreRun) work(ctx context.Context) error {
 		stop()
 		cancel()
 		wg.Wait()
-		for _, t := range talks {
-			t.conn.Close()
-		}
 	}()
 	for _, t := range talks {
-		t.mix.midway, t.mix.outage, t.mix.noGap = true, true, r.noGap
+		t.Mix.Midway, t.Mix.Outage, t.Mix.NoGap = true, true, r.noGap
 	}
-	finished := r.talk(ctx, working, talks, nil, all)
+	finished := r.talk(ctx, working, r.group, talks, nil)
 	wg.Go(func() { <-finished })
 	wg.Go(func() { r.changeSettings(ctx, working) })
 	rest(ctx, r.WarmUp, "warming up", r.Progress)
-	if err := r.measure(ctx, talks); err != nil {
+	if err := r.measure(ctx); err != nil {
 		return err
 	}
 	if r.ShowTabs {
-		if err := r.showTabs(ctx, talks[0]); err != nil {
+		if err := r.showTabs(ctx); err != nil {
 			return err
 		}
 	}
@@ -246,38 +228,53 @@ func (r *centreRun) work(ctx context.Context) error {
 	wg.Wait()
 	if !r.NoKill {
 		for _, t := range talks {
-			r.report.CustomerResumeSeconds = max(r.report.CustomerResumeSeconds, time.UnixMilli(t.resumed.Load()).Sub(r.killed).Seconds())
+			r.report.CustomerResumeSeconds = max(r.report.CustomerResumeSeconds, t.ResumedAt().Sub(r.killed).Seconds())
 		}
 	}
-	remaining := r.Chats
-	remaining.Others = r.Others[:max(0, len(r.Others)-1)]
-	return remaining.audit(ctx, book, all)
+	return r.group.AuditAll(ctx, r.Token, r.Progress)
 }
 
 // changeSettings changes an agent, a membership, a queue and a label in turn, until working ends.
 func (r *centreRun) changeSettings(ctx, working context.Context) {
-	admin, err := client.Open(ctx, r.registry.options(r.Gateways(), map[string]any{"role": "agent", "token": r.Token, "short": true}, func(client.Frame) {}), nil)
+	admin, err := r.group.OpenAdministrator(ctx, r.Token)
 	if err == nil {
 		defer admin.Close()
 	}
-	label := newID("lbl")
+	f := r.fixture
 	for n := 0; err == nil && pause(working, time.Duration(float64(changeEvery)/r.Speed)); n++ {
-		i, name := n%r.Agents, fmt.Sprintf("Name %05d", n)
-		agent, queue := r.agents[i].id, r.fixture.queues[i%r.Queues]
-		cmd, body := "put_agent", r.agentFields(agent, i)
-		switch body["name"] = name; n % 4 {
+		i, name := n%r.Agents, fmt.Sprintf("%s, change %d", f.Name, n)
+		cmd, body := "put_agent", r.agentFields(i)
+		body["name"] = name
+		switch n % 4 {
 		case 1:
-			cmd, body = "put_member", map[string]any{"queue": queue, "agent": agent, "rank": 2}
+			cmd, body = "put_member", object{"queue": f.ID(id.Queue, i%r.Queues), "agent": f.ID(id.Agent, i), "rank": 2}
 		case 2:
-			cmd, body = "put_queue", map[string]any{"id": r.fixture.Queue, "name": name, "pool": r.fixture.Pool}
+			cmd, body = "put_queue", object{"id": f.ID(id.Queue, 0), "name": name, "pool": f.ID(id.Pool, 0)}
 		case 3:
-			cmd, body = "put_label", map[string]any{"id": label, "name": name}
+			cmd, body = "put_label", object{"id": f.ID(id.Label, 0), "name": name}
 		}
-		err = r.registry.command(ctx, admin, cmd, body)
+		err = r.group.command(ctx, admin, cmd, body)
 	}
 	if err != nil && ctx.Err() == nil {
-		r.registry.tally.note(&r.registry.tally.failed, "change of the settings: %v", err)
+		r.group.Fail("change of the settings: %v", err)
 	}
+}
+
+// hiddenFor is how long tabs stay paused, before the time is compressed.
+const hiddenFor = 10 * time.Second
+
+// showTabs pauses the tabs of all agents, and measures how they are shown again.
+func (r *centreRun) showTabs(ctx context.Context) error {
+	if err := r.agents.Hide(ctx, r.Progress); err != nil {
+		return err
+	}
+	rest(ctx, time.Duration(float64(hiddenFor)/r.Speed), "working", r.Progress)
+	r.Progress("showing tabs", 0, 0)
+	r.group.DiscardFigures()
+	began := time.Now()
+	err := r.agents.Show(ctx)
+	r.report.ShowSeconds, r.report.ShowAck = time.Since(began).Seconds(), r.group.Ack.quantiles()
+	return err
 }
 
 // cpu returns the CPU time of the nodes that run.
@@ -286,14 +283,7 @@ func (r *centreRun) cpu() time.Duration { return readUsages(r.PIDs).sum().cpu }
 // kill kills the last node, and measures the time until its consoles are back.
 func (r *centreRun) kill(ctx context.Context) error {
 	last, rep := len(r.PIDs)-1, &r.report
-	var lost consoles
-	for _, c := range r.everybody() {
-		if c.conn.Gateway() == r.Gateways()[last] {
-			c.lost()
-			c.lostAtBytes.Store(c.bytes.Load())
-			lost = append(lost, c)
-		}
-	}
+	lost := r.everybody.ExpectLoss(r.Gateways()[last])
 	r.Progress("killing a gateway", 0, 0)
 	r.killed = time.Now()
 	others, own := readUsages(r.PIDs[:last]).sum().cpu, OwnCPU()
@@ -301,54 +291,37 @@ func (r *centreRun) kill(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if r.PIDs = append(slices.Clone(r.PIDs[:last]), pid); pid != 0 {
+	r.PIDs = append(slices.Clone(r.PIDs[:last]), pid)
+	if pid != 0 {
 		rep.RestartSeconds = time.Since(r.killed).Seconds()
 	}
-	if err := r.everybody().await(ctx, "the return of a console", (*console).shown); err != nil {
+	if err := r.everybody.AwaitShown(ctx, "the return of a console"); err != nil {
 		return err
 	}
 	rep.ResumeSeconds = time.Since(r.killed).Seconds()
 	rep.ResumeCores, rep.ResumeClientCores = (r.cpu()-others).Seconds()/rep.ResumeSeconds, (OwnCPU()-own).Seconds()/rep.ResumeSeconds
-	return r.measureReturn(ctx, slices.DeleteFunc(lost, func(c *console) bool { return c.supervises }))
-}
-
-// measureReturn reports on the agents of the killed node, whose consoles are back.
-func (r *centreRun) measureReturn(ctx context.Context, agents consoles) error {
-	err := agents.await(ctx, "the work of an agent", (*console).works)
-	if err != nil || len(agents) == 0 {
-		return err
-	}
-	var waits []float64
-	for _, c := range agents {
-		waits = append(waits, time.UnixMilli(c.workingSince.Load()).Sub(r.killed).Seconds())
-		r.report.ResumeBytes += float64(c.returnBytes.Load()) / float64(len(agents))
-	}
-	slices.Sort(waits)
-	r.report.AgentResumeSeconds = waits[len(waits)*99/100]
-	return nil
+	working, bytes, err := lost.AwaitWork(ctx)
+	rep.AgentResumeSeconds, rep.ResumeBytes = max(0, working.Sub(r.killed).Seconds()), bytes
+	return err
 }
 
 // measure measures the first half of the duration, kills a gateway, and measures the second half, or until its consoles are back.
-func (r *centreRun) measure(ctx context.Context, talks []*customer) error {
-	t := talks[0] // it has the figures of all
-	runtime.GC()  // a collection of the clients' heap would count as a delay of the server
+func (r *centreRun) measure(ctx context.Context) error {
+	t := r.group
+	runtime.GC() // a collection of the clients' heap would count as a delay of the server
 	if r.Begun != nil {
 		r.Begun()
 	}
-	t.discardFigures()
+	t.DiscardFigures()
 	rep, n := &r.report, float64(r.Agents)
 	began, cpu, agents, supervisors, walls := time.Now(), r.cpu(), r.agents.bytes(), r.supervisors.bytes(), r.walls.bytes()
 	own := OwnCPU()
 	rest(ctx, r.BeforeKill(), "working", r.Progress)
 	used, seconds := r.cpu()-cpu, time.Since(began).Seconds()
 	rep.CPUBeforeKill, rep.Cores, rep.ClientCores = microseconds(used)/n, used.Seconds()/seconds, (OwnCPU()-own).Seconds()/seconds
-	rep.Ack, rep.Offer = t.ack.quantiles(), t.offer.quantiles()
-	for _, t := range talks {
-		if t.served.Load() {
-			rep.Open++
-		}
-	}
-	rep.Rate = float64(t.messages.Load()) / seconds
+	rep.Ack, rep.Offer = t.Ack.quantiles(), t.Offer.quantiles()
+	rep.Open = int(t.Served.Load())
+	rep.Rate = float64(t.Messages.Load()) / seconds
 	for _, pid := range r.PIDs {
 		rep.PeakRSS = max(rep.PeakRSS, float64(peakRSS(pid)))
 	}
@@ -363,7 +336,7 @@ func (r *centreRun) measure(ctx context.Context, talks []*customer) error {
 		}
 	}
 	rest(ctx, max(0, r.Duration-time.Since(began)), "working", r.Progress)
-	rep.Seconds, rep.Messages, rep.CPU = time.Since(began).Seconds(), float64(t.messages.Load())/n, microseconds(r.cpu()+ofKilled-cpu)/n
+	rep.Seconds, rep.Messages, rep.CPU = time.Since(began).Seconds(), float64(t.Messages.Load())/n, microseconds(r.cpu()+ofKilled-cpu)/n
 	agents, supervisors, walls = r.agents.bytes()-agents, r.supervisors.bytes()-supervisors, r.walls.bytes()-walls
 	rep.Bytes = (agents + supervisors + walls) / n
 	rep.AgentBytes, rep.SupervisorBytes, rep.WallBytes = agents/n, supervisors/float64(r.Queues), walls/centreWalls

@@ -8,7 +8,6 @@ import (
 	"os/signal"
 	"runtime"
 	"strconv"
-	"strings"
 	"syscall"
 	"time"
 )
@@ -55,16 +54,6 @@ func UntilHangUp(parent context.Context) context.Context {
 func ServeCommand(connections int) (args, env []string) {
 	return []string{"serve", "--json", "--port", "0", "--ops-port", "0", "--log-level", "error"},
 		[]string{"PARLEY_PEERS_GOSSIP_PORT=0", "PARLEY_PEERS_LINK_PORT=0", "PARLEY_OUTGOING_ALLOW=127.0.0.1", "PARLEY_LIMITS_CONNECTIONS=" + strconv.Itoa(2*connections+100)}
-}
-
-// Administrator signs in with the link that a new server prints, and returns the token.
-func Administrator(ctx context.Context, url, link string) (string, error) {
-	_, secret, _ := strings.Cut(link, "#link=")
-	token, err := Redeem(ctx, url, secret)
-	if err != nil {
-		return "", fmt.Errorf("sign in to the server: %w", err)
-	}
-	return token, nil
 }
 
 // PID returns the id of the process.

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -16,13 +17,19 @@ import (
 	"parley/internal/jsonscan"
 )
 
+// Seat says who sits at a console.
+type Seat struct {
+	Token      string
+	Limit      int // conversations that an agent can hold
+	Supervises bool
+	Team       string // that a supervisor's wall shows; empty: the whole centre
+}
+
 // console is a simulated agent or supervisor who also sends what the console does. It counts the results of its subscriptions, and does
 // not decode them.
 type console struct {
 	*agent
-	supervises   bool
-	queue        string // to which a supervisor is limited; empty: all queues
-	team         string // of the members of that queue
+	Seat
 	viewingEvery time.Duration
 
 	agentBytes               atomic.Int64 // of the pushes of agents
@@ -56,11 +63,10 @@ type heldValue struct {
 func request(cmd string, body any) client.Command { return client.Command{Name: cmd, Body: body} }
 
 // open says hello.
-func (c *console) open(ctx context.Context, r *centreRun, token string) (err error) {
-	d := r.registry
+func (c *console) open(ctx context.Context, d *registry) (err error) {
 	c.mu.values = map[string]heldValue{}
-	o := d.options(d.agentsAt(), object{"role": "agent", "token": token, "short": true}, nil)
-	o.Received = func(f client.Frame, size int) { c.received(f, size, d.tally) }
+	o := d.options(d.agentsAt(), object{"role": "agent", "token": c.Token, "short": true}, nil)
+	o.Received = func(f client.Frame, size int) { c.received(f, size, d.Counters) }
 	o.Noted = func(n client.Note) {
 		d.noted(n)
 		switch n.What {
@@ -70,17 +76,18 @@ func (c *console) open(ctx context.Context, r *centreRun, token string) (err err
 			go c.load(ctx) // it ends with the session
 		}
 	}
-	if r.Record != nil {
-		o.Sent = func(frame []byte) { fmt.Fprintf(r.Record, "{\"page\":%q,\"frame\":%s}\n", c.kind(), frame) }
+	if d.Record != nil {
+		o.Sent = func(frame []byte) { fmt.Fprintf(d.Record, "{\"page\":%q,\"frame\":%s}\n", c.kind(), frame) }
 	}
 	c.page.Lock()
 	defer c.page.Unlock()
-	if c.agent, err = d.openAgent(ctx, o); err != nil {
+	if c.agent, err = d.openAgent(ctx, o, c.Limit); err != nil {
 		return err
 	}
-	c.agent.console, c.viewingEvery = c, time.Duration(float64(viewingEvery)/r.Speed)
-	if c.page.shell = c.number(shellSubscriptions(c.id)...); c.supervises {
-		c.page.pane = c.number(wallSubscriptions(c.team)...)
+	c.agent.console, c.viewingEvery = c, time.Duration(float64(viewingEvery)/cmp.Or(d.Speed, 1))
+	c.page.shell = c.number(shellSubscriptions(c.id)...)
+	if c.Supervises {
+		c.page.pane = c.number(wallSubscriptions(c.Team)...)
 	} else {
 		c.page.pane = c.number(homeSubscriptions()...)
 	}
@@ -89,9 +96,9 @@ func (c *console) open(ctx context.Context, r *centreRun, token string) (err err
 
 func (c *console) kind() string {
 	switch {
-	case c.team != "":
+	case c.Team != "":
 		return "supervisor"
-	case c.supervises:
+	case c.Supervises:
 		return "wall"
 	}
 	return "agent"
@@ -151,10 +158,10 @@ func (c *console) ask(ctx context.Context, requests ...client.Command) {
 	if ctx.Err() != nil {
 		return
 	}
-	due, cancel := context.WithTimeout(ctx, c.registry.patience)
+	due, cancel := context.WithTimeout(ctx, c.registry.Patience)
 	defer cancel()
 	if err := c.conn.DoAll(due, requests...); err != nil && ctx.Err() == nil {
-		c.registry.tally.note(&c.registry.tally.failed, "console of %s: %v", c.id, err)
+		c.registry.Fail("console of %s: %v", c.id, err)
 	}
 }
 
@@ -189,7 +196,8 @@ func (c *console) unsubscribe(subs []protocol.Subscribe) (requests []client.Comm
 
 // signIn loads the first page, and has an agent accept work.
 func (c *console) signIn(ctx context.Context) error {
-	if c.load(ctx); c.supervises {
+	c.load(ctx)
+	if c.Supervises {
 		return nil
 	}
 	return c.registry.command(ctx, c.conn, "presence", object{"state": "accepting"})
@@ -200,15 +208,15 @@ func (c *console) load(ctx context.Context) {
 	c.page.Lock()
 	defer c.page.Unlock()
 	var views []string
-	if c.supervises {
+	if c.Supervises {
 		views = append(views, "agents")
 	}
 	requests := c.renew(slices.Concat(c.page.shell, c.page.pane), views...)
 	if c.page.opened {
 		requests = append(requests, request("open", object{"conv": c.page.conv}))
 	}
-	if c.supervises {
-		wall := protocol.Watch{View: "agents", Wall: &protocol.WallQuery{Team: c.team}}
+	if c.Supervises {
+		wall := protocol.Watch{View: "agents", Wall: &protocol.WallQuery{Team: c.Team}}
 		requests = append(requests, request("watch", wall))
 	}
 	c.ask(ctx, requests...)
@@ -228,7 +236,7 @@ func (c *console) renew(subs []protocol.Subscribe, views ...string) []client.Com
 		c.mu.awaited[sub] = true
 		subs[i].Version = c.mu.values[sub].version
 	}
-	return append(subscribe(subs), request("watch", protocol.Watch{View: "queues", WaitingOnly: !c.supervises}))
+	return append(subscribe(subs), request("watch", protocol.Watch{View: "queues", WaitingOnly: !c.Supervises}))
 }
 
 func (c *console) lost() {
@@ -256,29 +264,3 @@ func (c *console) shown() bool {
 
 // works reports whether the agent has the conversations and offers on the present connection.
 func (c *console) works() bool { return c.workingSince.Load() != 0 }
-
-// consoles is a group of them.
-type consoles []*console
-
-// bytes returns what all have received.
-func (all consoles) bytes() (sum float64) {
-	for _, c := range all {
-		sum += float64(c.bytes.Load())
-	}
-	return sum
-}
-
-// await waits until a condition holds for each console.
-func (all consoles) await(ctx context.Context, what string, holds func(*console) bool) error {
-	for _, c := range all {
-		for late := time.Now().Add(c.registry.patience); !holds(c); {
-			if !pause(ctx, 20*time.Millisecond) {
-				return ctx.Err()
-			}
-			if time.Now().After(late) {
-				return fmt.Errorf("%s: %w", what, errPatience)
-			}
-		}
-	}
-	return nil
-}

@@ -11,8 +11,6 @@ import (
 
 const day = 24 * time.Hour
 
-type object = map[string]any
-
 func subscription(cmd string, body any, fields ...string) protocol.Subscribe {
 	data, _ := json.Marshal(body) // the bodies have only texts and numbers
 	return protocol.Subscribe{Cmd: cmd, Body: data, Fields: fields}

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"errors"
 	"fmt"
 	"sync"
 	"sync/atomic"
@@ -12,6 +13,7 @@ import (
 // counters count faults and other events, and keep the first descriptions of faults.
 type counters struct {
 	lost, duplicated, outOfOrder, failed, taken atomic.Int64
+	late                                        atomic.Int64 // messages that did not reach a reader in time; the audit decides whether they are lost
 	resumed, repeated, refused, audited         atomic.Int64
 	overheard                                   atomic.Int64 // messages that an agent got without being assigned
 	turnedAway                                  atomic.Int64 // how often a busy server made a new customer wait for over a minute
@@ -21,6 +23,7 @@ type counters struct {
 	abort                                       func(error)  // ends the run; may be nil
 }
 
+// note counts a fault in one of the counters.
 func (t *counters) note(n *atomic.Int64, format string, args ...any) {
 	n.Add(1)
 	words := fmt.Sprintf(format, args...)
@@ -30,6 +33,7 @@ func (t *counters) note(n *atomic.Int64, format string, args ...any) {
 	}
 }
 
+// firstFault describes the first fault, if there was one.
 func (t *counters) firstFault() string {
 	s, _ := t.words.Load().(string)
 	return s
@@ -51,3 +55,6 @@ func (t *counters) count(n client.Note) {
 		t.note(&t.outOfOrder, "%s was not resumed", n.Conv)
 	}
 }
+
+// errDiskFull ends a run. Clients would repeat their commands until their patience ends, and the messages would count as lost.
+var errDiskFull = errors.New("the disk of the server is full, so there are no figures. Free some space; a temporary server uses the folder that TMPDIR names")

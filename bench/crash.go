@@ -3,7 +3,6 @@ package bench
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"parley/client"
 	"parley/gateway/protocol"
@@ -27,9 +26,9 @@ func (h History) Annotate(ctx context.Context, notes int) error {
 	if err != nil || len(page.Rows) == 0 { // a few conversations have no open one among them
 		return err
 	}
-	supervisor := Chats{Token: h.Token, Patience: time.Minute}
+	supervisor := API{Gateways: []string{h.URL}, Token: h.Token}
 	return forAll("writing notes", notes, h.Progress, func(i int) error {
 		note := protocol.Send{Conv: page.Rows[i%len(page.Rows)].Conv, Text: noteText}
-		return supervisor.patiently(ctx, h.URL, "note", note, nil)
+		return supervisor.Do(ctx, "note", note, nil)
 	})
 }

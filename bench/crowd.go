@@ -4,10 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"sync/atomic"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"parley/client"
 )
@@ -52,6 +49,7 @@ type CrowdReport struct {
 	Profile
 
 	Lost       int64  `json:"lost" bench:"sum"`
+	Late       int64  `json:"late" bench:"sum"`
 	Duplicated int64  `json:"duplicated" bench:"sum"`
 	OutOfOrder int64  `json:"out_of_order" bench:"sum"`
 	Audited    int64  `json:"audited" bench:"sum"` // conversations that were read again at the end
@@ -63,7 +61,7 @@ type CrowdReport struct {
 // Run runs the scenario. A report with faults is no error; an error means that nothing could be measured.
 func (c Crowd) Run(ctx context.Context) (*CrowdReport, error) {
 	if c.Progress == nil {
-		c.Progress = func(string, int, int) {}
+		c.Progress = Quiet
 	}
 	ctx, abort := context.WithCancelCause(ctx)
 	defer abort(nil)
@@ -74,7 +72,7 @@ func (c Crowd) Run(ctx context.Context) (*CrowdReport, error) {
 func (c Crowd) run(ctx context.Context, all *counters) (*CrowdReport, error) {
 	rep := &CrowdReport{Scenario: "idle", Connections: c.Connections, Commit: c.Commit, Settings: c.Settings}
 	resumed, away := make(chan struct{}, c.Connections), newLatencies()
-	registry := newRegistry(all, Chats{URL: c.URL, Patience: time.Minute, Answer: time.Minute, Silence: 10 * time.Minute, Noted: func(n client.Note) {
+	noted := func(n client.Note) {
 		if n.What == client.Moved || n.What == client.Resumed {
 			away.add(n.Away)
 			select {
@@ -82,35 +80,23 @@ func (c Crowd) run(ctx context.Context, all *counters) (*CrowdReport, error) {
 			default:
 			}
 		}
-	}})
-	talks, convs := make([]*customer, c.Connections), make([]string, c.Connections)
-	defer func() {
-		for _, t := range talks {
-			if t != nil {
-				t.conn.Close()
-			}
-		}
-	}()
+	}
+	group := newRegistry(GroupOptions{
+		Gateways: []string{c.URL}, Counters: all, Patience: time.Minute, Answer: time.Minute, Silence: 10 * time.Minute,
+		Audit: true, Noted: noted,
+	})
+	talks := make([]*customer, c.Connections)
+	defer closeCustomers(talks)
 	var err error
 	rep.Connected, err = c.grow(ctx, "connecting customers", func(i int) error {
-		t := &customer{registry: registry, patience: registry.patience}
-		if err := t.dial(ctx, c.Inbox); err != nil {
+		talks[i] = group.NewCustomer(Habits{Inbox: c.Inbox})
+		if err := talks[i].Connect(ctx); err != nil {
 			return fmt.Errorf("connect customer %d: %w", i+1, err)
 		}
-		talks[i] = t
 		return nil
 	})
 	if err == nil && c.Inbox != "" {
-		rep.Conversation, err = c.grow(ctx, "beginning conversations", func(i int) error {
-			var started startAnswer
-			key, _, err := talks[i].begin(ctx, "Hello", &started)
-			if convs[i] = started.Conv; err != nil {
-				return err
-			}
-			talks[i].said = []string{key}
-			_, err = talks[i].received(ctx, talks[i].lines, delivery{key: key, seq: started.Seq}, "own first line")
-			return err
-		})
+		rep.Conversation, err = c.grow(ctx, "beginning conversations", func(i int) error { return talks[i].Enter(ctx) })
 	}
 	if err == nil && c.Inbox != "" && c.Storm { // the storm is short, so it ends before the search index begins
 		err = awaitIdle(ctx, []int{c.PID}, c.Connections, 0, c.Progress)
@@ -130,9 +116,9 @@ func (c Crowd) run(ctx context.Context, all *counters) (*CrowdReport, error) {
 		rep.Profile, err = c.Profiles.Finish(ctx)
 	}
 	if err == nil && c.Inbox != "" {
-		err = c.check(ctx, talks, convs, all)
+		err = c.check(ctx, group, talks)
 	}
-	rep.Audited = all.audited.Load()
+	rep.Audited, rep.Late = all.audited.Load(), all.late.Load()
 	rep.Lost, rep.Duplicated, rep.OutOfOrder, rep.FirstFault = all.lost.Load(), all.duplicated.Load(), all.outOfOrder.Load(), all.firstFault()
 	rep.LoadAverage = loadAverage()
 	if err != nil && rep.OK() {
@@ -142,16 +128,14 @@ func (c Crowd) run(ctx context.Context, all *counters) (*CrowdReport, error) {
 }
 
 // check has each customer send another message, which must have the next number on the same session, and reads all conversations again.
-func (c Crowd) check(ctx context.Context, talks []*customer, convs []string, all *counters) error {
-	book := &ledger{}
+func (c Crowd) check(ctx context.Context, group *registry, talks []*customer) error {
 	if err := forAll("writing again", len(talks), c.Progress, func(i int) error {
-		err := talks[i].echo(ctx, convs[i])
-		book.add(convs[i], talks[i].said)
-		return err
+		defer talks[i].Record()
+		return talks[i].Echo(ctx)
 	}); err != nil {
 		return err
 	}
-	return Chats{URL: c.URL, Token: c.Token, Patience: time.Minute, Progress: c.Progress}.audit(ctx, book, all)
+	return group.AuditAll(ctx, c.Token, c.Progress)
 }
 
 // storm ends all connections, and waits until each has resumed.
@@ -159,7 +143,7 @@ func (c Crowd) storm(ctx context.Context, rep *CrowdReport, talks []*customer, r
 	began := time.Now()
 	cpu := cpuOf([]int{c.PID}, func() {
 		for _, t := range talks {
-			t.conn.Move(otherSpelling(c.URL))
+			t.Reconnect()
 		}
 		for back := 0; back < len(talks) && err == nil; back++ {
 			if _, err = await(ctx, resumed, time.Minute); err != nil {
@@ -172,52 +156,22 @@ func (c Crowd) storm(ctx context.Context, rep *CrowdReport, talks []*customer, r
 	return err
 }
 
-// echo sends a message and waits until it comes back with its acknowledged number.
-func (t *customer) echo(ctx context.Context, conv string) error {
-	var ok sendAnswer
-	key := t.conn.Key()
-	if _, err := t.registry.do(ctx, t.conn, "send", key, map[string]any{"conv": conv, "text": "Still here"}, &ok); err != nil {
-		return err
-	}
-	t.said = append(t.said, key)
-	_, err := t.received(ctx, t.lines, delivery{key: key, seq: ok.Seq}, "own line")
-	return err
-}
-
-// AtOnce is how many clients are set up, or check their conversations, at the same time.
-const AtOnce = 64
-
-// forAll calls f for each number below n, for some at a time, until the first error.
-func forAll(stage string, n int, progress func(stage string, done, of int), f func(i int) error) error {
-	var done atomic.Int64
-	group, failed := errgroup.WithContext(context.Background())
-	group.SetLimit(AtOnce)
-	for i := 0; i < n && failed.Err() == nil; i++ {
-		group.Go(func() error {
-			defer done.Add(1)
-			return f(i)
-		})
-		progress(stage, int(done.Load()), n)
-	}
-	defer progress(stage, n, n)
-	return group.Wait()
-}
-
 // grow is forAll, and returns the server's memory for each call. It is nil without an operations port.
 func (c Crowd) grow(ctx context.Context, stage string, f func(i int) error) (*Memory, error) {
 	return memoryOfEach(ctx, c.Ops, c.Connections, func() error { return forAll(stage, c.Connections, c.Progress, f) })
 }
 
-// compare adds the figures of the reference relay, which only upgrades the connection and answers hello.
-func (r *CrowdReport) compare(floor *CrowdReport) {
+// Compare adds the figures of the reference relay, which only upgrades the connection and answers hello.
+func (r *CrowdReport) Compare(floor *CrowdReport) {
 	r.FloorResumeCPU, r.CPUOfFloor = floor.ResumeCPU, ratio(r.ResumeCPU, floor.ResumeCPU)
 	r.RateOfFloor, r.ResumeOfFloor = ratio(floor.StormSeconds, r.StormSeconds), ratio(r.Resume.P99, floor.Resume.P99)
 }
 
-func (r *CrowdReport) keep(rounds []*CrowdReport) { r.Rounds = rounds }
+// Keep adds the reports of the rounds.
+func (r *CrowdReport) Keep(rounds []*CrowdReport) { r.Rounds = rounds }
 
-// OK reports whether no message was lost, duplicated or out of order.
-func (r *CrowdReport) OK() bool { return r.Lost == 0 && r.Duplicated == 0 && r.OutOfOrder == 0 }
+// OK reports whether no message was lost, late, duplicated or out of order.
+func (r *CrowdReport) OK() bool { return r.Lost+r.Late+r.Duplicated+r.OutOfOrder == 0 }
 
 // Write prints the report for people.
 func (r *CrowdReport) Write(w io.Writer) {
@@ -238,7 +192,8 @@ func (r *CrowdReport) Write(w io.Writer) {
 		fmt.Fprintf(w, "  against it      %.2f of the rate, %.2f times the CPU, %.2f times the p99 of a resume\n", r.RateOfFloor, r.CPUOfFloor, r.ResumeOfFloor)
 		r.Settings.writeBias(w)
 	}
-	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d; %d conversations read again\n", r.Lost, r.Duplicated, r.OutOfOrder, r.Audited)
+	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d, late %d; %d conversations read again\n",
+		r.Lost, r.Duplicated, r.OutOfOrder, r.Late, r.Audited)
 	if len(r.Rounds) > 0 {
 		fmt.Fprintf(w, "  medians of %d rounds\n", len(r.Rounds))
 	}
@@ -246,4 +201,5 @@ func (r *CrowdReport) Write(w io.Writer) {
 	if r.FirstFault != "" {
 		fmt.Fprintf(w, "  first fault: %s\n", r.FirstFault)
 	}
+	writeVerdict(w, r.OK())
 }

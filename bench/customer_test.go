@@ -15,11 +15,11 @@ func TestOnlyReturnsFromTheKilledGatewayAreTimed(t *testing.T) {
 	}{
 		{"from the killed node", []string{"http://a", "http://b", "http://c"}, "http://c", true},
 		{"after a move to the killed node", []string{"http://a", "http://b", "http://c"}, "http://b", false},
-		{"from a single node by its other name", []string{"http://127.0.0.1"}, "http://localhost", true},
+		{"from a single node", []string{"http://a"}, "http://a", true},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
-			c := &customer{registry: &registry{gateways: tt.gateways, noted: func(client.Note) {}}}
+			c := newRegistry(GroupOptions{Gateways: tt.gateways, Counters: &counters{}}).NewCustomer(Habits{})
 			c.served.Store(true)
 			c.noted(client.Note{What: client.Resumed, From: tt.from})
 			if got := c.resumed.Load() != 0; got != tt.want {

@@ -1,8 +1,10 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"net"
+	"net/url"
 	"runtime"
 	"strings"
 	"sync/atomic"
@@ -21,4 +23,13 @@ func dialSpread(ctx context.Context, network, address string) (net.Conn, error) 
 		d.LocalAddr = &net.TCPAddr{IP: net.IPv4(127, 0, 0, byte(1+dials.Add(1)%sourceAddresses))}
 	}
 	return d.DialContext(ctx, network, address)
+}
+
+// hostPort returns the address to dial for the URL of a gateway.
+func hostPort(gateway string) string {
+	at, err := url.Parse(gateway)
+	if err != nil {
+		return gateway
+	}
+	return net.JoinHostPort(at.Hostname(), cmp.Or(at.Port(), at.Scheme))
 }

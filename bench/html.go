@@ -18,16 +18,20 @@ import (
 //go:embed report.html
 var reportHTML string
 
-var reportPage = template.Must(template.New("").Parse(reportHTML))
+var reportPage = template.Must(template.New("").Funcs(template.FuncMap{"colour": colour}).Parse(reportHTML))
+
+// colour returns the number of the colour for a line of a plot.
+func colour(line int) int { return line % 6 }
 
 // page is what the template shows.
 type page struct {
 	Scenario  string
-	Heading   string // the first line of the summary, which is too long for it
+	Verdict   *Verdict // nil: the scenario has no thresholds
+	Heading   string   // the first line of the summary, which is too long for it
 	Summary   string
 	Charts    []chart
 	Latencies []latencyRow
-	Series    []series
+	Plots     []Plot
 	Figures   [][2]string
 	numbers   []figure
 }
@@ -71,14 +75,6 @@ var charted = []struct {
 	{"Memory for each", "bytes", regexp.MustCompile(`^per_(\w+\.\w+)_bytes$`), 0},
 }
 
-// series is the line of a figure over time.
-type series struct {
-	Name             string
-	Points           string  // of a polyline in a box of 100 by 100
-	Top, Middle, End string  // labels of the axes, which begin at 0
-	Baseline         float64 // where baselineMinute ends; 0 = the run is too short
-}
-
 // WriteHTML writes a report as a page that needs no other file. The page follows from the report's JSON: quantiles and the charted figures
 // are bars, a trend and lists of numbers are lines, and all else is a table.
 func WriteHTML(w io.Writer, report interface{ Write(io.Writer) }) error {
@@ -94,8 +90,12 @@ func WriteHTML(w io.Writer, report interface{ Write(io.Writer) }) error {
 	report.Write(&summary)
 	p := &page{Scenario: fmt.Sprint(fields["scenario"])}
 	p.Heading, p.Summary, _ = strings.Cut(summary.String(), "\n")
-	if r, ok := report.(*Report); ok {
-		p.addTrend(r.Trend)
+	if r, ok := report.(interface{ Judge() Verdict }); ok {
+		p.Verdict, p.Summary = new(r.Judge()), summary.String()
+		fields = nil
+	}
+	if r, ok := report.(interface{ Plots() []Plot }); ok {
+		p.Plots = r.Plots()
 		delete(fields, "trend")
 	}
 	p.add("", fields)
@@ -172,53 +172,18 @@ func (p *page) addLatency(name string, quantiles map[string]any) {
 	}
 }
 
-func (p *page) addTrend(trend Trend) {
-	for _, f := range trendFigures {
-		var points []point
-		for _, s := range trend {
-			if value := f.of(s); value > 0 {
-				points = append(points, point{s.Seconds, value})
-			}
-		}
-		p.addSeries(f.name, points)
-	}
-}
-
 // addEachSecond reports whether the values are numbers, and adds their line.
 func (p *page) addEachSecond(name string, values []any) bool {
-	var points []point
+	var points []Point
 	for i, v := range values {
 		n, ok := v.(float64)
 		if !ok {
 			return false
 		}
-		points = append(points, point{float64(i), n}, point{float64(i + 1), n})
+		points = append(points, Point{float64(i), n}, Point{float64(i + 1), n})
 	}
-	p.addSeries(strings.ReplaceAll(name, "_", " "), points)
+	p.Plots = append(p.Plots, Plot{Title: strings.ReplaceAll(name, "_", " "), Lines: []Line{{Points: points}}})
 	return true
-}
-
-type point struct{ seconds, value float64 }
-
-func (p *page) addSeries(name string, points []point) {
-	if len(points) < 2 {
-		return
-	}
-	most, end := 1.0, points[len(points)-1].seconds
-	for _, at := range points {
-		most = max(most, at.value)
-	}
-	step := math.Pow(10, math.Floor(math.Log10(most)))
-	top := math.Ceil(most/step) * step
-	var line strings.Builder
-	for _, at := range points {
-		fmt.Fprintf(&line, "%.2f,%.2f ", 100*at.seconds/end, 100-100*at.value/top)
-	}
-	s := series{Name: name, Points: line.String(), Top: number(top), Middle: number(top / 2), End: number(end) + " s"}
-	if minutes := end / 60; minutes >= baselineMinute+1 {
-		s.End, s.Baseline = fmt.Sprintf("%.0f min", minutes), 100*baselineMinute/minutes
-	}
-	p.Series = append(p.Series, s)
 }
 
 // number has two decimals, and below 1 three digits.

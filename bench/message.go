@@ -36,3 +36,31 @@ func textOf(object []byte, name string) string {
 type sendAnswer struct {
 	Seq uint64 `json:"seq"`
 }
+
+// kill is the end of a node.
+type kill struct {
+	at   time.Time // set before done is closed
+	done chan struct{}
+}
+
+// NewKill returns a kill that has not happened.
+func NewKill() *kill { return &kill{done: make(chan struct{})} }
+
+// Do calls a function that kills the node, and wakes the customers.
+func (k *kill) Do(end func()) {
+	k.at = time.Now()
+	end()
+	close(k.done)
+}
+
+func (k *kill) happened() bool {
+	if k == nil {
+		return false
+	}
+	select {
+	case <-k.done:
+		return true
+	default:
+		return false
+	}
+}

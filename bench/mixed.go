@@ -29,33 +29,34 @@ const (
 
 // mix is what the people of one conversation do beside writing messages.
 type mix struct {
-	inbox  string
-	within time.Duration // the next customer arrives within this time
+	Within time.Duration // the next customer arrives within this time
+	Midway bool          // the first dialogue is shortened, so that dialogues end at an even rate from the beginning
+	NoGap  bool          // the next customer arrives as soon as the last one has left
+	Outage bool          // a gateway may be away, so a customer who cannot connect tries again
+
 	chance *rand.Rand
-	midway bool // the first dialogue is shortened, so that dialogues end at an even rate from the beginning
-	noGap  bool // the next customer arrives as soon as the last one has left
-	outage bool // a gateway may be away, so a customer who cannot connect tries again
 }
 
 func (m *mix) oneOf(n int) bool { return m != nil && m.chance.IntN(n) == 0 }
 
 // arrive waits for the next customer, who has a new connection and is unknown to the centre. It returns false if the time is over.
 func (t *customer) arrive(ctx, talking context.Context) (bool, error) {
-	if !pause(talking, time.Duration(t.mix.chance.Int64N(int64(t.mix.within)+1))) {
+	if !pause(talking, time.Duration(t.Mix.chance.Int64N(int64(t.Mix.Within)+1))) {
 		return false, nil
 	}
-	if t.mix.within = 2 * mixedGap * t.every; t.mix.noGap {
-		t.mix.within = 0
+	t.Mix.Within = 2 * mixedGap * t.Every
+	if t.Mix.NoGap {
+		t.Mix.Within = 0
 	}
 	t.conn.Close()
 	for failures := 0; ; { // the time for which a busy server has the customer wait does not use up the patience
-		err := t.dial(ctx, t.mix.inbox)
-		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == protocol.Busy && t.mix.outage {
-			t.registry.tally.turnedAway.Add(1)
+		err := t.Connect(ctx)
+		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == protocol.Busy && t.Mix.Outage {
+			t.registry.Counters.turnedAway.Add(1)
 			if !pause(talking, max(time.Second, time.Duration(refusal.RetryAfterMS)*time.Millisecond)) {
 				return false, nil
 			}
-		} else if failures++; err == nil || !t.mix.outage || time.Duration(failures)*time.Second > t.patience || !pause(ctx, time.Second) {
+		} else if failures++; err == nil || !t.Mix.Outage || time.Duration(failures)*time.Second > t.registry.Patience || !pause(ctx, time.Second) {
 			return true, err
 		}
 	}
@@ -63,8 +64,8 @@ func (t *customer) arrive(ctx, talking context.Context) (bool, error) {
 
 // compose is what precedes a message.
 func (t *customer) compose(ctx context.Context, from *client.Session, conv string) error {
-	if t.mix.oneOf(reconnectEvery) {
-		t.conn.Move(t.registry.elsewhere(t.conn.Gateway()))
+	if t.Mix.oneOf(reconnectEvery) {
+		t.changePage()
 	}
 	return t.registry.command(ctx, from, "typing", &protocol.Typing{Conv: conv, On: true})
 }
@@ -74,30 +75,26 @@ func (t *customer) follow(ctx context.Context, reader *client.Session, s *agent,
 	if err := t.registry.command(ctx, reader, "marks", &protocol.Marks{Conv: conv, Delivered: seq, Seen: seq}); err != nil {
 		return err
 	}
-	if reader == s.conn || !t.mix.oneOf(noteEvery) {
+	if reader == s.conn || !t.Mix.oneOf(noteEvery) {
 		return nil
 	}
 	var ok sendAnswer
 	key := s.conn.Key()
-	if _, err := t.registry.do(ctx, s.conn, "note", key, map[string]any{"conv": conv, "text": "Checked the order and the address."}, &ok); err != nil {
+	if _, err := t.post(ctx, s.conn, "note", key, map[string]any{"conv": conv, "text": "Checked the order and the address."}, &ok); err != nil {
 		return err
 	}
-	t.said = append(t.said, key)
 	_, err := t.received(ctx, slot.lines, delivery{key: key, seq: ok.Seq}, "own note")
 	return err
 }
 
-// elsewhere returns where a customer reconnects: at the next gateway, or at the only one.
-func (d *registry) elsewhere(url string) string {
-	if len(d.gateways) == 1 {
-		return otherSpelling(url)
+// changePage connects again: at the next gateway, or for an arrival at the same one, because the next may be dead.
+func (t *customer) changePage() {
+	gateways := t.registry.Gateways
+	if len(gateways) == 1 || t.arrival != nil {
+		t.conn.Reconnect()
+		return
 	}
-	return d.gateways[(slices.Index(d.gateways, url)+1)%len(d.gateways)]
-}
-
-// otherSpelling returns another address of the same server on loopback, because a session can only move to another address.
-func otherSpelling(url string) string {
-	return strings.NewReplacer("127.0.0.1", "localhost", "localhost", "127.0.0.1").Replace(url)
+	t.conn.Move(gateways[(slices.Index(gateways, t.conn.Gateway())+1)%len(gateways)])
 }
 
 // supervise reads a list, a search and a report in turn, one at each interval, until talking ends.
@@ -113,7 +110,7 @@ func (w *watcher) supervise(ctx, talking context.Context, every time.Duration, c
 		if err := w.registry.command(ctx, w.conn, cmd, body); err != nil {
 			return fmt.Errorf("supervisor: %w", err)
 		}
-		w.registry.queries.add(time.Since(now))
+		w.registry.Queries.add(time.Since(now))
 	}
 	return nil
 }

@@ -3,7 +3,6 @@ package bench
 import (
 	"fmt"
 	"io"
-	"time"
 )
 
 // NodeReport has the figures of one node of a cluster.
@@ -13,28 +12,6 @@ type NodeReport struct {
 	ConversationCPU float64 `json:"cpu_us_per_conversation"`
 	CPUPercent      float64 `json:"cpu_percent"` // of one core
 	PeakRSS         int64   `json:"peak_rss_bytes"`
-}
-
-// NodeName returns the name of the node with that index.
-func NodeName(index int) string { return fmt.Sprint("node", index+1) }
-
-// usages has the usage of each node.
-type usages []usage
-
-// readUsages returns the usage of some processes. That of an unknown process is zero.
-func readUsages(pids []int) usages {
-	all := make(usages, len(pids))
-	for i, pid := range pids {
-		all[i], _ = readUsage(pid)
-	}
-	return all
-}
-
-func (all usages) sum() (sum usage) {
-	for _, u := range all {
-		sum.cpu, sum.rss = sum.cpu+u.cpu, sum.rss+u.rss
-	}
-	return sum
 }
 
 // addServers adds the figures of the servers' processes. before is their usage at the beginning of the measurement.
@@ -50,8 +27,6 @@ func (r *Report) addServers(pids []int, before usages) {
 		}
 	}
 }
-
-func microseconds(d time.Duration) float64 { return float64(d) / float64(time.Microsecond) }
 
 // writeServers prints the CPU time and memory of all nodes together, and of each.
 func (r *Report) writeServers(w io.Writer) {

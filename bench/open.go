@@ -2,7 +2,6 @@ package bench
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -12,9 +11,9 @@ import (
 // Enqueue starts a conversation for each of so many new customers, who wait without a connection. It uses the gateways in turn.
 func Enqueue(ctx context.Context, gateways []string, inbox string, count int, progress func(stage string, done, of int)) error {
 	return forAll("opening conversations", count, progress, func(i int) error {
-		visitor := Chats{Token: client.Visitor(inbox, client.NewSecret()), Patience: time.Minute}
-		err := visitor.patiently(ctx, gateways[i%len(gateways)], "start", map[string]any{"text": "Is anybody there?"}, nil)
-		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == "conversation_open" {
+		visitor := API{Gateways: gateways[i%len(gateways):], Token: client.Visitor(inbox, client.NewSecret())}
+		err := visitor.Do(ctx, "start", object{"text": "Is anybody there?"}, nil)
+		if CodeOf(err) == "conversation_open" {
 			return nil // an attempt whose outcome was unknown has started it
 		}
 		return err
@@ -24,7 +23,7 @@ func Enqueue(ctx context.Context, gateways []string, inbox string, count int, pr
 // open starts the further conversations, in a queue without agents. It waits for the indexes, whose work would count for the dialogues
 // otherwise.
 func (c Chats) open(ctx context.Context, rep *Report) error {
-	stage, err := newFixture(ctx, c.URL, c.Token, 1, 1, false)
+	stage, err := Prepare(ctx, c.URL, c.Token, 0, 1)
 	if err != nil {
 		return err
 	}

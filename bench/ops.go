@@ -9,6 +9,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
+
+	"parley/node/ops/probe"
 )
 
 // Memory is what the server keeps after a garbage collection.
@@ -99,4 +102,14 @@ func slowSyncSeconds(metrics map[string]float64) (sum float64) {
 		lower = upper
 	}
 	return sum
+}
+
+// probeDisk measures how long the disk of a folder takes to sync a small write.
+func probeDisk(dir string) (Quantiles, error) {
+	r, err := probe.Sync(dir, 200, time.Now)
+	if err != nil {
+		return Quantiles{}, err
+	}
+	ms := func(q float64) float64 { return float64(r.Quantile(q).Microseconds()) / 1000 }
+	return Quantiles{P50: ms(0.5), P99: ms(0.99), P999: ms(0.999)}, nil
 }

@@ -43,7 +43,7 @@ type Pairs struct {
 	Duration      time.Duration
 	MaxDuration   time.Duration // up to which the measurement goes on until it has measuredMessages for each conversation
 	Rate          float64       // as Chats.Rate
-	Patience      time.Duration // after which a message counts as lost
+	Patience      time.Duration // after which a message counts as late
 	Corpus        []Dialogue
 	Progress      func(stage string, done, of int)
 }
@@ -170,7 +170,7 @@ func (c Pairs) talk(ctx, talking context.Context, p *pair, done func(acked, deli
 		case ctx.Err() != nil:
 			return
 		case errors.Is(err, errPatience):
-			p.all.note(&p.all.lost, "message %d of conversation %d was acknowledged and never came", n, p.number)
+			p.all.note(&p.all.late, "message %d of conversation %d was acknowledged and did not come in time", n, p.number)
 			return
 		case err != nil:
 			p.all.note(&p.all.failed, "message %d of conversation %d: %v", n, p.number, err)

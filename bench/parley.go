@@ -21,15 +21,23 @@ type parley struct {
 type offer struct{ conv, id, agent string }
 
 // Parley connects the agents for so many conversations at a server. Without the token of an administrator, the server is a reference relay.
-func Parley(ctx context.Context, url, token string, conversations int) (Protocol, error) {
-	stage, err := Chats{URL: url, Token: token, Relay: token == "", Conversations: conversations, Progress: func(string, int, int) {}}.prepare(ctx)
-	if err != nil {
-		return nil, err
-	}
-	p := &parley{url: url, inbox: stage.Inbox, agents: map[string]*client.Conn{}, offers: make(chan offer, 64)}
-	for _, token := range stage.Tokens {
+func Parley(ctx context.Context, url, token string, conversations int) (p Protocol, err error) {
+	c := Chats{URL: url, Token: token, Relay: token == "", Conversations: conversations, Progress: Quiet}
+	err = c.withFixture(ctx, PerAgent, func(f *Fixture) error {
+		tokens, inboxes, err := c.prepare(ctx, f)
+		if err == nil {
+			p, err = connectParley(ctx, url, inboxes[0], tokens)
+		}
+		return err
+	})
+	return p, err
+}
+
+func connectParley(ctx context.Context, url, inbox string, tokens []string) (Protocol, error) {
+	p := &parley{url: url, inbox: inbox, agents: map[string]*client.Conn{}, offers: make(chan offer, 64)}
+	for _, token := range tokens {
 		var hello struct {
-			Self actor `json:"self"`
+			Self struct{ ID string }
 		}
 		conn, err := client.Dial(ctx, url, map[string]any{"role": "agent", "token": token}, &hello, func(f client.Frame) { p.event(Agent, f) })
 		if err == nil {
@@ -71,7 +79,7 @@ func (p *parley) Open(ctx context.Context, _ int, got func(Side, string)) (Send,
 		return nil, err
 	}
 	p.conns = append(p.conns, customer)
-	var started startAnswer
+	var started struct{ Conv string }
 	if err := customer.Do(ctx, "start", map[string]any{"text": "Hello"}, &started); err != nil {
 		return nil, err
 	}

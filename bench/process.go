@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"os"
 	"slices"
@@ -121,3 +122,41 @@ func EnoughHandles(connections int) error {
 	}
 	return nil
 }
+
+// usages has the usage of each node.
+type usages []usage
+
+// readUsages returns the usage of some processes. That of an unknown process is zero.
+func readUsages(pids []int) usages {
+	all := make(usages, len(pids))
+	for i, pid := range pids {
+		all[i], _ = readUsage(pid)
+	}
+	return all
+}
+
+// sum returns the usage of all together.
+func (all usages) sum() (sum usage) {
+	for _, u := range all {
+		sum.cpu, sum.rss = sum.cpu+u.cpu, sum.rss+u.rss
+	}
+	return sum
+}
+
+// microseconds returns a duration with its fractions.
+func microseconds(d time.Duration) float64 { return float64(d) / float64(time.Microsecond) }
+
+// idleCPU waits, and returns the percentage of a core that each of some processes uses meanwhile, on average.
+func idleCPU(ctx context.Context, pids []int, d time.Duration, stage string, progress func(stage string, done, of int)) float64 {
+	return 100 * ratio(cpuOf(pids, func() { rest(ctx, d, stage, progress) }).Seconds(), d.Seconds()*float64(len(pids)))
+}
+
+// cpuOf returns the CPU time that some processes use while f runs.
+func cpuOf(pids []int, f func()) time.Duration {
+	before := readUsages(pids).sum().cpu
+	f()
+	return readUsages(pids).sum().cpu - before
+}
+
+// NodeName returns the name of the node with that index.
+func NodeName(index int) string { return fmt.Sprint("node", index+1) }

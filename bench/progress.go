@@ -43,3 +43,9 @@ func rest(ctx context.Context, d time.Duration, stage string, progress func(stag
 	}
 	progress(stage, seconds, seconds)
 }
+
+// Progress is called with the stage of a run, and with how much of it is done. A stage without an amount is a message.
+type Progress = func(stage string, done, of int)
+
+// Quiet is the Progress that shows nothing.
+func Quiet(string, int, int) {}

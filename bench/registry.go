@@ -3,6 +3,7 @@ package bench
 import (
 	"context"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -13,32 +14,70 @@ import (
 	"parley/client"
 )
 
-// registry connects customers and agents by conversation, whichever of them learns of it first.
+// GroupOptions describe how simulated people connect, and who learns what they do.
+type GroupOptions struct {
+	Gateways []string // customers use the first one first, and agents the second
+	Balanced bool     // everybody uses all gateways in turn instead, as behind a load balancer
+	Counters *counters
+
+	Patience        time.Duration // how long a command, a message, an offer or an end may take
+	Answer, Silence time.Duration // as in client.SessionOptions
+	Speed           float64       // how many times faster than real pages the consoles act; 0 = 1
+	Audit           bool          // conversations are recorded for Group.AuditAll
+	AuditByAgents   bool          // each agent reads its own, because a server limits the requests of one token
+
+	// These may be nil, and are called from many goroutines.
+	Opened func(*client.Session, string) // with each session, and whether it is a customer's or an agent's
+	Watch  func(Message)                 // with each delivered message
+	Noted  func(client.Note)             // with the events of connections
+	Record io.Writer                     // gets each frame that a console sends, as a line of JSON
+}
+
+// Figures are what the people of a group measure together.
+type Figures struct {
+	Ack        *latencies // of all messages; without those that start a conversation, if the others have a schedule
+	MessageAck *latencies // without the messages that start a conversation
+	Deliver    *latencies
+	Watched    *latencies // until all watchers have a message
+	Offer      *latencies // from the start to the offer
+	BurstOffer *latencies // the same for the starts before Group.BurstUntil, which Offer leaves out
+	Freed      *latencies // from resolving a conversation to the agent's next offer
+	Routing    *latencies // to the offer, from when the customer waited and that agent had room
+	Wait       *latencies // from the arrival until an agent has accepted, or the customer has left
+	Recovered  *latencies // from the kill to the next acknowledgement of each conversation
+	Queries    *latencies // of supervisors
+
+	Messages, Finished, Abandoned atomic.Int64
+	Waiting, Served               atomic.Int64 // customers at this moment
+}
+
+// registry is a group of simulated people. It connects customers and agents by conversation, whichever of them learns
+// of it first.
 type registry struct {
-	tally           *counters
-	freed           *latencies // from resolving a conversation to the agent's next offer
-	acks            *latencies // of messages without those that start a conversation
-	recovered       *latencies // from the kill to the next acknowledgement of each conversation
-	queries         *latencies // of supervisors
-	burst           *latencies // to the offers of the conversations that start before burstUntil
-	burstUntil      time.Time
-	gateways        []string
-	customersAt     func() []string // gateways of the next customer, in the order in which they are tried
-	agentsAt        func() []string
-	answer, silence time.Duration
-	patience        time.Duration // with which a command is sent again
-	noted           func(client.Note)
-	opened          func(*client.Session, string)
-	mu              struct {
+	GroupOptions
+	Figures
+	BurstUntil time.Time
+
+	ledger      ledger
+	hasArrivals atomic.Bool
+	customersAt func() []string // gateways of the next customer, in the order in which they are tried
+	agentsAt    func() []string
+	mu          struct {
 		sync.Mutex
 		slots map[string]*agentSide
 		seats map[string]*agent
 	}
 }
 
+// offered is an offer as an agent got it.
+type offered struct {
+	at        time.Time
+	roomSince time.Time // when the agent last had no room; zero: never
+}
+
 // agentSide is the agent's side of one conversation.
 type agentSide struct {
-	offers chan time.Time
+	offers chan offered
 	lines  chan delivery // messages the agent received
 	over   chan struct{} // closed when the messages are no longer read
 }
@@ -50,22 +89,52 @@ var nobody = func() *agentSide {
 	return s
 }()
 
-// newRegistry seats customers at the first gateway and agents at the second, when there is one. With Chats.Balanced, only the first of each is there.
-func newRegistry(t *counters, c Chats) *registry {
-	d := &registry{tally: t, gateways: c.Gateways(), freed: newLatencies(), acks: newLatencies(), recovered: newLatencies(), queries: newLatencies(), burst: newLatencies(),
-		answer: c.Answer, silence: c.Silence, patience: c.Patience}
-	d.customersAt, d.agentsAt = rotation(c.Gateways(), 0, c.Balanced), rotation(c.Gateways(), 1, c.Balanced)
-	d.noted = func(n client.Note) {
-		t.count(n)
-		if c.Noted != nil {
-			c.Noted(n)
-		}
+// newRegistry returns a group without people.
+func newRegistry(o GroupOptions) *registry {
+	d := &registry{GroupOptions: o}
+	for _, l := range []**latencies{
+		&d.Ack, &d.MessageAck, &d.Deliver, &d.Watched, &d.Offer, &d.BurstOffer, &d.Freed, &d.Routing, &d.Wait,
+		&d.Recovered, &d.Queries,
+	} {
+		*l = newLatencies()
 	}
-	if d.opened = c.Opened; d.opened == nil {
-		d.opened = func(*client.Session, string) {}
-	}
+	d.customersAt = rotation(o.Gateways, 0, o.Balanced)
+	d.agentsAt = rotation(o.Gateways, 1, o.Balanced)
 	d.mu.slots, d.mu.seats = make(map[string]*agentSide), make(map[string]*agent)
 	return d
+}
+
+// DiscardFigures ends a warm-up.
+func (d *registry) DiscardFigures() {
+	for _, l := range []*latencies{d.Ack, d.Deliver, d.Offer, d.MessageAck, d.Queries} {
+		l.reset()
+	}
+	d.Messages.Store(0)
+	d.Finished.Store(0)
+}
+
+func (d *registry) noted(n client.Note) {
+	d.Counters.count(n)
+	if d.Noted != nil {
+		d.Noted(n)
+	}
+}
+
+func (d *registry) opened(s *client.Session, who string) {
+	if d.Opened != nil {
+		d.Opened(s, who)
+	}
+}
+
+// Fail counts a conversation or a command that has failed.
+func (d *registry) Fail(format string, args ...any) {
+	d.Counters.note(&d.Counters.failed, format, args...)
+}
+
+// OpenAdministrator opens a session that ignores all events.
+func (d *registry) OpenAdministrator(ctx context.Context, token string) (*client.Session, error) {
+	hello := object{"role": "agent", "token": token, "short": true}
+	return client.Open(ctx, d.options(d.Gateways, hello, func(client.Frame) {}), nil)
 }
 
 // rotation returns a function that lists the gateways for a new client, beginning at the index first. If balanced, each call begins at the next one.
@@ -83,16 +152,19 @@ func rotation(gateways []string, first int, balanced bool) func() []string {
 
 // options returns the options of a session.
 func (d *registry) options(at []string, hello map[string]any, events func(client.Frame)) client.SessionOptions {
-	return client.SessionOptions{Gateways: at, Hello: hello, Events: events, Answer: d.answer, Silence: d.silence, Noted: d.noted, DialContext: dialSpread}
+	return client.SessionOptions{
+		Gateways: at, Hello: hello, Events: events, Answer: d.Answer, Silence: d.Silence, Noted: d.noted,
+		DialContext: dialSpread,
+	}
 }
 
 // do repeats a command until it succeeds, and gives up after the patience. via is the gateway that answered.
 func (d *registry) do(ctx context.Context, by *client.Session, cmd, key string, body, ok any) (via string, err error) {
-	due, cancel := context.WithTimeout(ctx, d.patience)
+	due, cancel := context.WithTimeout(ctx, d.Patience)
 	defer cancel()
 	via, err = by.DoVia(due, cmd, key, body, ok)
 	if err != nil && ctx.Err() == nil && due.Err() != nil {
-		err = fmt.Errorf("%s was not taken in %v: %w", cmd, d.patience, err)
+		err = fmt.Errorf("%s was not taken in %v: %w", cmd, d.Patience, err)
 	}
 	return via, err
 }
@@ -108,7 +180,7 @@ func (d *registry) slot(conv string) *agentSide {
 	defer d.mu.Unlock()
 	s := d.mu.slots[conv]
 	if s == nil {
-		s = &agentSide{offers: make(chan time.Time, 1), lines: make(chan delivery, 64), over: make(chan struct{})}
+		s = &agentSide{offers: make(chan offered, 1), lines: make(chan delivery, 64), over: make(chan struct{})}
 		d.mu.slots[conv] = s
 	}
 	return s

@@ -2,11 +2,9 @@ package bench
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -31,11 +29,12 @@ func someChats(t *testing.T, url string) Chats {
 }
 
 func TestARemoteServerThatStopsEndsTheRun(t *testing.T) {
+	testlevel.Slow(t)
 	t.Parallel()
 	url, stop := serveRelay(t, "")
 	run := someChats(t, url)
 	run.Begun = stop
-	wantError(t, Remote{URL: url}.During(t.Context(), func(ctx context.Context) error {
+	wantError(t, WhileReachable(t.Context(), []string{url}, func(ctx context.Context) error {
 		_, err := run.Run(ctx)
 		return err
 	}), "has stopped during the run")
@@ -64,24 +63,6 @@ func TestChatsCountFromWhenAMessageWasDue(t *testing.T) {
 	if _, err := run.Run(t.Context()); err != nil || whole == 0 || longest < whole-time.Millisecond {
 		t.Errorf("the last message took %v, and all of them %v: %v", longest, whole, err)
 	}
-}
-
-func TestAChildThatStopsEndsTheRun(t *testing.T) {
-	testlevel.Slow(t)
-	child, err := StartChild("the server", exec.Command("sleep", "600"))
-	if err != nil {
-		t.Skip(err)
-	}
-	defer child.Stop()
-	other := errors.New("something else")
-	if err := child.During(t.Context(), func(context.Context) error { return other }); err != other {
-		t.Errorf("while it runs: %v", err)
-	}
-	wantError(t, child.During(t.Context(), func(ctx context.Context) error {
-		child.Kill()
-		<-ctx.Done()
-		return ctx.Err()
-	}), "the server has stopped during the run (signal: killed)")
 }
 
 // refusing returns the address of a server that refuses all REST requests, and every start of a conversation.
@@ -120,5 +101,16 @@ func TestAFullDiskEndsTheRun(t *testing.T) {
 }
 
 func TestTheTokenOfAnAgentIsRefused(t *testing.T) {
-	wantError(t, Remote{URL: refusing(t, protocol.Forbidden), Token: "agent"}.Check(t.Context()), "not an administrator's")
+	wantError(t, (&API{Gateways: []string{refusing(t, protocol.Forbidden)}, Token: "agent"}).Check(t.Context()), "not an administrator's")
+}
+
+func TestReportWithFaultsIsNotOK(t *testing.T) {
+	for _, r := range []Report{{Lost: 1}, {Late: 1}, {Duplicated: 1}, {OutOfOrder: 1}} {
+		if r.OK() {
+			t.Errorf("%+v is OK", r)
+		}
+	}
+	if r := (Report{Failed: 1}); !r.OK() {
+		t.Error("a refused command is not a lost message")
+	}
 }

@@ -4,26 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"math"
-	"sync"
 	"time"
-
-	"github.com/HdrHistogram/hdrhistogram-go"
 )
-
-// Quantiles are in milliseconds.
-type Quantiles struct {
-	P50  float64 `json:"p50"`
-	P99  float64 `json:"p99"`
-	P999 float64 `json:"p999"`
-}
-
-// write prints a line, unless nothing was measured.
-func (q *Quantiles) write(w io.Writer, name string) {
-	if q != nil && q.P50 > 0 {
-		fmt.Fprintf(w, "  %-15s p50 %.2f  p99 %.2f  p99.9 %.2f ms\n", name, q.P50, q.P99, q.P999)
-	}
-}
 
 // Report is the result of one scenario, as --json writes it.
 type Report struct {
@@ -40,6 +22,7 @@ type Report struct {
 	Deliver         Quantiles `json:"deliver_ms"`
 	Offer           Quantiles `json:"offer_ms"` // start sent to offer frame at the agent, without BurstOffer
 	Lost            int64     `json:"lost" bench:"sum"`
+	Late            int64     `json:"late" bench:"sum"` // did not reach a reader within the patience
 	Duplicated      int64     `json:"duplicated" bench:"sum"`
 	OutOfOrder      int64     `json:"out_of_order" bench:"sum"`
 	Failed          int64     `json:"failed" bench:"sum"`    // commands that were refused permanently, and interrupted conversations; not part of lost
@@ -118,7 +101,8 @@ type FloorReport struct {
 // byConversation reports whether the conversations of the run are what counts, and not their messages.
 func (r *Report) byConversation() bool { return r.Scenario == "routing" }
 
-func (r *Report) compare(f *Report) {
+// Compare adds the figures of the reference relay.
+func (r *Report) Compare(f *Report) {
 	r.Floor = &FloorReport{Rate: f.Rate, ServerCPU: f.ServerCPU, Routed: f.Routed, ConversationCPU: f.ConversationCPU, Ack: f.Ack, MessageAck: f.MessageAck}
 	r.RateOfFloor, r.CPUOfFloor, r.AckOfFloor = ratio(r.Rate, f.Rate), ratio(r.ServerCPU, f.ServerCPU), ratio(r.MessageAck.P99, f.MessageAck.P99)
 	if r.MessageAck.P99 == 0 { // all messages are starts
@@ -129,32 +113,18 @@ func (r *Report) compare(f *Report) {
 	}
 }
 
-func (r *Report) keep(rounds []*Report) { r.Rounds = rounds }
-
-// spread returns the least and the greatest value of a figure as text.
-func spread[T any](rounds []T, format string, figure func(T) float64) string {
-	least, most := math.Inf(1), math.Inf(-1)
-	for _, r := range rounds {
-		least, most = min(least, figure(r)), max(most, figure(r))
-	}
-	return fmt.Sprintf(format+" to "+format, least, most)
-}
-
-func ratio(a, b float64) float64 {
-	if b == 0 {
-		return 0
-	}
-	return a / b
-}
+// Keep adds the reports of the rounds.
+func (r *Report) Keep(rounds []*Report) { r.Rounds = rounds }
 
 func (r *Report) tell(t *counters) {
 	r.Lost, r.Duplicated, r.OutOfOrder, r.Failed, r.Taken = t.lost.Load(), t.duplicated.Load(), t.outOfOrder.Load(), t.failed.Load(), t.taken.Load()
 	r.Refused, r.Repeated, r.Resumed, r.Audited = t.refused.Load(), t.repeated.Load(), t.resumed.Load(), t.audited.Load()
+	r.Late = t.late.Load()
 	r.FirstFault, r.Overheard = t.firstFault(), t.overheard.Load()
 }
 
-// OK reports whether no message was lost, duplicated or out of order.
-func (r *Report) OK() bool { return r.Lost == 0 && r.Duplicated == 0 && r.OutOfOrder == 0 }
+// OK reports whether no message was lost, late, duplicated or out of order.
+func (r *Report) OK() bool { return r.Lost+r.Late+r.Duplicated+r.OutOfOrder == 0 }
 
 // Write prints the report for people.
 func (r *Report) Write(w io.Writer) {
@@ -191,7 +161,8 @@ func (r *Report) Write(w io.Writer) {
 	if r.OfferOfAck > 0 {
 		fmt.Fprintf(w, "  offer           %.1f times an ack at p50, %.1f times at p99\n", r.OfferOfAck, r.OfferOfAckP99)
 	}
-	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d, refused %d; %d conversations read again\n", r.Lost, r.Duplicated, r.OutOfOrder, r.Failed, r.Audited)
+	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d, refused %d, late %d; %d conversations read again\n",
+		r.Lost, r.Duplicated, r.OutOfOrder, r.Failed, r.Late, r.Audited)
 	if r.Refused+r.Repeated+r.Resumed > 0 {
 		fmt.Fprintf(w, "  %d connections came back, %d commands were sent again, %d refused for now\n", r.Resumed, r.Repeated, r.Refused)
 	}
@@ -218,68 +189,14 @@ func (r *Report) Write(w io.Writer) {
 	if r.FirstFault != "" {
 		fmt.Fprintf(w, "  first fault: %s\n", r.FirstFault)
 	}
+	writeVerdict(w, r.OK() && r.Failed == 0)
 }
 
-// latencies collects latencies from many goroutines, 1 us to 100 s with three digits.
-type latencies struct {
-	mu struct {
-		sync.Mutex
-		h      *hdrhistogram.Histogram
-		recent *hdrhistogram.Histogram // since the last lap; nil before the first
+// writeVerdict ends a report. These scenarios have no thresholds for delays.
+func writeVerdict(w io.Writer, passed bool) {
+	if passed {
+		fmt.Fprintln(w, "PASSED: every message arrived once and in order")
+	} else {
+		fmt.Fprintln(w, "FAILED: the run had faults, so its figures do not count")
 	}
-}
-
-func newLatencies() *latencies {
-	c := &latencies{}
-	c.mu.h = newHistogram()
-	return c
-}
-
-func newHistogram() *hdrhistogram.Histogram {
-	return hdrhistogram.New(1, int64(100*time.Second/time.Microsecond), 3)
-}
-
-func (c *latencies) add(d time.Duration) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	_ = c.mu.h.RecordValue(max(1, d.Microseconds())) // more than 100 s counts as lost elsewhere
-	if c.mu.recent != nil {
-		_ = c.mu.recent.RecordValue(max(1, d.Microseconds()))
-	}
-}
-
-// lap returns the quantiles since its previous call.
-func (c *latencies) lap() (q Quantiles) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.mu.recent != nil {
-		q = quantilesOf(c.mu.recent)
-	}
-	c.mu.recent = newHistogram()
-	return q
-}
-
-func (c *latencies) reset() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.mu.h.Reset()
-}
-
-func (c *latencies) quantiles() Quantiles {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return quantilesOf(c.mu.h)
-}
-
-func quantilesOf(h *hdrhistogram.Histogram) Quantiles {
-	ms := func(q float64) float64 { return float64(h.ValueAtQuantile(q)) / 1000 }
-	return Quantiles{P50: ms(50), P99: ms(99), P999: ms(99.9)}
-}
-
-// ifAny returns the quantiles, or nil if nothing was added.
-func (c *latencies) ifAny() *Quantiles {
-	if q := c.quantiles(); q.P50 > 0 {
-		return &q
-	}
-	return nil
 }

@@ -1,6 +1,8 @@
 package bench
 
 import (
+	"fmt"
+	"math"
 	"reflect"
 	"slices"
 )
@@ -75,8 +77,8 @@ func median(numbers []float64) float64 {
 func Interleave[T any, R interface {
 	*T
 	OK() bool
-	compare(floor *T)
-	keep(rounds []*T)
+	Compare(floor *T)
+	Keep(rounds []*T)
 }](rounds int, server, floor func() (*T, error)) (*T, error) {
 	var all []*T
 	var before *T
@@ -99,13 +101,30 @@ func Interleave[T any, R interface {
 			if err != nil {
 				return nil, err
 			}
-			R(r).compare(Median([]*T{before, after}))
+			R(r).Compare(Median([]*T{before, after}))
 			before = after
 		}
 	}
 	combined := Median(all)
 	if len(all) > 1 {
-		R(combined).keep(all)
+		R(combined).Keep(all)
 	}
 	return combined, nil
+}
+
+// spread returns the least and the greatest value of a figure as text.
+func spread[T any](rounds []T, format string, figure func(T) float64) string {
+	least, most := math.Inf(1), math.Inf(-1)
+	for _, r := range rounds {
+		least, most = min(least, figure(r)), max(most, figure(r))
+	}
+	return fmt.Sprintf(format+" to "+format, least, most)
+}
+
+// ratio returns a divided by b, or 0 if b is 0.
+func ratio(a, b float64) float64 {
+	if b == 0 {
+		return 0
+	}
+	return a / b
 }

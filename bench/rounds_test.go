@@ -75,11 +75,11 @@ func TestCompareShufflesAndPairsRounds(t *testing.T) {
 
 func TestStartsAreNotComparedWithTheFloorUnlessThereIsNothingElse(t *testing.T) {
 	r := &Report{Ack: Quantiles{P99: 90}, MessageAck: Quantiles{P99: 4}}
-	if r.compare(&Report{Ack: Quantiles{P99: 3}, MessageAck: Quantiles{P99: 2}}); r.AckOfFloor != 2 {
+	if r.Compare(&Report{Ack: Quantiles{P99: 3}, MessageAck: Quantiles{P99: 2}}); r.AckOfFloor != 2 {
 		t.Errorf("with messages: %v", r.AckOfFloor)
 	}
 	r = &Report{Ack: Quantiles{P99: 90}}
-	if r.compare(&Report{Ack: Quantiles{P99: 3}}); r.AckOfFloor != 30 {
+	if r.Compare(&Report{Ack: Quantiles{P99: 3}}); r.AckOfFloor != 30 {
 		t.Errorf("with starts only: %v", r.AckOfFloor)
 	}
 }

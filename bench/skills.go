@@ -4,7 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"parley/client"
+	"parley/engine/id"
+	"parley/gateway/protocol"
 )
 
 // Limits of Chats.Skills.
@@ -45,25 +46,25 @@ func (p skillPlan) ofCustomer(customer int) (skill string, agent int) {
 	return names[customer/p.agents%len(names)], agent
 }
 
-// requireSkills replaces the inboxes of the fixture by one entry for each customer. Only a topic requires skills from the start, so there is
-// an inbox with one topic for each queue and skill in use. The agents must exist.
-func (f *Fixture) requireSkills(ctx context.Context, base, admin string, customers int) error {
-	inboxes := map[[2]string]string{}
-	f.inboxes = nil
+// putInboxes returns an inbox for each customer. Only a topic requires skills from the start, so there is an inbox with one
+// topic for each queue and skill in use. The agents must exist.
+func (p skillPlan) putInboxes(ctx context.Context, f *Fixture, queues, customers int) (all []string, err error) {
+	type demand struct {
+		queue int
+		skill string
+	}
+	inboxes := map[demand]string{}
 	for i := range customers {
-		skill, agent := f.skills.ofCustomer(i)
-		queue := f.queues[agent%len(f.queues)]
-		inbox := inboxes[[2]string{queue, skill}]
-		if inbox == "" {
-			inbox = newID("inb")
-			inboxes[[2]string{queue, skill}] = inbox
-			fields := inboxFields(inbox, "Bench "+skill, queue, false)
-			fields["topics"] = []map[string]any{{"name": skillTopic, "queue": queue, "skills": []map[string]any{{"name": skill}}}}
-			if err := client.REST(ctx, base, admin, "put_inbox", fields, nil); err != nil {
-				return err
+		skill, agent := p.ofCustomer(i)
+		d := demand{agent % queues, skill}
+		if inboxes[d] == "" {
+			topic := protocol.Topic{Name: skillTopic, Queue: f.ID(id.Queue, d.queue), Skills: []protocol.Requirement{{Name: skill}}}
+			inboxes[d], err = f.PutInbox(ctx, queues+len(inboxes), d.queue, skill, object{"topics": []protocol.Topic{topic}})
+			if err != nil {
+				return nil, err
 			}
 		}
-		f.inboxes = append(f.inboxes, inbox)
+		all = append(all, inboxes[d])
 	}
-	return nil
+	return all, nil
 }

@@ -44,20 +44,8 @@ func (s Spread) Run(ctx context.Context) (rep *CrowdReport, err error) {
 	return rep, err
 }
 
-// idleCPU waits, and returns the percentage of a core that each of some processes uses meanwhile, on average.
-func idleCPU(ctx context.Context, pids []int, d time.Duration, stage string, progress func(stage string, done, of int)) float64 {
-	return 100 * ratio(cpuOf(pids, func() { rest(ctx, d, stage, progress) }).Seconds(), d.Seconds()*float64(len(pids)))
-}
-
-// cpuOf returns the CPU time that some processes use while f runs.
-func cpuOf(pids []int, f func()) time.Duration {
-	before := readUsages(pids).sum().cpu
-	f()
-	return readUsages(pids).sum().cpu - before
-}
-
 // Hold connects so many customers to a gateway. They stay connected until ctx ends.
 func Hold(ctx context.Context, url, inbox string, count int) error {
-	registry := newRegistry(&counters{}, Chats{URL: url, Answer: time.Minute, Silence: 10 * time.Minute})
-	return forAll("", count, func(string, int, int) {}, func(int) error { return (&customer{registry: registry}).dial(ctx, inbox) })
+	group := newRegistry(GroupOptions{Gateways: []string{url}, Counters: &counters{}, Answer: time.Minute, Silence: 10 * time.Minute})
+	return forAll("", count, Quiet, func(int) error { return group.NewCustomer(Habits{Inbox: inbox}).Connect(ctx) })
 }

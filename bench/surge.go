@@ -19,7 +19,6 @@ import (
 // and for half of it afterwards.
 type Surge struct {
 	Chats
-	Inbox    string    // of the new customers; it has no agents
 	Capacity float64   // new customers a second that the server can take
 	Load     float64   // arrivals, as a multiple of Capacity
 	Profiles *Profiles // of the rush; may be nil
@@ -32,15 +31,23 @@ const (
 
 // MeasureCapacity returns how many new customers the server accepts in a second if only AtOnce of them wait at a time. It takes
 // as long as the rush, because a new server is faster until its databases begin to flush and compact.
-func (s Surge) MeasureCapacity(ctx context.Context) (float64, error) {
+func (s Surge) MeasureCapacity(ctx context.Context) (capacity float64, err error) {
+	err = s.withFixture(ctx, 1, func(f *Fixture) error {
+		capacity, err = s.measureCapacity(ctx, f)
+		return err
+	})
+	return capacity, explain(ctx, err)
+}
+
+func (s Surge) measureCapacity(ctx context.Context, f *Fixture) (float64, error) {
 	s.Progress("measuring the capacity", 0, 0)
 	kind := s.Settings.Customers
 	if kind == Former { // nobody knows yet how many would have to be created
 		kind = Unannounced
 	}
-	people, err := s.newPopulation(ctx, kind, 0)
+	customers, err := s.newPopulation(ctx, f, kind, 0)
 	if err != nil {
-		return 0, explain(ctx, err)
+		return 0, err
 	}
 	var arrived, accepted atomic.Int64
 	var all errgroup.Group
@@ -48,7 +55,7 @@ func (s Surge) MeasureCapacity(ctx context.Context) (float64, error) {
 	for range AtOnce {
 		all.Go(func() error {
 			for ctx.Err() == nil && (accepted.Load() == 0 || time.Since(begin) < s.Duration) {
-				_, err := people.customer(int(arrived.Add(1))).start()
+				_, err := customers.customer(int(arrived.Add(1))).start()
 				if err == nil {
 					accepted.Add(1)
 				} else if !temporary(err) || time.Since(begin) > s.Duration+s.Patience {
@@ -59,7 +66,7 @@ func (s Surge) MeasureCapacity(ctx context.Context) (float64, error) {
 		})
 	}
 	err = all.Wait()
-	return float64(accepted.Load()) / time.Since(begin).Seconds(), explain(ctx, err)
+	return float64(accepted.Load()) / time.Since(begin).Seconds(), err
 }
 
 func temporary(err error) bool {
@@ -70,7 +77,8 @@ func temporary(err error) bool {
 // surgeRun is the state of one measurement.
 type surgeRun struct {
 	Surge
-	counters
+	*counters
+	group                  *registry // for the audit
 	begin, rush, calm, end time.Time // the rush lasts from rush to calm
 
 	quiet, loaded, reloads *latencies
@@ -89,32 +97,52 @@ type runningChat struct {
 }
 
 // Run runs the scenario. A report with faults is no error; an error means that nothing could be measured.
-func (s Surge) Run(ctx context.Context) (*SurgeReport, error) {
-	r := &surgeRun{Surge: s, quiet: newLatencies(), loaded: newLatencies(), reloads: newLatencies()}
-	people, err := s.newPopulation(ctx, s.Settings.Customers, 1+int(s.Load*s.Capacity*s.Duration.Seconds()))
-	if err != nil {
-		return nil, explain(ctx, err)
+func (s Surge) Run(ctx context.Context) (report *SurgeReport, err error) {
+	group := s.newGroup(nil)
+	r := &surgeRun{
+		Surge: s, counters: group.Counters, group: group, quiet: newLatencies(), loaded: newLatencies(), reloads: newLatencies(),
 	}
-	gateways := s.Gateways()
+	err = s.withFixture(ctx, PerAgent, func(f *Fixture) error {
+		report, err = r.run(ctx, f)
+		return errors.Join(err, ctx.Err())
+	})
+	return report, explain(ctx, err)
+}
+
+// run gives the new customers the first queue, which has no agents, and the running conversations one for each gateway.
+func (r *surgeRun) run(ctx context.Context, f *Fixture) (*SurgeReport, error) {
+	customers, err := r.newPopulation(ctx, f, r.Settings.Customers, 1+int(r.Load*r.Capacity*r.Duration.Seconds()))
+	if err != nil {
+		return nil, err
+	}
+	gateways := r.Gateways()
+	gateways = gateways[:min(len(gateways), r.Conversations)]
+	inboxes, err := putQueues(ctx, f, 1+len(gateways), false)
+	if err != nil {
+		return nil, err
+	}
+	each := (r.Conversations/len(gateways))/f.Limit + 1 // agents of a gateway
+	tokens, err := f.Enrol(ctx, each*len(gateways), func(i int) object { return f.AgentFields(i, nil, 1+i/each) })
+	if err != nil {
+		return nil, err
+	}
 	var chats []runningChat
-	for g, url := range gateways[:min(len(gateways), s.Conversations)] {
-		count := (s.Conversations + len(gateways) - 1 - g) / len(gateways)
-		server, err := Parley(ctx, url, s.Token, count)
+	for g, url := range gateways {
+		server, err := connectParley(ctx, url, inboxes[1+g], tokens[g*each:][:each])
 		if err != nil {
-			return nil, explain(ctx, err)
+			return nil, err
 		}
 		defer server.Close()
-		for i := range count {
+		for i := range (r.Conversations + len(gateways) - 1 - g) / len(gateways) {
 			chat, err := r.openChat(ctx, server, i)
 			if err != nil {
-				return nil, explain(ctx, err)
+				return nil, err
 			}
 			chats = append(chats, chat)
-			s.Progress("beginning conversations", len(chats), s.Conversations)
+			r.Progress("beginning conversations", len(chats), r.Conversations)
 		}
 	}
-	report, err := r.measure(ctx, chats, people)
-	return report, explain(ctx, errors.Join(err, ctx.Err()))
+	return r.measure(ctx, chats, customers)
 }
 
 func (r *surgeRun) openChat(ctx context.Context, server Protocol, number int) (chat runningChat, err error) {
@@ -129,13 +157,13 @@ func (r *surgeRun) openChat(ctx context.Context, server Protocol, number int) (c
 	return runningChat{send, delivered}, err
 }
 
-func (r *surgeRun) measure(ctx context.Context, chats []runningChat, people *population) (*SurgeReport, error) {
+func (r *surgeRun) measure(ctx context.Context, chats []runningChat, customers *population) (*SurgeReport, error) {
 	r.begin = time.Now()
 	r.rush = r.begin.Add(r.Duration / 4)
 	r.calm = r.rush.Add(r.Duration)
 	r.end = r.calm.Add(r.Duration / 2)
 	r.mu.slowest = make([]int64, (r.end.Sub(r.begin)+time.Second-1)/time.Second)
-	crowd := &arrivals{end: r.calm, most: int64(MaxConnections() - 2*len(chats)), result: newLatencies(), lateness: newLatencies()}
+	crowd := &arrivals{group: r.group, end: r.calm, most: int64(MaxConnections() - 2*len(chats)), result: newLatencies(), lateness: newLatencies()}
 
 	var all sync.WaitGroup
 	for i, chat := range chats {
@@ -143,7 +171,7 @@ func (r *surgeRun) measure(ctx context.Context, chats []runningChat, people *pop
 			r.checkDeliveries(ctx, chat, r.talk(ctx, chat, surgeMessageEvery*time.Duration(i)/time.Duration(len(chats))))
 		})
 	}
-	all.Go(func() { crowd.run(ctx, people, r.rush, r.Load*r.Capacity) })
+	all.Go(func() { crowd.run(ctx, customers, r.rush, r.Load*r.Capacity) })
 	reloads := int(r.Duration / time.Second)
 	for i := range reloads {
 		all.Go(func() { r.reload(ctx, i) })
@@ -160,10 +188,10 @@ func (r *surgeRun) measure(ctx context.Context, chats []runningChat, people *pop
 	rep.Reloads, rep.ServerCPU, rep.ClientCPU = reloads, 100*server.Seconds()/r.Duration.Seconds(), 100*own.Seconds()/r.Duration.Seconds()
 	var err error
 	if rep.Profile, err = r.Profiles.Finish(ctx); err == nil {
-		err = r.audit(ctx, &crowd.started, &r.counters)
+		err = r.group.AuditAll(ctx, r.Token, r.Progress)
 	}
 	rep.Lost, rep.Duplicated, rep.OutOfOrder = r.lost.Load(), r.duplicated.Load(), r.outOfOrder.Load()
-	rep.Audited, rep.FirstFault = r.audited.Load(), r.firstFault()
+	rep.Audited, rep.Late, rep.FirstFault = r.audited.Load(), r.late.Load(), r.firstFault()
 	return rep, err
 }
 
@@ -202,7 +230,10 @@ func (r *surgeRun) answered(due, now time.Time) {
 func (r *surgeRun) checkDeliveries(ctx context.Context, chat runningChat, acknowledged []int) {
 	for last := 0; len(acknowledged) > 0; {
 		switch n, err := await(ctx, chat.delivered, r.Patience); {
-		case err != nil || n > acknowledged[0]:
+		case err != nil:
+			r.note(&r.late, "message %d of a running conversation has not reached the agent in time", acknowledged[0])
+			return
+		case n > acknowledged[0]:
 			r.note(&r.lost, "message %d of a running conversation has not reached the agent in its turn", acknowledged[0])
 			return
 		case n <= last:

@@ -19,7 +19,7 @@ type arrivals struct {
 	open     atomic.Int64
 	pending  sync.WaitGroup
 	workers  dispatch.Pool
-	started  ledger
+	group    *registry  // records the conversations
 	result   *latencies // from the arrival to the first answer
 	lateness *latencies // from the scheduled arrival to the real one
 
@@ -62,7 +62,7 @@ func (a *arrivals) attempt(ctx context.Context, n newcomer) {
 	conv, err := n.start()
 	switch refusal, refused := errors.AsType[*client.Error](err); {
 	case err == nil:
-		a.started.add(conv, []string{n.key})
+		a.group.RecordStart(conv, n.key)
 		if time.Now().Before(a.end) {
 			a.accepted.Add(1)
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/golang-jwt/jwt/v5"
@@ -34,13 +33,17 @@ type population struct {
 }
 
 // newPopulation prepares the server for so many customers of a kind.
-func (s Surge) newPopulation(ctx context.Context, kind CustomerKind, size int) (*population, error) {
-	p := &population{kind: kind, gateways: s.Gateways(), inbox: s.Inbox}
+func (s Surge) newPopulation(ctx context.Context, f *Fixture, kind CustomerKind, size int) (*population, error) {
+	inboxes, err := putQueues(ctx, f, 1, false)
+	if err != nil {
+		return nil, err
+	}
+	p := &population{kind: kind, gateways: s.Gateways(), inbox: inboxes[0]}
 	switch kind {
 	case SignedIn:
 		p.identityKey = client.NewSecret()
-		key := object{"inbox": s.Inbox, "secret": p.identityKey}
-		return p, client.REST(ctx, s.URL, s.Token, "put_identity_key", key, nil)
+		key := object{"inbox": p.inbox, "secret": p.identityKey}
+		return p, f.API.Do(ctx, "put_identity_key", key, nil)
 	case Former:
 		p.secrets = make([]string, size)
 		return p, forAll("creating former customers", size, s.Progress, func(i int) error {
@@ -62,7 +65,7 @@ func (s Surge) newPopulation(ctx context.Context, kind CustomerKind, size int) (
 // customer returns the customer with a number, from 0.
 func (p *population) customer(number int) newcomer {
 	n := newcomer{
-		address: strings.TrimPrefix(p.gateways[number%len(p.gateways)], "http://"),
+		gateway: p.gateways[number%len(p.gateways)],
 		path:    "/ws",
 		key:     uuid.Must(uuid.NewV7()).String(),
 	}

@@ -3,10 +3,12 @@ package bench
 import (
 	"bufio"
 	"bytes"
+	"crypto/tls"
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
 	"net"
+	"net/url"
 	"sync"
 	"time"
 
@@ -21,10 +23,11 @@ const answerWithin = 15 * time.Second
 // newcomer is a customer who connects, starts a conversation and leaves. It writes its handshake and frames itself: with net/http and the
 // WebSocket library an attempt costs more than its refusal costs the server, so one core could not overload another.
 type newcomer struct {
-	address, path string
-	hello         string // the body
-	key           string // of the start
-	ends          bool   // the conversation before leaving
+	gateway string // its URL
+	path    string // after that
+	hello   string // the body
+	key     string // of the start
+	ends    bool   // the conversation before leaving
 }
 
 const upgradeRequest = "GET %s HTTP/1.1\r\nHost: %s\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n" +
@@ -35,17 +38,21 @@ var newcomerReaders = sync.Pool{New: func() any { return bufio.NewReaderSize(nil
 
 // start makes one attempt. Errors: *client.Error, and those of the connection.
 func (n newcomer) start() (conv string, err error) {
-	conn, err := (&net.Dialer{Timeout: answerWithin, KeepAlive: -1}).Dial("tcp", n.address)
+	conn, err := (&net.Dialer{Timeout: answerWithin, KeepAlive: -1}).Dial("tcp", hostPort(n.gateway))
 	if err != nil {
 		return "", err
 	}
 	defer conn.Close()
 	_ = conn.(*net.TCPConn).SetLinger(0) // or connections in TIME_WAIT would use up the ports
+	at, _ := url.Parse(n.gateway)        // the flag was checked
+	if at.Scheme == "https" {
+		conn = tls.Client(conn, &tls.Config{ServerName: at.Hostname()})
+	}
 	_ = conn.SetReadDeadline(time.Now().Add(answerWithin))
 	in := newcomerReaders.Get().(*bufio.Reader)
 	defer newcomerReaders.Put(in)
 	in.Reset(conn)
-	if err := n.upgrade(conn, in); err != nil {
+	if err := n.upgrade(conn, in, at); err != nil {
 		return "", err
 	}
 	if _, err := exchange(conn, in, `{"id":1,"cmd":"hello","body":`+n.hello+`}`); err != nil {
@@ -59,8 +66,8 @@ func (n newcomer) start() (conv string, err error) {
 	return conv, err
 }
 
-func (n newcomer) upgrade(conn net.Conn, in *bufio.Reader) error {
-	if _, err := fmt.Fprintf(conn, upgradeRequest, n.path, n.address); err != nil {
+func (n newcomer) upgrade(conn net.Conn, in *bufio.Reader, at *url.URL) error {
+	if _, err := fmt.Fprintf(conn, upgradeRequest, at.Path+n.path, at.Host); err != nil {
 		return err
 	}
 	line, err := in.ReadSlice('\n')
@@ -91,7 +98,7 @@ func exchange(conn net.Conn, in *bufio.Reader, request string) (conv string, err
 		frame, err = nextPayload(in)
 	}
 	var answer struct {
-		OK    startAnswer
+		OK struct{ Conv string }
 		Error *client.Error
 	}
 	if err == nil {

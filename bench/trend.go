@@ -42,6 +42,25 @@ var trendFigures = []struct {
 	{"Query p99, ms", func(s Sample) float64 { return s.Query.P99 }},
 }
 
+// Plots returns the charts of the trend.
+func (r *Report) Plots() (plots []Plot) {
+	for _, f := range trendFigures {
+		var line Line
+		for _, s := range r.Trend {
+			if value := f.of(s); value > 0 {
+				line.Points = append(line.Points, Point{Seconds: s.Seconds, Value: value})
+			}
+		}
+		plot := Plot{Title: f.name, Lines: []Line{line}}
+		if len(r.Trend) > baselineMinute {
+			plot.Marks = []float64{60 * baselineMinute}
+			plot.Note = "The dashed line is at minute 10."
+		}
+		plots = append(plots, plot)
+	}
+	return plots
+}
+
 // write compares the last minute with baselineMinute, if the run was longer than that.
 func (t Trend) write(w io.Writer) {
 	if len(t) <= baselineMinute {

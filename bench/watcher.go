@@ -57,7 +57,7 @@ func (d *registry) startWatcher(ctx context.Context, token string, invited bool)
 
 // open follows a conversation of the owner, and sends its messages to lines, which must have room for them.
 func (w *watcher) open(ctx context.Context, conv string, owner *agent, lines chan<- delivery) error {
-	f := &followed{track: sequence{who: "watcher", conv: conv, all: w.registry.tally}, lines: lines, offers: make(chan string, 1)}
+	f := &followed{track: sequence{who: "watcher", conv: conv, all: w.registry.Counters}, lines: lines, offers: make(chan string, 1)}
 	w.mu.Lock()
 	w.mu.followed[conv] = f
 	w.mu.Unlock()
@@ -67,7 +67,7 @@ func (w *watcher) open(ctx context.Context, conv string, owner *agent, lines cha
 	if err := w.registry.command(ctx, owner.conn, "invite", map[string]any{"conv": conv, "agent": w.id}); err != nil {
 		return err
 	}
-	offer, err := await(ctx, f.offers, w.registry.patience)
+	offer, err := await(ctx, f.offers, w.registry.Patience)
 	if err != nil {
 		return fmt.Errorf("invitation: %w", err)
 	}
@@ -119,3 +119,6 @@ func (w *watcher) row(f client.Frame) {
 		}
 	}
 }
+
+// Close ends the session.
+func (w *watcher) Close() { w.conn.Close() }

@@ -65,7 +65,7 @@ func (r *receiver) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 const webhookDrainsWithin = 2 * time.Minute
 
 // subscribe creates the webhook. finish waits for its deliveries and adds them to a report, and stop deletes it.
-func (c Chats) subscribe(ctx context.Context) (finish func(*Report) error, stop func() error, _ error) {
+func (c Chats) subscribe(ctx context.Context, name string) (finish func(*Report) error, stop func() error, _ error) {
 	l, err := new(net.ListenConfig).Listen(ctx, "tcp", "127.0.0.1:0")
 	if err != nil {
 		return nil, nil, err
@@ -76,7 +76,7 @@ func (c Chats) subscribe(ctx context.Context) (finish func(*Report) error, stop 
 	var hook struct {
 		ID string `json:"id"`
 	}
-	put := map[string]any{"name": "Bench", "url": "http://" + l.Addr().String(), "events": []string{"message.created"}}
+	put := map[string]any{"name": name, "url": "http://" + l.Addr().String(), "events": []string{"message.created"}}
 	if err := client.REST(ctx, c.URL, c.Token, "put_webhook", put, &hook); err != nil {
 		return nil, nil, errors.Join(fmt.Errorf("create the webhook: %w", err), server.Close())
 	}

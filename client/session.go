@@ -104,6 +104,7 @@ func Open(ctx context.Context, o SessionOptions, ok any) (*Session, error) {
 	s.mu.cursors = map[string]uint64{}
 	conn, g, err := s.dial(handshakeWithin)
 	for tries, late := 0, time.Now().Add(2*longestWait); isBusy(err); tries++ {
+		o.Noted(Note{What: Refused, Gateway: s.Gateway(), Code: protocol.Busy})
 		if wait := retryDelay(err, tries); wait >= time.Until(late) || !backoff.Sleep(ctx, wait) {
 			break
 		}
@@ -138,15 +139,25 @@ func (s *Session) Gateway() string {
 
 // Move connects to another gateway, like a page that is opened there.
 func (s *Session) Move(to string) {
+	if to != s.Gateway() {
+		s.leaveFor(to)
+	}
+}
+
+// Reconnect connects to the same gateway again, like a page that is loaded again.
+func (s *Session) Reconnect() { s.leaveFor(s.Gateway()) }
+
+// leaveFor ends the connection, if there is one, so that the next is made at once with the given gateway.
+func (s *Session) leaveFor(to string) {
 	s.mu.Lock()
 	here, conn := s.mu.gateways[0], s.mu.conn
-	if here != to && conn != nil {
+	if conn != nil {
 		rest := slices.DeleteFunc(s.mu.gateways[1:], func(g string) bool { return g == to })
 		s.mu.gateways = append([]string{here, to}, rest...)
 		s.mu.left, s.mu.bye, s.mu.moved = true, time.Millisecond, true
 	}
 	s.mu.Unlock()
-	if here != to && conn != nil {
+	if conn != nil {
 		_ = conn.Close()
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"runtime"
+	"runtime/metrics"
 	"sync"
 	"time"
 
@@ -49,11 +50,18 @@ func (n *Node) load() *rebalancer.Load {
 	if !n.peers.watched.Load() {
 		return nil
 	}
-	load := &rebalancer.Load{Clients: n.gateway.Connections(), CPU: n.peers.health.Usage()}
+	load := &rebalancer.Load{Clients: n.gateway.Connections(), CPU: n.peers.health.Usage(), Memory: memoryInUse()}
 	for _, count := range n.actors.Entities() {
 		load.Actors += count
 	}
 	return load
+}
+
+// memoryInUse returns the bytes that Go has from the system and has not returned.
+func memoryInUse() int64 {
+	samples := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+	metrics.Read(samples)
+	return int64(samples[0].Value.Uint64() - samples[1].Value.Uint64())
 }
 
 func (n *Node) askDelays(ctx context.Context) (all []health.Delays) {

@@ -25,15 +25,9 @@ func (r Runner) Capacity(ctx context.Context, search bench.Capacity) (report *be
 }
 
 // RemoteCapacity is like Capacity, on the running cluster whose gateways are search.URL and search.Others.
-func RemoteCapacity(ctx context.Context, search bench.Capacity) (report *bench.CapacityReport, err error) {
-	measure := func(ctx context.Context) error {
-		report, err = search.Run(ctx, bench.MaxConnections(), func(ctx context.Context, run bench.Chats) (*bench.Report, error) { return run.Run(ctx) })
-		return err
-	}
-	for _, url := range search.Gateways() {
-		inner := measure
-		measure = func(ctx context.Context) error { return bench.Remote{URL: url}.During(ctx, inner) }
-	}
-	err = measure(ctx)
-	return report, err
+func RemoteCapacity(ctx context.Context, search bench.Capacity) (*bench.CapacityReport, error) {
+	step := func(ctx context.Context, run bench.Chats) (*bench.Report, error) { return run.Run(ctx) }
+	return OnRemote(ctx, search.Chats, func(ctx context.Context) (*bench.CapacityReport, error) {
+		return search.Run(ctx, bench.MaxConnections(), step)
+	})
 }

@@ -15,7 +15,7 @@ import (
 // returnProfile is how long the nodes are profiled after the kill, at most.
 const returnProfile = 15 * time.Second
 
-// Centre measures a centre, and with tenth a tenth of it before, each on a new server or cluster.
+// Centre measures a centre, and with tenth a tenth of it before, each on the borrowed cluster or on a new one.
 func (r Runner) Centre(ctx context.Context, run bench.Centre, tenth bool) (_ *bench.CentreReport, err error) {
 	started := time.Now()
 	var small bench.CentreSize
@@ -35,6 +35,9 @@ func (r Runner) Centre(ctx context.Context, run bench.Centre, tenth bool) (_ *be
 // after it are in the folder "return".
 func (r Runner) measureCentre(ctx context.Context, run bench.Centre) (size bench.CentreSize, err error) {
 	run.Progress(fmt.Sprintf("the centre of %d agents:", run.Agents), 0, 0)
+	if run.Borrowed {
+		return OnRemote(ctx, run.Chats, run.Run)
+	}
 	if r.Profile != "" {
 		r.Profile = filepath.Join(r.Profile, strconv.Itoa(run.Agents))
 		if err := os.MkdirAll(r.Profile, 0o755); err != nil {

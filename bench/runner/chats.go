@@ -25,14 +25,18 @@ func (r Runner) Failover(ctx context.Context, run bench.Chats, floor bool) (*ben
 
 // Remote is like Chats, on the running server at run.URL.
 func (r Runner) Remote(ctx context.Context, run bench.Chats, floor bool) (*bench.Report, error) {
-	server := bench.Remote{URL: run.URL, Token: run.Token}
-	return r.rounds(ctx, run, floor, func(ctx context.Context, run bench.Chats) (report *bench.Report, err error) {
-		err = server.During(ctx, func(ctx context.Context) error {
-			report, err = run.Run(ctx)
-			return err
-		})
-		return report, err
+	return r.rounds(ctx, run, floor, func(ctx context.Context, run bench.Chats) (*bench.Report, error) {
+		return OnRemote(ctx, run, run.Run)
 	})
+}
+
+// OnRemote measures a scenario on the running cluster that has its gateways. It goes on while one of them is left.
+func OnRemote[R any](ctx context.Context, at bench.Chats, run func(context.Context) (R, error)) (report R, err error) {
+	err = bench.WhileReachable(ctx, at.Gateways(), func(ctx context.Context) error {
+		report, err = run(ctx)
+		return err
+	})
+	return report, err
 }
 
 // rounds measures all rounds. The reference relay has half of the duration each time.
@@ -55,6 +59,7 @@ func (r Runner) rounds(ctx context.Context, run bench.Chats, floor bool, measure
 func (r Runner) measureRelay(ctx context.Context, run bench.Chats) (*bench.Report, error) {
 	return onRelay(ctx, r, run.Progress, func(ctx context.Context, relay *child) (*bench.Report, error) {
 		run.URL, run.PIDs, run.Relay, run.Audit = relay.URL, []int{relay.PID()}, true, false
+		run.Others, run.Borrowed = nil, false
 		report, err := run.Run(ctx)
 		if err == nil && report.Failed > 0 {
 			err = errors.New(report.FirstFault)

@@ -100,6 +100,6 @@ func prepareInbox(ctx context.Context, server *child) (token, inbox string, err 
 	if token, err = bench.Administrator(ctx, server.URL, server.AdminURL); err != nil {
 		return "", "", err
 	}
-	fixture, err := bench.Prepare(ctx, server.URL, token, 0, 1, nil)
+	fixture, err := bench.Prepare(ctx, server.URL, token, 0, 1)
 	return token, fixture.Inbox, err
 }

@@ -38,9 +38,10 @@ type Report struct {
 
 // Load is what a node is busy with.
 type Load struct {
-	Clients int     `json:"clients"` // WebSocket connections
-	Actors  int     `json:"actors"`  // entities in memory
-	CPU     float64 `json:"cpu"`     // part of its cores that the process has used in the last second, 0 to 1
+	Clients int     `json:"clients"`                // WebSocket connections
+	Actors  int     `json:"actors"`                 // entities in memory
+	CPU     float64 `json:"cpu"`                    // part of its cores that the process has used in the last second, 0 to 1
+	Memory  int64   `json:"memory_bytes,omitempty"` // that the process has from the system
 }
 
 // LedShard is a shard that a node leads.

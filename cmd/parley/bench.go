@@ -56,7 +56,7 @@ func (c *benchCmd) AfterApply(ctx context.Context, parsed *kong.Context) error {
 func (c *benchCmd) explain(err error) error {
 	select {
 	case <-c.ended:
-		if err != nil && !errors.Is(err, bench.ErrNotRestored) && !errors.Is(err, errPartialReport) {
+		if err != nil && !errors.Is(err, bench.ErrNotRemoved) && !errors.Is(err, errPartialReport) {
 			return errors.New("bench: interrupted, so there are no figures")
 		}
 	default:

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"strings"
 	"time"
 
 	"parley/bench"
@@ -19,8 +18,7 @@ type benchCapacityCmd struct {
 	Speed         float64       `default:"20" help:"How many times faster than real people everybody acts. Each connection then stands for so many."`
 	Corpus        string        `help:"Dialogues to replay, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
 	nodesFlag
-	URL   []string `help:"Gateways of a cluster to measure, separated by commas. Not one in production: the queues, inboxes, agents and conversations of the run stay there. Default: start one with temporary data folders." placeholder:"URL"`
-	Token string   `help:"API key or session token of an administrator of that cluster." env:"PARLEY_TOKEN"`
+	remoteFlags
 	reportFlags
 }
 
@@ -39,7 +37,7 @@ func (c *benchCapacityCmd) check() error {
 	case !(c.Speed >= 1 && c.Speed <= 1000):
 		return errors.New("--speed must be from 1 to 1000")
 	}
-	return checkRemote(c.URL, c.Token, c.Nodes, c.Profile)
+	return nil
 }
 
 func (c *benchCapacityCmd) Run(ctx context.Context, s streams) error {
@@ -67,19 +65,15 @@ func (c *benchCapacityCmd) Run(ctx context.Context, s streams) error {
 	if err := c.prepare(len(c.URL) == 0); err != nil {
 		return err
 	}
-	measure := r.Capacity
-	if len(c.URL) > 0 {
-		for i := range c.URL {
-			c.URL[i] = strings.TrimSuffix(c.URL[i], "/")
-			if err := (bench.Remote{URL: c.URL[i], Token: c.Token}).Check(ctx); err != nil {
-				return fmt.Errorf("bench capacity: %w", err)
-			}
-		}
-		search.URL, search.Others, search.Token, search.Balanced, search.Borrowed = c.URL[0], c.URL[1:], c.Token, true, true
-		search.Settings.URL, measure = strings.Join(c.URL, ","), runner.RemoteCapacity
+	if err := c.borrow(ctx, &search.Chats, "capacity", r); err != nil {
+		return err
+	}
+	find := r.Capacity
+	if search.Borrowed {
+		find = runner.RemoteCapacity
 	}
 	tuneHeap()
-	report, err := measure(ctx, search)
+	report, err := find(ctx, search)
 	if err != nil {
 		return err
 	}

@@ -21,10 +21,11 @@ type benchCentreCmd struct {
 	Conversations int    `help:"Conversations that are open at all times, at most 4 for each agent. Default: up to one for each agent, with pauses between customers." placeholder:"N"`
 	Corpus        string `help:"Dialogues to replay, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
 	NoSmall       bool   `help:"Measure only the large centre."`
-	NoKill        bool   `help:"Kill no gateway."`
+	NoKill        bool   `help:"Kill no gateway. With --url, none is killed."`
 	ShowTabs      bool   `help:"At the end, hide the tabs of all agents, and show them at the same moment."`
 	Record        string `hidden:"" help:"Write what the consoles send to this file, for the test that compares them with the real one."`
 	nodesFlag
+	remoteFlags
 	reportFlags
 }
 
@@ -90,7 +91,11 @@ func (c *benchCentreCmd) Run(ctx context.Context, s streams) error {
 	if err := bench.EnoughHandles(run.Connections()); err != nil {
 		return err
 	}
-	if err := c.prepare(true); err != nil {
+	if err := c.borrow(ctx, &run.Chats, "centre", r); err != nil {
+		return err
+	}
+	run.NoKill = run.NoKill || run.Borrowed
+	if err := c.prepare(!run.Borrowed); err != nil {
 		return err
 	}
 	tuneHeap()

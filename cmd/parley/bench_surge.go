@@ -13,11 +13,12 @@ import (
 type benchSurgeCmd struct {
 	Conversations int                `default:"50" help:"Conversations that run before, during and after the rush."`
 	Load          float64            `default:"3" help:"How many times more customers arrive than the server can take."`
-	Capacity      float64            `help:"New customers a second that the server can take. Default: it is measured first, on another server." placeholder:"N"`
+	Capacity      float64            `help:"New customers a second that the server can take. Default: it is measured first, without --url on another server." placeholder:"N"`
 	Duration      time.Duration      `default:"20s" help:"How long the rush lasts."`
 	Customers     bench.CustomerKind `default:"announced" enum:"announced,unannounced,signed-in,former" help:"Who arrives: ${enum}."`
 	Server        string             `hidden:"" help:"Measure the server of another build."`
 	nodesFlag
+	remoteFlags
 	reportFlags
 }
 
@@ -56,7 +57,10 @@ func (c *benchSurgeCmd) Run(ctx context.Context, s streams) error {
 	if err := bench.EnoughHandles(2 * c.Conversations); err != nil {
 		return err
 	}
-	if err := c.prepare(true); err != nil {
+	if err := c.borrow(ctx, &run.Chats, "surge", r); err != nil {
+		return err
+	}
+	if err := c.prepare(!run.Borrowed); err != nil {
 		return err
 	}
 	tuneHeap()

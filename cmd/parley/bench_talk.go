@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/url"
 	"os"
-	"strings"
 	"time"
 
 	"parley/bench"
@@ -127,6 +125,17 @@ func (c *talkFlags) run(ctx context.Context, s streams, run bench.Chats, floor b
 	return c.tell(s, report)
 }
 
+// runOn is run on the cluster of --url, or without one on the nodes of the runner.
+func (c *talkFlags) runOn(ctx context.Context, s streams, run bench.Chats, r runner.Runner, at remoteFlags, floor bool) error {
+	if err := at.borrow(ctx, &run, run.Scenario, r); err != nil {
+		return err
+	}
+	if run.Borrowed {
+		return c.run(ctx, s, run, floor, r.Remote)
+	}
+	return c.run(ctx, s, run, floor, r.Chats)
+}
+
 type benchChatsCmd struct {
 	talkFlags
 	floorFlag
@@ -135,8 +144,7 @@ type benchChatsCmd struct {
 	Lines int     `help:"Messages of each dialogue. Default: as many as it has." placeholder:"N"`
 	Rate  float64 `help:"Messages a second of all conversations together, by a schedule. Default: each is sent when the last one has arrived." placeholder:"N"`
 	Open  int     `help:"Further conversations that are open meanwhile. They wait in a queue without agents." placeholder:"N"`
-	URL   string  `help:"Server to measure, not one in production: the queue, inbox, agents and conversations of the run stay there. Default: start one with a temporary data folder." placeholder:"URL"`
-	Token string  `help:"API key or session token of an administrator of that server." env:"PARLEY_TOKEN"`
+	remoteFlags
 }
 
 func (c *benchChatsCmd) check() error {
@@ -145,29 +153,8 @@ func (c *benchChatsCmd) check() error {
 		return errors.New("--lines must be 2 or more")
 	case c.Open < 0:
 		return errors.New("--open must be 0 or more")
-	case c.URL == "":
-		return nil
-	case c.Open > 0:
+	case c.Open > 0 && len(c.URL) > 0:
 		return errors.New("--open needs a server of its own, without --url")
-	}
-	return checkRemote([]string{c.URL}, c.Token, c.Nodes, c.Profile)
-}
-
-// checkRemote checks the values of --url, if there are any, and the flags that depend on it.
-func checkRemote(urls []string, token string, nodes int, profile string) error {
-	for _, address := range urls {
-		if at, err := url.Parse(address); err != nil || at.Host == "" || at.Scheme != "http" && at.Scheme != "https" {
-			return fmt.Errorf("--url must be an address such as http://127.0.0.1:8080, not %q", address)
-		}
-	}
-	switch {
-	case len(urls) == 0:
-	case token == "":
-		return errors.New("--url also needs --token, the API key or session token of an administrator of that server")
-	case nodes != 1:
-		return errors.New("--nodes starts a cluster of its own, without --url")
-	case profile != "":
-		return errors.New("--profile needs a server of its own, without --url")
 	}
 	return nil
 }
@@ -190,14 +177,8 @@ func (c *benchChatsCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	if run.Rate, run.Open = c.Rate, c.Open; c.URL == "" {
-		return c.run(ctx, s, run, c.floor(true), r.Chats)
-	}
-	run.URL, run.Token, run.Borrowed = strings.TrimSuffix(c.URL, "/"), c.Token, true
-	if err := (bench.Remote{URL: run.URL, Token: run.Token}).Check(ctx); err != nil {
-		return fmt.Errorf("bench chats: %w", err)
-	}
-	return c.run(ctx, s, run, c.floor(false), r.Remote)
+	run.Rate, run.Open = c.Rate, c.Open
+	return c.runOn(ctx, s, run, r, c.remoteFlags, c.floor(len(c.URL) == 0))
 }
 
 type benchRoutingCmd struct {
@@ -205,6 +186,7 @@ type benchRoutingCmd struct {
 	floorFlag
 	nodesFlag
 	routingFlags
+	remoteFlags
 	Agents int     `help:"Agents, each with room for one conversation. With fewer than conversations, customers wait. Default: one for each conversation." placeholder:"N"`
 	Queues int     `help:"Queues of one pool, among which agents and customers are divided. Default: one." placeholder:"N"`
 	Rate   float64 `help:"Conversations that start in a second, by a schedule. Default: each starts when the customer's last one has ended." placeholder:"N"`
@@ -232,7 +214,8 @@ func (c *benchRoutingCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	return c.run(ctx, s, run, c.floor(run.Agents >= run.Conversations), r.Chats) // nobody waits at the relay
+	floor := c.floor(run.Agents >= run.Conversations && len(c.URL) == 0) // nobody waits at the relay
+	return c.runOn(ctx, s, run, r, c.remoteFlags, floor)
 }
 
 type benchFanoutCmd struct {
@@ -257,6 +240,7 @@ func (c *benchFanoutCmd) Run(ctx context.Context, s streams) error {
 type benchMixedCmd struct {
 	talkFlags `set:"conversations=500"`
 	nodesFlag
+	remoteFlags
 	Speed float64 `default:"20" help:"How many times faster than real people everybody acts. At 20, three minutes are an hour."`
 }
 
@@ -276,7 +260,7 @@ func (c *benchMixedCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	return c.run(ctx, s, run, false, r.Chats)
+	return c.runOn(ctx, s, run, r, c.remoteFlags, false)
 }
 
 type benchFailoverCmd struct {

@@ -70,7 +70,7 @@ func BenchmarkSendBesideQueries(b *testing.B) {
 // busyCentre is a server with a history, many agents and articles, and a customer who writes.
 type busyCentre struct {
 	url, admin string
-	fixture    bench.Fixture
+	fixture    bench.Prepared
 	contact    string // of the customer
 	customer   *client.Conn
 	conv       string
@@ -109,7 +109,7 @@ func startBusyCentre(b *testing.B) *busyCentre {
 	_, secret, _ := strings.Cut(string(link), "#link=")
 	c.admin, err = bench.Redeem(ctx, c.url, strings.Fields(secret)[0])
 	succeed(b, err)
-	c.fixture, err = bench.Prepare(ctx, c.url, c.admin, 500, 1, func(int, int) {})
+	c.fixture, err = bench.Prepare(ctx, c.url, c.admin, 500, 1)
 	succeed(b, err)
 	for n := range 500 {
 		article := protocol.Article{Title: fmt.Sprint("Question ", n), Text: strings.Repeat("Send the parcel back within 30 days. ", 50)}

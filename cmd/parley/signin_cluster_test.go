@@ -39,7 +39,7 @@ func startSignInCluster(t testing.TB, agents int) *signInCluster {
 	var err error
 	c.admin, err = bench.Administrator(ctx, c.url(0), c.nodes[0].AdminURL)
 	succeed(t, err)
-	fixture, err := bench.Prepare(ctx, c.url(0), c.admin, 0, 1, nil)
+	fixture, err := bench.Prepare(ctx, c.url(0), c.admin, 0, 1)
 	succeed(t, err)
 	var key protocol.CreateAPIKeyOK
 	succeed(t, client.REST(ctx, c.url(0), c.admin, "create_api_key", protocol.CreateAPIKey{Name: "Directory", Role: "administrator"}, &key))

@@ -315,7 +315,7 @@ func (p *tablesProof) chat(n int) protocol.ArchivedConversation {
 // workShifts lets two new agents go through some states, and waits until they are offline.
 func (p *tablesProof) workShifts() {
 	ctx, base := p.t.Context(), p.nodes[p.asked].URL
-	fixture, err := bench.Prepare(ctx, base, p.token, 2, 1, func(int, int) {})
+	fixture, err := bench.Prepare(ctx, base, p.token, 2, 1)
 	do(p.t, err)
 	for _, token := range fixture.Tokens {
 		page := newPersona(map[string]any{"role": "agent", "token": token})

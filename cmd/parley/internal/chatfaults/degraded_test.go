@@ -113,9 +113,9 @@ func (c *nodes) starveOthers(k *customerLoad, healthy int) {
 func (c *nodes) rush(k *customerLoad, gateways ...string) (end func()) {
 	c.t.Helper()
 	ctx, cancel := context.WithCancel(c.t.Context())
-	fixture, err := bench.Prepare(ctx, gateways[0], k.token, 0, 1, nil)
-	must(c.t, err)
-	surge := bench.Surge{Inbox: fixture.Inbox, Chats: bench.Chats{URL: gateways[0], Others: gateways[1:], Duration: time.Second, Progress: func(string, int, int) {}}}
+	surge := bench.Surge{Chats: bench.Chats{
+		URL: gateways[0], Others: gateways[1:], Token: k.token, Duration: time.Second, Progress: bench.Quiet,
+	}}
 	rates := make([]float64, 6)
 	var running sync.WaitGroup
 	for i := range rates {

@@ -142,7 +142,7 @@ func (s *systems) serve(as *protocol.Credentials, take func(*hooked) (status int
 
 func (s *systems) prepare() {
 	s.admin = s.token()
-	stage, err := bench.Prepare(s.t.Context(), s.urls[0], s.admin, 1, 1, func(int, int) {})
+	stage, err := bench.Prepare(s.t.Context(), s.urls[0], s.admin, 1, 1)
 	must(s.t, err)
 	put := func(cmd string, body map[string]any, ok any) {
 		s.t.Helper()

@@ -24,7 +24,7 @@ const clerkCount = 20
 func TestChatsQueue(t *testing.T) {
 	rounds := roundsOr(t, 1)
 	c := newNodes(t, 3, nil, calm...)
-	stage, err := bench.Prepare(t.Context(), c.all[0].at.URL, c.token(), clerkCount, 1, func(int, int) {})
+	stage, err := bench.Prepare(t.Context(), c.all[0].at.URL, c.token(), clerkCount, 1)
 	must(t, err)
 	fill(c, stage.Inbox, *waitingFlag)
 	pool, err := id.Parse(id.Pool, stage.Pool)

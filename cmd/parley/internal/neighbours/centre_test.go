@@ -148,7 +148,7 @@ func (c *centre) embed(change func(*parley.Options)) *parley.Node {
 func (c *centre) open() {
 	first := c.members[0]
 	c.token = first.administrator(c.t)
-	fixture, err := bench.Prepare(c.t.Context(), first.URL, c.token, 0, 1, nil)
+	fixture, err := bench.Prepare(c.t.Context(), first.URL, c.token, 0, 1)
 	must(c.t, err)
 	c.inbox = fixture.Inbox
 }

@@ -27,7 +27,7 @@ func TestPrometheus(t *testing.T) {
 	config := fmt.Sprintf("backup: {to: %q, continuous: true}", t.TempDir())
 	first := startNode(t, config, "--name=a", "--join=")
 	hello := protocol.Hello{Role: "agent", Token: first.administrator(t)}
-	_, err := bench.Prepare(t.Context(), first.URL, hello.Token, 0, 1, nil) // creates a queue
+	_, err := bench.Prepare(t.Context(), first.URL, hello.Token, 0, 1) // creates a queue
 	must(t, err)
 	console, err := client.Dial(t.Context(), first.URL, hello, nil, func(client.Frame) {}) // creates parley_sessions
 	must(t, err)

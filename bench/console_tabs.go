@@ -5,38 +5,27 @@ import (
 	"encoding/json"
 	"slices"
 	"sync"
-	"time"
 
 	"parley/client"
 	"parley/gateway/protocol"
 )
 
-// hiddenFor is how long tabs stay paused, before the time is compressed.
-const hiddenFor = 10 * time.Second
-
-// showTabs pauses the tabs of all agents, and measures how they are shown again. t has the figures of all customers.
-func (r *centreRun) showTabs(ctx context.Context, t *customer) error {
-	err := forAll("hiding tabs", len(r.agents), r.Progress, func(i int) error {
-		r.agents[i].hide(ctx)
+// Hide hides the tabs.
+func (all consoles) Hide(ctx context.Context, progress Progress) error {
+	return forAll("hiding tabs", len(all), progress, func(i int) error {
+		all[i].hide(ctx)
 		return nil
 	})
-	if err != nil {
-		return err
+}
+
+// Show shows all tabs at the same moment, and waits until they are current.
+func (all consoles) Show(ctx context.Context) error {
+	var showing sync.WaitGroup
+	for _, c := range all {
+		showing.Go(func() { c.unhide(ctx) })
 	}
-	rest(ctx, time.Duration(float64(hiddenFor)/r.Speed), "working", r.Progress)
-	r.Progress("showing tabs", 0, 0)
-	t.discardFigures()
-	began := time.Now()
-	var all sync.WaitGroup
-	for _, c := range r.agents {
-		all.Go(func() { c.unhide(ctx) })
-	}
-	all.Wait()
-	if err := r.agents.await(ctx, "the lists of a tab that is shown", (*console).shown); err != nil {
-		return err
-	}
-	r.report.ShowSeconds, r.report.ShowAck = time.Since(began).Seconds(), t.ack.quantiles()
-	return nil
+	showing.Wait()
+	return all.AwaitShown(ctx, "the lists of a tab that is shown")
 }
 
 // hide sends what a tab does that has been hidden for 30 s. It keeps the values.

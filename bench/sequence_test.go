@@ -32,17 +32,6 @@ func TestTrack(t *testing.T) {
 	}
 }
 
-func TestReportWithFaultsIsNotOK(t *testing.T) {
-	for _, r := range []Report{{Lost: 1}, {Duplicated: 1}, {OutOfOrder: 1}} {
-		if r.OK() {
-			t.Errorf("%+v is OK", r)
-		}
-	}
-	if r := (Report{Failed: 1}); !r.OK() {
-		t.Error("a refused command is not a lost message")
-	}
-}
-
 // Events follow the last row of a conversation that an agent gets back. A later gap is a fault again.
 func TestTrackResumesAfterTheLastRow(t *testing.T) {
 	var all counters
