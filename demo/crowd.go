@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"parley/bench"
+	"parley/bench/people"
 )
 
 // The bounds of a crowd.
@@ -72,8 +72,8 @@ func (c *Crowd) Rate() Rate {
 
 // Run lets them come until ctx ends, and waits until all have gone. base returns a running node.
 // work is called when the first customers are due, and its context ends when the last have gone.
-func (c *Crowd) Run(ctx context.Context, base func() string, work func(context.Context, []bench.Dialogue)) error {
-	corpus, err := bench.Corpus("")
+func (c *Crowd) Run(ctx context.Context, base func() string, work func(context.Context, []people.Dialogue)) error {
+	corpus, err := people.Corpus("")
 	if err != nil {
 		return err
 	}

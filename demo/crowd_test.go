@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/people"
 	"parley/demo"
 )
 
@@ -42,7 +42,7 @@ func TestCrowdComesAsSet(t *testing.T) {
 	ctx, end := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	working := make(chan bool, 2)
-	work := func(ctx context.Context, _ []bench.Dialogue) {
+	work := func(ctx context.Context, _ []people.Dialogue) {
 		working <- true
 		<-ctx.Done()
 		working <- false

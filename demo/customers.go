@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"parley/bench"
+	"parley/bench/people"
 	"parley/client"
 	"parley/engine/id"
 	"parley/gateway/protocol"
@@ -36,11 +36,11 @@ type customer struct {
 	name  string
 	email string // one per name: who comes again is known by it
 	dice  *mathrand.Rand
-	lines bench.Dialogue
+	lines people.Dialogue
 }
 
 // somebody comes with a dialogue of their own.
-func somebody(dice *mathrand.Rand, corpus []bench.Dialogue) customer {
+func somebody(dice *mathrand.Rand, corpus []people.Dialogue) customer {
 	who := dice.IntN(len(names))
 	return customer{name: names[who], email: fmt.Sprintf("visitor%d%s", who+1, simulatedAt), dice: dice, lines: corpus[dice.IntN(len(corpus))]}
 }

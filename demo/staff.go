@@ -10,7 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
+	"parley/bench/people"
 	"parley/client"
 	"parley/gateway/protocol"
 )
@@ -26,7 +27,7 @@ type Staff struct {
 }
 
 // Work keeps the Colleagues online until ctx ends. They say the agent's lines of the dialogues.
-func (s Staff) Work(ctx context.Context, dialogues []bench.Dialogue) {
+func (s Staff) Work(ctx context.Context, dialogues []people.Dialogue) {
 	replies := repliesOf(dialogues)
 	var agents sync.WaitGroup
 	for _, p := range Colleagues {
@@ -41,7 +42,7 @@ func (s Staff) Work(ctx context.Context, dialogues []bench.Dialogue) {
 }
 
 // repliesOf returns the agent's reply to each line of a customer that has one.
-func repliesOf(dialogues []bench.Dialogue) map[string]string {
+func repliesOf(dialogues []people.Dialogue) map[string]string {
 	replies := map[string]string{}
 	for _, d := range dialogues {
 		for i, turn := range d.Turns[1:] {
@@ -60,7 +61,7 @@ func (s Staff) play(ctx context.Context, p Person, replies map[string]string) er
 		return err
 	}
 	base := s.URL()
-	token, err := bench.Administrator(ctx, base, link) // it redeems the link of any role
+	token, err := fixture.Administrator(ctx, base, link) // it redeems the link of any role
 	if err != nil {
 		return err
 	}

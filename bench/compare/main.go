@@ -19,7 +19,7 @@ import (
 	"strings"
 	"syscall"
 
-	"parley/bench"
+	"parley/bench/measure"
 	"parley/bench/runner"
 )
 
@@ -37,7 +37,7 @@ func main() {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop)
-	if err := compare(bench.UntilHangUp(ctx), *pairs, *continuous, flag.Arg(0), flag.Arg(1), flag.Args()[2:]); err != nil {
+	if err := compare(measure.UntilHangUp(ctx), *pairs, *continuous, flag.Arg(0), flag.Arg(1), flag.Args()[2:]); err != nil {
 		fmt.Fprintln(os.Stderr, "compare:", err)
 		os.Exit(1)
 	}

@@ -10,14 +10,15 @@ import (
 	"slices"
 	"text/tabwriter"
 
-	"parley/bench"
+	"parley/bench/measure"
 	"parley/bench/runner"
+	"parley/bench/scenario"
 )
 
 // report is the report of any scenario. That of centre has only Large.
 type report struct {
-	bench.Report
-	Large bench.CentreSize `json:"large"`
+	scenario.Report
+	Large scenario.CentreSize `json:"large"`
 }
 
 // pair has the reports of two runs that are compared.
@@ -40,7 +41,7 @@ var costs = []figure{
 
 var mixedFigures = slices.Concat(costs, []figure{
 	{"acknowledgement p99, ms", func(r *report) float64 { return r.Ack.P99 }},
-	{"query p50, ms", func(r *report) float64 { return cmp.Or(r.Queries, &bench.Quantiles{}).P50 }},
+	{"query p50, ms", func(r *report) float64 { return cmp.Or(r.Queries, &measure.Quantiles{}).P50 }},
 })
 
 var centreFigures = []figure{
@@ -51,14 +52,14 @@ var centreFigures = []figure{
 }
 
 // indexWork returns the work after a run. If it was not measured, its figures are not numbers, which leaves out their rows. The relay has none.
-func indexWork(r *report) bench.IndexWork {
+func indexWork(r *report) scenario.IndexWork {
 	switch {
 	case r.IndexWork != nil:
 		return *r.IndexWork
 	case r.Scenario == runner.Relay:
-		return bench.IndexWork{}
+		return scenario.IndexWork{}
 	}
-	return bench.IndexWork{ServerCPU: math.NaN(), ConversationCPU: math.NaN()}
+	return scenario.IndexWork{ServerCPU: math.NaN(), ConversationCPU: math.NaN()}
 }
 
 // write prints the medians of each figure, and the median and range of its ratios within the pairs.

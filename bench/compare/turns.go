@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
 )
 
 // turn is how long a run has the machine for itself. It is well below the timeouts of Raft and of the clients.
@@ -24,7 +24,7 @@ const turn = 100 * time.Millisecond
 // run is a benchmark with its servers, which share a process group. Before and after its measurement it prints an empty line, and waits
 // for one. Then it prints its report.
 type run struct {
-	*bench.Child
+	*measure.Child
 	server string
 	stdin  io.WriteCloser
 	stderr bytes.Buffer
@@ -44,7 +44,7 @@ func start(client string, scenario []string, server string) (r *run, err error) 
 	p := exec.Command(client, slices.Concat([]string{"bench"}, scenario, []string{"--server", server, "--json", "-", "--turns"})...)
 	p.Stdout, p.Stderr, p.SysProcAttr = in, &r.stderr, &syscall.SysProcAttr{Setpgid: true}
 	if r.stdin, err = p.StdinPipe(); err == nil {
-		r.Child, err = bench.StartChild(client, p)
+		r.Child, err = measure.StartChild(client, p)
 	}
 	return r, err
 }

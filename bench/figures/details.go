@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"parley/bench"
+	"parley/bench/history"
+	"parley/bench/measure"
+	"parley/bench/scenario"
 )
 
 // details are all figures but the capacity.
@@ -57,7 +59,7 @@ func (d *details) add(load, name, value string) {
 
 func (d *details) measureMessages(run runFunc) {
 	const args = "chats --conversations 500 --lines 400 --duration 10s --no-floor --no-indexes"
-	var chats, hooked, failover bench.Report
+	var chats, hooked, failover scenario.Report
 	if run(args, &chats) == nil {
 		d.add(count(chats.Conversations)+" conversations without pauses and without consoles, one node",
 			"messages a second", number(chats.Rate))
@@ -75,15 +77,15 @@ func (d *details) measureMessages(run runFunc) {
 }
 
 func (d *details) measureStorage(run runFunc) {
-	var idle bench.CrowdReport
+	var idle scenario.CrowdReport
 	if run("idle --rest 1s", &idle) == nil && idle.Connected != nil {
-		memory := func(m bench.Memory) string { return number((m.Heap+m.Stacks)/1024) + " KB" }
+		memory := func(m measure.Memory) string { return number((m.Heap+m.Stacks)/1024) + " KB" }
 		d.add(count(idle.Connections)+" idle customers", "live memory of a connection", memory(*idle.Connected))
 		if idle.Conversation != nil {
 			d.add("", "of a waiting conversation, in addition", memory(*idle.Conversation))
 		}
 	}
-	var history bench.HistoryReport
+	var history history.HistoryReport
 	if run("history --queries 100", &history) != nil {
 		return
 	}
@@ -106,7 +108,7 @@ func (d *details) measureCentres(most int, duration time.Duration, run runFunc) 
 		for _, agents := range []int{most, most / 10} { // a machine that fails with the first size still gets figures
 			args := fmt.Sprintf("centre --agents %d --queues %d --nodes %d --duration %v",
 				agents, max(1, agents/agentsPerQueue), nodes, duration)
-			var r bench.CentreReport
+			var r scenario.CentreReport
 			if err := run(args, &r); err != nil {
 				d.Centres = append(d.Centres, load{Agents: agents, Nodes: nodes, Error: err.Error()})
 				continue

@@ -16,7 +16,9 @@ import (
 	"strings"
 	"testing"
 
-	"parley/bench"
+	"parley/bench/history"
+	"parley/bench/people"
+	"parley/bench/scenario"
 )
 
 // anyReport has the fields of all scenarios.
@@ -31,8 +33,8 @@ const anyReport = `{"conversations": 500, "rate_per_s": 9574, "webhook": {"rate_
 // simulation stands in for parley bench. Its node is fast up to a number of agents.
 type simulation struct {
 	most   int
-	beyond func(*bench.CentreSize) error // what happens with more agents; nil: acknowledgements are slow
-	fails  string                        // other scenarios fail if their arguments contain this text
+	beyond func(*scenario.CentreSize) error // what happens with more agents; nil: acknowledgements are slow
+	fails  string                           // other scenarios fail if their arguments contain this text
 	tried  []int
 }
 
@@ -43,7 +45,7 @@ func (s *simulation) run(args string, report any) error {
 		}
 		return json.Unmarshal([]byte(anyReport), report)
 	}
-	size := &report.(*bench.CentreReport).Large
+	size := &report.(*scenario.CentreReport).Large
 	_, err := fmt.Sscanf(args, "centre --agents %d --queues %d --conversations %d", &size.Agents, &size.Queues, &size.Open)
 	if err != nil {
 		return err
@@ -77,15 +79,15 @@ func inEmptyRepository(t *testing.T) {
 func TestLargestLoadThatPassesIsPublished(t *testing.T) {
 	for _, tc := range []struct {
 		name   string
-		beyond func(*bench.CentreSize) error
+		beyond func(*scenario.CentreSize) error
 		readme string
 		page   string
 		fails  bool
 	}{
 		{"slow acknowledgements", nil, "With 3,000 agents it was overloaded.", "| 1,200 MB | **overloaded** |", false},
-		{"new customers have to wait", func(s *bench.CentreSize) error { s.Open = 7000; return nil },
+		{"new customers have to wait", func(s *scenario.CentreSize) error { s.Open = 7000; return nil },
 			"With 3,000 agents it was overloaded.", "| 3,000 | 7,000 |", false},
-		{"an error", func(*bench.CentreSize) error { return errors.New("messages were lost") },
+		{"an error", func(*scenario.CentreSize) error { return errors.New("messages were lost") },
 			"With 3,000 agents the run gave no result.", "    messages were lost\n", true},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -143,7 +145,7 @@ func TestInterruptedSearchKeepsItsFinishedSteps(t *testing.T) {
 	inEmptyRepository(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	node := &simulation{most: 1000, beyond: func(*bench.CentreSize) error { cancel(); return ctx.Err() }}
+	node := &simulation{most: 1000, beyond: func(*scenario.CentreSize) error { cancel(); return ctx.Err() }}
 	if err := publish(ctx, options{parts: "all"}, node.run); err == nil {
 		t.Error("no error")
 	}
@@ -206,7 +208,7 @@ func TestPublishedPagesFollowFromTheResults(t *testing.T) {
 }
 
 func TestLengthOfTheRecordedDialogues(t *testing.T) {
-	dialogues, err := bench.Corpus(filepath.Base(recordedFile))
+	dialogues, err := people.Corpus(filepath.Base(recordedFile))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -239,8 +241,8 @@ func TestScenarioThatEndsWithAnError(t *testing.T) {
 		t.Fatal(err)
 	}
 	var f struct {
-		Chats   *bench.Report
-		History *bench.HistoryReport
+		Chats   *scenario.Report
+		History *history.HistoryReport
 	}
 	err := runScenario(t.Context(), program, "chats", &f.Chats)
 	if f.Chats != nil || err == nil || err.Error() != "TMPDIR/data is full (exit status 1)" {

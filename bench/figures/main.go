@@ -21,7 +21,7 @@ import (
 	"syscall"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
 )
 
 const (
@@ -54,7 +54,7 @@ func main() {
 func run(program string, o options) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	ctx = bench.UntilHangUp(ctx)
+	ctx = measure.UntilHangUp(ctx)
 	if _, err := os.Stat(program); err != nil && o.parts != "none" {
 		return err
 	}

@@ -5,7 +5,7 @@ package main
 import (
 	"strings"
 
-	"parley/bench"
+	"parley/bench/scenario"
 )
 
 // peersScenario stands for bench/peers, which is a program of its own.
@@ -30,7 +30,7 @@ type peer struct {
 }
 
 func comparePeers(from origin, run runFunc) (*comparison, error) {
-	var report bench.Comparison
+	var report scenario.Comparison
 	if err := run(peersScenario, &report); err != nil {
 		return nil, err
 	}

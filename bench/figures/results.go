@@ -10,7 +10,7 @@ import (
 	"os"
 	"slices"
 
-	"parley/bench"
+	"parley/bench/scenario"
 )
 
 // resultsFile has all published figures. The pages are written from it, so that a part can be measured alone.
@@ -54,7 +54,7 @@ type load struct {
 	Error         string  `json:"error,omitempty"` // why the run has no figures
 }
 
-func loadOf(s bench.CentreSize, nodes int) load {
+func loadOf(s scenario.CentreSize, nodes int) load {
 	return load{
 		Agents: s.Agents, Nodes: nodes, Open: s.Open, Rate: s.Rate, AckP99: s.Ack.P99,
 		Cores: s.Cores, ClientCores: s.ClientCores, PeakRSS: s.PeakRSS, ResumeSeconds: s.ResumeSeconds,

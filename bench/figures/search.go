@@ -9,11 +9,11 @@ import (
 	"strconv"
 	"strings"
 
-	"parley/bench"
+	"parley/bench/scenario"
 )
 
 const (
-	// recordedFile has dialogues of real people. Those that bench.Corpus keeps have messagesPerDialogue
+	// recordedFile has dialogues of real people. Those that people.Corpus keeps have messagesPerDialogue
 	// messages on average.
 	recordedFile        = "bench/figures/recorded.ndjson.gz"
 	messagesPerDialogue = 18
@@ -66,7 +66,7 @@ func (l load) Command() string {
 func raise(ctx context.Context, agents []int, run runFunc) (steps []load) {
 	for _, n := range agents {
 		step := load{Agents: n, Nodes: 1, Wanted: conversationsOf(n)}
-		var report bench.CentreReport
+		var report scenario.CentreReport
 		err := run(step.Command(), &report)
 		if ctx.Err() != nil {
 			break

@@ -11,7 +11,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"parley/bench"
+	"parley/bench/scenario"
 )
 
 // By default Centrifugo listens on all addresses and sends usage statistics.
@@ -30,7 +30,7 @@ type centrifugo struct {
 }
 
 func startCentrifugo(program string) starter {
-	return func(ctx context.Context, s *sandbox) (bench.Protocol, error) {
+	return func(ctx context.Context, s *sandbox) (scenario.Protocol, error) {
 		at, err := freeAddress()
 		if err == nil {
 			err = s.write("config.json", centrifugoConfig, at.Port)
@@ -42,19 +42,19 @@ func startCentrifugo(program string) starter {
 	}
 }
 
-func (c *centrifugo) Open(ctx context.Context, number int, got func(bench.Side, string)) (bench.Send, error) {
+func (c *centrifugo) Open(ctx context.Context, number int, got func(scenario.Side, string)) (scenario.Send, error) {
 	sides, err := c.pair(ctx, number, c.connect)
 	if err != nil {
 		return nil, err
 	}
 	channel := "chat" + strconv.Itoa(number)
 	for side, s := range sides {
-		s.listen(channel, bench.Side(side), got)
+		s.listen(channel, scenario.Side(side), got)
 		if err := c.do(ctx, s, "subscribe", map[string]any{"channel": channel}); err != nil {
 			return nil, err
 		}
 	}
-	return func(ctx context.Context, by bench.Side, text string) error {
+	return func(ctx context.Context, by scenario.Side, text string) error {
 		return c.do(ctx, sides[by], "publish", map[string]any{"channel": channel, "data": message{text}})
 	}, nil
 }

@@ -15,7 +15,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"parley/bench"
+	"parley/bench/scenario"
 )
 
 // By default NATS listens on all addresses, and syncs every two minutes. Port -1 is any free one.
@@ -33,7 +33,7 @@ type jetStream struct {
 }
 
 func startJetStream(program string) starter {
-	return func(ctx context.Context, s *sandbox) (bench.Protocol, error) {
+	return func(ctx context.Context, s *sandbox) (scenario.Protocol, error) {
 		at, err := freeAddress()
 		if err == nil {
 			err = s.write("nats.conf", natsConfig, at)
@@ -45,7 +45,7 @@ func startJetStream(program string) starter {
 	}
 }
 
-func (j *jetStream) Open(ctx context.Context, number int, got func(bench.Side, string)) (bench.Send, error) {
+func (j *jetStream) Open(ctx context.Context, number int, got func(scenario.Side, string)) (scenario.Send, error) {
 	sides, err := j.pair(ctx, number, j.connect)
 	if err == nil && number == 0 {
 		err = j.do(ctx, sides[0], "$JS.API.STREAM.CREATE.chats", map[string]any{"name": "chats", "subjects": []string{"chat.>"}, "storage": "file"})
@@ -55,7 +55,7 @@ func (j *jetStream) Open(ctx context.Context, number int, got func(bench.Side, s
 	}
 	subjects := [2]string{fmt.Sprintf("chat.%d.customer", number), fmt.Sprintf("chat.%d.agent", number)}
 	for side, s := range sides {
-		s.listen(subjects[1-side], bench.Side(side), got)
+		s.listen(subjects[1-side], scenario.Side(side), got)
 		if err := j.write(s, "SUB %s %d\r\n", subjects[1-side], number+1); err != nil {
 			return nil, err
 		}
@@ -64,7 +64,7 @@ func (j *jetStream) Open(ctx context.Context, number int, got func(bench.Side, s
 			return nil, err
 		}
 	}
-	return func(ctx context.Context, by bench.Side, text string) error {
+	return func(ctx context.Context, by scenario.Side, text string) error {
 		return j.do(ctx, sides[by], subjects[by], message{text})
 	}, nil
 }

@@ -21,7 +21,8 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"parley/bench"
+	"parley/bench/fixture"
+	"parley/bench/scenario"
 )
 
 // libreDeskConfig overrides the sample configuration, which listens on all addresses, checks for updates, logs everything, and allows one
@@ -76,7 +77,7 @@ func findLibreDesk(ctx context.Context, dir string) (f libreDeskFiles, err error
 	return f, err
 }
 
-func (f libreDeskFiles) start(ctx context.Context, s *sandbox) (bench.Protocol, error) {
+func (f libreDeskFiles) start(ctx context.Context, s *sandbox) (scenario.Protocol, error) {
 	password := "Aa1-" + rand.Text()
 	postgres, err := f.startPostgres(ctx, s, password)
 	if err != nil {
@@ -169,8 +170,8 @@ func (d *libreDesk) addAgent(ctx context.Context, number int) (err error) {
 	return err
 }
 
-func (d *libreDesk) Open(ctx context.Context, number int, got func(bench.Side, string)) (bench.Send, error) {
-	if number%bench.PerAgent == 0 {
+func (d *libreDesk) Open(ctx context.Context, number int, got func(scenario.Side, string)) (scenario.Send, error) {
+	if number%fixture.PerAgent == 0 {
 		if err := d.addAgent(ctx, number); err != nil {
 			return nil, err
 		}
@@ -194,10 +195,10 @@ func (d *libreDesk) Open(ctx context.Context, number int, got func(bench.Side, s
 	if err != nil {
 		return nil, err
 	}
-	customer.listen(conv, bench.Customer, got)
-	d.agent.listen(conv, bench.Agent, got)
-	send := func(ctx context.Context, by bench.Side, text string) (err error) {
-		if by == bench.Customer {
+	customer.listen(conv, scenario.Customer, got)
+	d.agent.listen(conv, scenario.Agent, got)
+	send := func(ctx context.Context, by scenario.Side, text string) (err error) {
+		if by == scenario.Customer {
 			_, err = d.call(ctx, visitor, "POST /widget/chat/conversations/"+conv+"/message", map[string]any{"message": text}, nil)
 		} else {
 			_, err = d.call(ctx, agent, "POST /conversations/"+conv+"/messages", map[string]any{"message": text, "sender_type": "agent"}, nil)

@@ -17,21 +17,24 @@ import (
 	"syscall"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
+	"parley/bench/people"
+	"parley/bench/reporting"
+	"parley/bench/scenario"
 )
 
 type options struct {
-	load              bench.Pairs
+	load              scenario.Pairs
 	rounds            int
 	quick             bool
 	corpus            string
-	files             bench.ReportFiles
+	files             reporting.Files
 	parley, libredesk string
 }
 
 func main() {
-	o := options{load: bench.Pairs{WarmUp: 2 * time.Second, MaxWarmUp: 12 * time.Second, MaxDuration: 15 * time.Second,
-		Patience: time.Minute, Progress: bench.ProgressOn(os.Stderr)}}
+	o := options{load: scenario.Pairs{WarmUp: 2 * time.Second, MaxWarmUp: 12 * time.Second, MaxDuration: 15 * time.Second,
+		Patience: time.Minute, Progress: measure.ProgressOn(os.Stderr)}}
 	flag.IntVar(&o.load.Conversations, "conversations", 500, "Conversations at the same time.")
 	flag.DurationVar(&o.load.Duration, "duration", 8*time.Second, "How long each server is measured in each round. A slow one is measured for up to 15 s.")
 	flag.Float64Var(&o.load.Rate, "rate", 0, "Messages a second of all conversations together, by a schedule. Default: each is sent when the last one has arrived.")
@@ -45,7 +48,7 @@ func main() {
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop)
-	if err := o.run(bench.UntilHangUp(ctx)); err != nil {
+	if err := o.run(measure.UntilHangUp(ctx)); err != nil {
 		fmt.Fprintln(os.Stderr, "peers:", err)
 		os.Exit(1)
 	}
@@ -63,17 +66,17 @@ func (o *options) check() (err error) {
 		o.load.MaxWarmUp, o.load.MaxDuration = 3*time.Second, 4*time.Second
 	}
 	if o.load.Rate != 0 {
-		if err := bench.CheckRate("--rate", o.load.Rate); err != nil {
+		if err := reporting.CheckRate("--rate", o.load.Rate); err != nil {
 			return err
 		}
 	}
 	if err := o.files.Check(); err != nil {
 		return err
 	}
-	if o.load.Corpus, err = bench.Corpus(o.corpus); err != nil {
+	if o.load.Corpus, err = people.Corpus(o.corpus); err != nil {
 		return err
 	}
-	return bench.EnoughHandles(3 * o.load.Conversations) // a customer of LibreDesk has two connections
+	return measure.EnoughHandles(3 * o.load.Conversations) // a customer of LibreDesk has two connections
 }
 
 func (o *options) run(ctx context.Context) error {
@@ -93,15 +96,15 @@ func (o *options) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var all []bench.Contender
+	var all []scenario.Contender
 	for _, s := range servers {
-		all = append(all, bench.Contender{Name: s.name, Stores: s.stores, Measure: func(ctx context.Context) (*bench.Report, error) { return s.measure(ctx, o.load) }})
+		all = append(all, scenario.Contender{Name: s.name, Stores: s.stores, Measure: func(ctx context.Context) (*scenario.Report, error) { return s.measure(ctx, o.load) }})
 	}
-	report, err := bench.Compare(ctx, o.rounds, o.load.Progress, all[0], all[1], all[2:]...)
+	report, err := scenario.Compare(ctx, o.rounds, o.load.Progress, all[0], all[1], all[2:]...)
 	if err != nil {
 		return err
 	}
-	report.Commit, report.Settings = commit, bench.Settings{Rate: o.load.Rate, Corpus: o.corpus}
+	report.Commit, report.Settings = commit, reporting.Settings{Rate: o.load.Rate, Corpus: o.corpus}
 	if err := o.files.Write(os.Stdout, os.Stderr, report); err != nil {
 		return err
 	}

@@ -10,7 +10,10 @@ import (
 	"os/exec"
 	"path/filepath"
 
-	"parley/bench"
+	"parley/bench/fixture"
+	"parley/bench/measure"
+	"parley/bench/reporting"
+	"parley/bench/scenario"
 )
 
 // addresses is what parley prints when it is ready.
@@ -37,24 +40,24 @@ func startAndReadAddresses(ctx context.Context, s *sandbox, cmd *exec.Cmd) (at a
 }
 
 func startParley(program string, conversations int) starter {
-	return func(ctx context.Context, s *sandbox) (bench.Protocol, error) {
-		args, env := bench.ServeCommand(conversations)
+	return func(ctx context.Context, s *sandbox) (scenario.Protocol, error) {
+		args, env := measure.ServeCommand(conversations)
 		cmd := s.command(program, append(args, "--join", "", "--data", "data")...)
 		cmd.Env = append(cmd.Env, env...)
 		at, err := startAndReadAddresses(ctx, s, cmd)
 		if err != nil {
 			return nil, err
 		}
-		token, err := bench.Administrator(ctx, at.URL, at.AdminURL)
+		token, err := fixture.Administrator(ctx, at.URL, at.AdminURL)
 		if err != nil {
 			return nil, err
 		}
-		return bench.Parley(ctx, at.URL, token, conversations)
+		return scenario.Parley(ctx, at.URL, token, conversations)
 	}
 }
 
 func startRelay(program string, conversations int, durable bool) starter {
-	return func(ctx context.Context, s *sandbox) (bench.Protocol, error) {
+	return func(ctx context.Context, s *sandbox) (scenario.Protocol, error) {
 		cmd := s.command(program, "bench", "floor")
 		if durable {
 			cmd.Args = append(cmd.Args, "--data", "data")
@@ -63,7 +66,7 @@ func startRelay(program string, conversations int, durable bool) starter {
 		if err != nil {
 			return nil, err
 		}
-		return bench.Parley(ctx, at.URL, "", conversations)
+		return scenario.Parley(ctx, at.URL, "", conversations)
 	}
 }
 
@@ -82,5 +85,5 @@ func commitOf(ctx context.Context, program, dir string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("%s version: %w", program, err)
 	}
-	return bench.Commit(build.Commit, build.Modified), nil
+	return reporting.Commit(build.Commit, build.Modified), nil
 }

@@ -14,7 +14,8 @@ import (
 	"strings"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
+	"parley/bench/scenario"
 )
 
 // server is a product that is measured.
@@ -24,17 +25,17 @@ type server struct {
 }
 
 // starter starts the processes of a server, all on loopback, and returns its protocol.
-type starter func(context.Context, *sandbox) (bench.Protocol, error)
+type starter func(context.Context, *sandbox) (scenario.Protocol, error)
 
 // sandbox has the temporary folder and the processes of one round of one server.
 type sandbox struct {
 	dir      string
 	log      *os.File
-	children []*bench.Child
+	children []*measure.Child
 }
 
 // measure measures a new server. An error has the last lines that its processes have written.
-func (s server) measure(ctx context.Context, load bench.Pairs) (report *bench.Report, err error) {
+func (s server) measure(ctx context.Context, load scenario.Pairs) (report *scenario.Report, err error) {
 	box := &sandbox{}
 	if box.dir, err = os.MkdirTemp("", "parley-peers-"); err != nil {
 		return nil, err
@@ -87,7 +88,7 @@ func (s *sandbox) command(program string, args ...string) *exec.Cmd {
 // start starts a process, and waits until ready returns nil.
 func (s *sandbox) start(ctx context.Context, cmd *exec.Cmd, ready func() error) error {
 	name := filepath.Base(cmd.Path)
-	child, err := bench.StartChild(name, cmd)
+	child, err := measure.StartChild(name, cmd)
 	if err != nil {
 		return err
 	}

@@ -11,7 +11,8 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"parley/bench"
+	"parley/bench/fixture"
+	"parley/bench/scenario"
 )
 
 // socket is a WebSocket with requests that wait for their answers. Library, buffers and goroutines are those of package client.
@@ -46,15 +47,15 @@ func (all *sockets) dial(ctx context.Context, url string, header http.Header, re
 	return s, nil
 }
 
-// pair returns the connections of a conversation: a new one for its customer, and one for every bench.PerAgent conversations for its agent.
+// pair returns the connections of a conversation: a new one for its customer, and one for every fixture.PerAgent conversations for its agent.
 func (all *sockets) pair(ctx context.Context, number int, connect func(context.Context) (*socket, error)) (sides [2]*socket, err error) {
-	if number%bench.PerAgent == 0 {
+	if number%fixture.PerAgent == 0 {
 		if all.agent, err = connect(ctx); err != nil {
 			return sides, err
 		}
 	}
-	sides[bench.Agent] = all.agent
-	sides[bench.Customer], err = connect(ctx)
+	sides[scenario.Agent] = all.agent
+	sides[scenario.Customer], err = connect(ctx)
 	return sides, err
 }
 
@@ -96,7 +97,7 @@ func (s *socket) answer(id uint64, err error) {
 }
 
 // listen passes the texts of a topic to got.
-func (s *socket) listen(topic string, at bench.Side, got func(bench.Side, string)) {
+func (s *socket) listen(topic string, at scenario.Side, got func(scenario.Side, string)) {
 	s.readers.Store(topic, func(text string) { got(at, text) })
 }
 

@@ -9,16 +9,18 @@ import (
 	"strconv"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
+	"parley/bench/measure"
+	"parley/bench/scenario"
 )
 
 // returnProfile is how long the nodes are profiled after the kill, at most.
 const returnProfile = 15 * time.Second
 
 // Centre measures a centre, and with tenth a tenth of it before, each on the borrowed cluster or on a new one.
-func (r Runner) Centre(ctx context.Context, run bench.Centre, tenth bool) (_ *bench.CentreReport, err error) {
+func (r Runner) Centre(ctx context.Context, run scenario.Centre, tenth bool) (_ *scenario.CentreReport, err error) {
 	started := time.Now()
-	var small bench.CentreSize
+	var small scenario.CentreSize
 	if tenth {
 		if small, err = r.measureCentre(ctx, run.Tenth()); err != nil {
 			return nil, err
@@ -33,7 +35,7 @@ func (r Runner) Centre(ctx context.Context, run bench.Centre, tenth bool) (_ *be
 
 // measureCentre kills the last node. A single one is started again. The profiles end before the kill, and those of the time
 // after it are in the folder "return".
-func (r Runner) measureCentre(ctx context.Context, run bench.Centre) (size bench.CentreSize, err error) {
+func (r Runner) measureCentre(ctx context.Context, run scenario.Centre) (size scenario.CentreSize, err error) {
 	run.Progress(fmt.Sprintf("the centre of %d agents:", run.Agents), 0, 0)
 	if run.Borrowed {
 		return OnRemote(ctx, run.Chats, run.Run)
@@ -54,7 +56,7 @@ func (r Runner) measureCentre(ctx context.Context, run bench.Centre) (size bench
 		}()
 		last := nodes[len(nodes)-1]
 		run.Chats = across(nodes, run.Chats)
-		var afterKill *bench.Profiles
+		var afterKill *measure.Profiles
 		profileReturn := func(nodes ...*child) {
 			if afterKill = r.profilesOf(nodes...); afterKill != nil {
 				afterKill.Dir = filepath.Join(r.Profile, "return")
@@ -74,10 +76,10 @@ func (r Runner) measureCentre(ctx context.Context, run bench.Centre) (size bench
 			return restarted.PID(), nil
 		}
 		return whileRunning(ctx, nodes[:len(nodes)-1], func(ctx context.Context) (err error) {
-			if run.Token, err = bench.Administrator(ctx, nodes[0].URL, nodes[0].AdminURL); err != nil {
+			if run.Token, err = fixture.Administrator(ctx, nodes[0].URL, nodes[0].AdminURL); err != nil {
 				return err
 			}
-			var profile bench.Profile
+			var profile measure.Profile
 			var unsaved error
 			profiles := r.profilesOf(nodes...)
 			run.Begun = func() { profiles.Start(ctx, run.BeforeKill()) }

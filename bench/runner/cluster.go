@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
 	"parley/cluster/placement"
 	"parley/cluster/rebalancer"
 	"parley/node/admin"
@@ -16,23 +16,23 @@ import (
 )
 
 // onNodes is onCluster with Runner.Nodes, which may be a single server.
-func (r Runner) onNodes(ctx context.Context, connections int, progress func(stage string, done, of int), measure func(nodes []*child) error) error {
+func (r Runner) onNodes(ctx context.Context, connections int, progress func(stage string, done, of int), use func(nodes []*child) error) error {
 	if r.Nodes > 1 {
-		return r.onCluster(ctx, r.Nodes, connections, progress, measure)
+		return r.onCluster(ctx, r.Nodes, connections, progress, use)
 	}
 	server, err := r.startServer(connections, "--join", "")
 	if err != nil {
 		return err
 	}
 	defer server.stop()
-	return measure([]*child{server})
+	return use([]*child{server})
 }
 
-// onCluster starts so many nodes, each with room for so many connections, and calls measure when they have shared their shards.
-func (r Runner) onCluster(ctx context.Context, count, connections int, progress func(stage string, done, of int), measure func(nodes []*child) error) error {
+// onCluster starts so many nodes, each with room for so many connections, and calls use when they have shared their shards.
+func (r Runner) onCluster(ctx context.Context, count, connections int, progress func(stage string, done, of int), use func(nodes []*child) error) error {
 	var nodes []*child
 	for i := range count {
-		args := []string{"--name", bench.NodeName(i), "--join", ""}
+		args := []string{"--name", measure.NodeName(i), "--join", ""}
 		if i > 0 {
 			args = append(args[:3], nodes[0].Gossip, "--keys", filepath.Join(nodes[0].Data, keystore.Folder))
 		}
@@ -47,15 +47,15 @@ func (r Runner) onCluster(ctx context.Context, count, connections int, progress 
 	if err := whileRunning(ctx, nodes, func(ctx context.Context) error { return awaitBalance(ctx, nodes[0].OpsURL, count, progress) }); err != nil {
 		return err
 	}
-	return measure(nodes)
+	return use(nodes)
 }
 
-// whileRunning is bench.Child.During for several processes.
-func whileRunning(ctx context.Context, all []*child, measure func(context.Context) error) error {
+// whileRunning is measure.Child.During for several processes.
+func whileRunning(ctx context.Context, all []*child, use func(context.Context) error) error {
 	if len(all) == 0 {
-		return measure(ctx)
+		return use(ctx)
 	}
-	return all[0].During(ctx, func(ctx context.Context) error { return whileRunning(ctx, all[1:], measure) })
+	return all[0].During(ctx, func(ctx context.Context) error { return whileRunning(ctx, all[1:], use) })
 }
 
 // awaitBalance waits until each shard has all its replicas, and no node leads much more than its share.

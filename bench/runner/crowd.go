@@ -6,15 +6,17 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"parley/bench"
+	"parley/bench/fixture"
+	"parley/bench/measure"
+	"parley/bench/scenario"
 )
 
 // Crowd measures idle customers on a new server. A storm of reconnections is also measured on the reference relay.
-func (r Runner) Crowd(ctx context.Context, run bench.Crowd) (*bench.CrowdReport, error) {
-	var floor func() (*bench.CrowdReport, error)
+func (r Runner) Crowd(ctx context.Context, run scenario.Crowd) (*scenario.CrowdReport, error) {
+	var floor func() (*scenario.CrowdReport, error)
 	if run.Storm {
-		floor = func() (*bench.CrowdReport, error) {
-			return onRelay(ctx, r, run.Progress, func(ctx context.Context, relay *child) (*bench.CrowdReport, error) {
+		floor = func() (*scenario.CrowdReport, error) {
+			return onRelay(ctx, r, run.Progress, func(ctx context.Context, relay *child) (*scenario.CrowdReport, error) {
 				run := run
 				run.URL, run.PID = relay.URL, relay.PID()
 				return run.Run(ctx)
@@ -22,13 +24,13 @@ func (r Runner) Crowd(ctx context.Context, run bench.Crowd) (*bench.CrowdReport,
 		}
 	}
 	next := r.announce(run.Progress)
-	return bench.Interleave(r.Rounds, func() (*bench.CrowdReport, error) {
+	return measure.Interleave(r.Rounds, func() (*scenario.CrowdReport, error) {
 		next()
 		return r.measureCrowd(ctx, run)
 	}, floor)
 }
 
-func (r Runner) measureCrowd(ctx context.Context, run bench.Crowd) (report *bench.CrowdReport, err error) {
+func (r Runner) measureCrowd(ctx context.Context, run scenario.Crowd) (report *scenario.CrowdReport, err error) {
 	server, err := r.startServer(run.Connections, "--join", "")
 	if err != nil {
 		return nil, err
@@ -46,9 +48,9 @@ func (r Runner) measureCrowd(ctx context.Context, run bench.Crowd) (report *benc
 }
 
 // Spread measures idle customers on a new cluster of count nodes.
-func (r Runner) Spread(ctx context.Context, run bench.Spread, count int) (*bench.CrowdReport, error) {
+func (r Runner) Spread(ctx context.Context, run scenario.Spread, count int) (*scenario.CrowdReport, error) {
 	next := r.announce(run.Progress)
-	return bench.Interleave(r.Rounds, func() (report *bench.CrowdReport, err error) {
+	return measure.Interleave(r.Rounds, func() (report *scenario.CrowdReport, err error) {
 		next()
 		err = r.onCluster(ctx, count, Share(run.Connections, count, 0), run.Progress, func(nodes []*child) error {
 			return whileRunning(ctx, nodes, func(ctx context.Context) error {
@@ -64,7 +66,7 @@ func (r Runner) Spread(ctx context.Context, run bench.Spread, count int) (*bench
 func Share(connections, nodes, index int) int { return (connections + nodes - 1 - index) / nodes }
 
 // measureSpread measures a cluster, with one process of customers for each node.
-func (r Runner) measureSpread(ctx context.Context, nodes []*child, run bench.Spread) (*bench.CrowdReport, error) {
+func (r Runner) measureSpread(ctx context.Context, nodes []*child, run scenario.Spread) (*scenario.CrowdReport, error) {
 	_, inbox, err := prepareInbox(ctx, nodes[0])
 	if err != nil {
 		return nil, err
@@ -97,9 +99,9 @@ func (r Runner) measureSpread(ctx context.Context, nodes []*child, run bench.Spr
 
 // prepareInbox signs in as the first administrator, and creates an inbox without agents.
 func prepareInbox(ctx context.Context, server *child) (token, inbox string, err error) {
-	if token, err = bench.Administrator(ctx, server.URL, server.AdminURL); err != nil {
+	if token, err = fixture.Administrator(ctx, server.URL, server.AdminURL); err != nil {
 		return "", "", err
 	}
-	fixture, err := bench.Prepare(ctx, server.URL, token, 0, 1)
+	fixture, err := fixture.Prepare(ctx, server.URL, token, 0, 1)
 	return token, fixture.Inbox, err
 }

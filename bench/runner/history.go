@@ -6,7 +6,8 @@ import (
 	"io"
 	"time"
 
-	"parley/bench"
+	"parley/bench/history"
+	"parley/bench/measure"
 	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/entity"
@@ -33,13 +34,13 @@ type HistoryOptions struct {
 }
 
 // History writes past conversations, and measures queries about them and the starts of their node. It has one round.
-func (r Runner) History(ctx context.Context, run bench.History, h HistoryOptions) (report HistoryReport, err error) {
+func (r Runner) History(ctx context.Context, run history.History, h HistoryOptions) (report HistoryReport, err error) {
 	var admins []string
-	if _, err := h.serve(ctx, h.Dir, !h.Again, run, func(n *node.Node, served bench.History) (err error) {
+	if _, err := h.serve(ctx, h.Dir, !h.Again, run, func(n *node.Node, served history.History) (err error) {
 		if report, err = r.measureHistory(ctx, n, served, h); err != nil {
 			return err
 		}
-		run.Scope = bench.ScopeOf(n.Core().Actors.Config(), report.Period)
+		run.Scope = history.ScopeOf(n.Core().Actors.Config(), report.Period)
 		if admins, err = signInAll(ctx, n, centre.Role_ADMINISTRATOR); err != nil {
 			return err
 		}
@@ -51,7 +52,7 @@ func (r Runner) History(ctx context.Context, run bench.History, h HistoryOptions
 	if report.IndexBytes, err = indexBytes(h.Dir); err != nil {
 		return report, err
 	}
-	if report.StartFilled, err = h.serve(ctx, h.Dir, false, run, func(_ *node.Node, served bench.History) error {
+	if report.StartFilled, err = h.serve(ctx, h.Dir, false, run, func(_ *node.Node, served history.History) error {
 		run.Token = served.Token
 		return served.AwaitList(ctx)
 	}); err != nil {
@@ -77,15 +78,15 @@ func (r Runner) History(ctx context.Context, run bench.History, h HistoryOptions
 	if err != nil {
 		return report, err
 	}
-	report.Growth = []bench.Footprint{tenth, whole}
+	report.Growth = []history.Footprint{tenth, whole}
 	report.StartEmpty, err = h.emptyStart(ctx)
 	return report, err
 }
 
 // Fill writes past conversations to a new folder, and waits until list and search have them. It returns a token of
 // the supervisor.
-func (h HistoryOptions) Fill(ctx context.Context, dir string, run bench.History) (token string, err error) {
-	_, err = h.serve(ctx, dir, true, run, func(n *node.Node, served bench.History) error {
+func (h HistoryOptions) Fill(ctx context.Context, dir string, run history.History) (token string, err error) {
+	_, err = h.serve(ctx, dir, true, run, func(n *node.Node, served history.History) error {
 		token = served.Token
 		if err := h.writePast(ctx, n, pastOf(n, served), served.Progress); err != nil {
 			return err
@@ -96,7 +97,7 @@ func (h HistoryOptions) Fill(ctx context.Context, dir string, run bench.History)
 }
 
 // newFootprint fills a temporary folder, and measures it as footprint does.
-func (r Runner) newFootprint(ctx context.Context, run bench.History, h HistoryOptions) (f bench.Footprint, err error) {
+func (r Runner) newFootprint(ctx context.Context, run history.History, h HistoryOptions) (f history.Footprint, err error) {
 	dir, remove, err := datadir.Temporary()
 	if err != nil {
 		return f, err
@@ -110,8 +111,8 @@ func (r Runner) newFootprint(ctx context.Context, run bench.History, h HistoryOp
 }
 
 // footprint serves a folder in another process, and measures its memory and its lists. run has a token.
-func (r Runner) footprint(ctx context.Context, dir string, run bench.History) (f bench.Footprint, err error) {
-	err = r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run bench.History) (err error) {
+func (r Runner) footprint(ctx context.Context, dir string, run history.History) (f history.Footprint, err error) {
+	err = r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run history.History) (err error) {
 		f, err = run.Footprint(ctx, server.Child, server.OpsURL)
 		return err
 	})
@@ -119,14 +120,14 @@ func (r Runner) footprint(ctx context.Context, dir string, run bench.History) (f
 }
 
 func (r Runner) serveFolder(dir string) (*child, error) {
-	args, env := bench.ServeCommand(1)
+	args, env := measure.ServeCommand(1)
 	return r.startSelf("the server", env, append(args, "--data", dir))
 }
 
 // HistoryReport adds the profile to the report.
 type HistoryReport struct {
-	*bench.HistoryReport
-	bench.Profile
+	*history.HistoryReport
+	measure.Profile
 }
 
 // Write prints the report for people.
@@ -137,7 +138,7 @@ func (r HistoryReport) Write(w io.Writer) {
 
 // measureHistory asks for the conversations. Unless the folder has them, it writes them first.
 func (r Runner) measureHistory(
-	ctx context.Context, n *node.Node, run bench.History, h HistoryOptions,
+	ctx context.Context, n *node.Node, run history.History, h HistoryOptions,
 ) (report HistoryReport, err error) {
 	past, began := pastOf(n, run), time.Now()
 	if !h.Again {
@@ -153,7 +154,7 @@ func (r Runner) measureHistory(
 	if r.Profile == "" {
 		err = ask()
 	} else {
-		report.Profile, err = bench.ProfileSelf(r.Profile, ask)
+		report.Profile, err = measure.ProfileSelf(r.Profile, ask)
 	}
 	if err != nil {
 		return report, err
@@ -171,7 +172,7 @@ func (r Runner) measureHistory(
 
 // killedStart serves a folder in another process, kills that after a note for every tenth conversation and at most 10,000, and measures the next
 // start. run has a token.
-func (r Runner) killedStart(ctx context.Context, dir string, run bench.History) (start bench.HistoryStart, err error) {
+func (r Runner) killedStart(ctx context.Context, dir string, run history.History) (start history.HistoryStart, err error) {
 	serve := func(use func(context.Context, *child) error) error {
 		began := time.Now()
 		server, err := r.serveFolder(dir)
@@ -195,22 +196,22 @@ func (r Runner) killedStart(ctx context.Context, dir string, run bench.History) 
 }
 
 // emptyStart measures the second start of a node without conversations. The first one creates the shards.
-func (h HistoryOptions) emptyStart(ctx context.Context) (start bench.HistoryStart, err error) {
+func (h HistoryOptions) emptyStart(ctx context.Context) (start history.HistoryStart, err error) {
 	dir, remove, err := datadir.Temporary()
 	if err != nil {
 		return start, err
 	}
-	run := bench.History{Progress: func(string, int, int) {}}
+	run := history.History{Progress: func(string, int, int) {}}
 	for _, seed := range []bool{true, false} {
 		if err == nil {
-			start, err = h.serve(ctx, dir, seed, run, func(_ *node.Node, run bench.History) error { return run.AwaitList(ctx) })
+			start, err = h.serve(ctx, dir, seed, run, func(_ *node.Node, run history.History) error { return run.AwaitList(ctx) })
 		}
 	}
 	return start, errors.Join(err, remove())
 }
 
 // serve serves a folder until use returns; with seed it configures the centre first. use gets run with the node's address and a token.
-func (h HistoryOptions) serve(ctx context.Context, dir string, seed bool, run bench.History, use func(*node.Node, bench.History) error) (start bench.HistoryStart, err error) {
+func (h HistoryOptions) serve(ctx context.Context, dir string, seed bool, run history.History, use func(*node.Node, history.History) error) (start history.HistoryStart, err error) {
 	conf := config.Default()
 	conf.Log.Level, conf.Data = "error", dir
 	o, err := h.NodeOptions(conf)
@@ -220,13 +221,13 @@ func (h HistoryOptions) serve(ctx context.Context, dir string, seed bool, run be
 	if o.Clients, o.Ops, err = listen.Both(conf.Bind, 0, conf.OpsBind, 0, false, false); err != nil {
 		return start, err
 	}
-	began, cpu := time.Now(), bench.OwnCPU()
+	began, cpu := time.Now(), measure.OwnCPU()
 	n, err := node.Start(ctx, o)
 	if err != nil {
 		return start, err
 	}
 	defer func() { err = errors.Join(err, n.Stop()) }()
-	start.Ready, start.CPU = time.Since(began).Seconds(), (bench.OwnCPU() - cpu).Seconds()
+	start.Ready, start.CPU = time.Since(began).Seconds(), (measure.OwnCPU() - cpu).Seconds()
 	if seed {
 		if err := h.Seed(ctx, n); err != nil {
 			return start, err

@@ -10,7 +10,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
+	"parley/bench/history"
 	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/id"
@@ -24,7 +25,7 @@ func signIn(ctx context.Context, n *node.Node, person id.ID) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return bench.Administrator(ctx, n.Addresses().URL, link)
+	return fixture.Administrator(ctx, n.Addresses().URL, link)
 }
 
 // signInAll returns the tokens of all people with a role.
@@ -46,9 +47,9 @@ func signInAll(ctx context.Context, n *node.Node, role centre.Role) (tokens []st
 }
 
 // measureReports measures each load after a start of its own, and then the rush. run has its supervisors and scope.
-func (r Runner) measureReports(ctx context.Context, dir string, run bench.History, report *bench.HistoryReport) error {
-	for _, load := range bench.ReportLoads {
-		if err := r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run bench.History) error {
+func (r Runner) measureReports(ctx context.Context, dir string, run history.History, report *history.HistoryReport) error {
+	for _, load := range history.ReportLoads {
+		if err := r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run history.History) error {
 			times, err := run.MeasureLoad(ctx, server.Child, load)
 			report.Loads = append(report.Loads, times)
 			return err
@@ -56,17 +57,17 @@ func (r Runner) measureReports(ctx context.Context, dir string, run bench.Histor
 			return err
 		}
 	}
-	return r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run bench.History) (err error) {
+	return r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run history.History) (err error) {
 		report.Rush, err = run.MeasureRush(ctx, server.Child)
 		return err
 	})
 }
 
 // serverUse uses a server in another process. run has the address of that server.
-type serverUse func(ctx context.Context, server *child, run bench.History) error
+type serverUse func(ctx context.Context, server *child, run history.History) error
 
 // whileServing serves a folder in another process until use returns.
-func (r Runner) whileServing(ctx context.Context, dir string, run bench.History, use serverUse) error {
+func (r Runner) whileServing(ctx context.Context, dir string, run history.History, use serverUse) error {
 	server, err := r.serveFolder(dir)
 	if err != nil {
 		return err
@@ -79,8 +80,8 @@ func (r Runner) whileServing(ctx context.Context, dir string, run bench.History,
 // measureDuckDB writes the tables to a temporary folder with an administrator's token,
 // and queries them after the server has stopped.
 func (r Runner) measureDuckDB(
-	ctx context.Context, h HistoryOptions, run bench.History, admin string,
-) (_ *bench.DuckDBReport, err error) {
+	ctx context.Context, h HistoryOptions, run history.History, admin string,
+) (_ *history.DuckDBReport, err error) {
 	tables, remove, err := datadir.Temporary()
 	if err != nil {
 		return nil, err
@@ -92,7 +93,7 @@ func (r Runner) measureDuckDB(
 	}
 	run.Progress("writing the tables", 0, 0)
 	var took time.Duration
-	if err := r.whileServing(ctx, h.Dir, run, func(ctx context.Context, server *child, _ bench.History) error {
+	if err := r.whileServing(ctx, h.Dir, run, func(ctx context.Context, server *child, _ history.History) error {
 		p := exec.CommandContext(ctx, self, "tables", "--url", server.URL, "--to", tables)
 		p.Stderr, p.Env = r.Stderr, append(os.Environ(), "PARLEY_TOKEN="+admin)
 		began := time.Now()

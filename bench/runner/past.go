@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 
-	"parley/bench"
+	"parley/bench/history"
 	"parley/cluster/journal"
 	"parley/cluster/replica"
 	"parley/engine/agent"
@@ -16,18 +16,18 @@ import (
 	"parley/node"
 )
 
-// progressFunc is the type of bench.History.Progress.
+// progressFunc is the type of history.History.Progress.
 type progressFunc = func(stage string, done, of int)
 
-func pastOf(n *node.Node, run bench.History) *bench.Past {
-	return &bench.Past{
+func pastOf(n *node.Node, run history.History) *history.Past {
+	return &history.Past{
 		Config: n.Core().Actors.Config(), Shards: n.Replicas().Shards(), Corpus: run.Corpus,
 		Until: run.Until, Span: run.Span, Count: run.Conversations,
 	}
 }
 
 // writePast writes all past conversations, and then the work of their agents, none of whom may have signed in.
-func (h HistoryOptions) writePast(ctx context.Context, n *node.Node, past *bench.Past, progress progressFunc) error {
+func (h HistoryOptions) writePast(ctx context.Context, n *node.Node, past *history.Past, progress progressFunc) error {
 	if err := writeConversations(ctx, n, past, past.Count, progress); err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func (h HistoryOptions) writePast(ctx context.Context, n *node.Node, past *bench
 
 // writeConversations writes the next past conversations to the log, one entry each. Actors load them only on request,
 // so those that wait are not offered to agents.
-func writeConversations(ctx context.Context, n *node.Node, past *bench.Past, count int, progress progressFunc) error {
+func writeConversations(ctx context.Context, n *node.Node, past *history.Past, count int, progress progressFunc) error {
 	w, kind := newPastWriter(n), conversation.Type()
 	for done := range count {
 		c, err := past.Next()
@@ -74,7 +74,7 @@ func writeConversations(ctx context.Context, n *node.Node, past *bench.Past, cou
 }
 
 // entry encodes a conversation as one entry of its shard's log.
-func entry(kind *entity.Type, c bench.Conversation) (*journal.Batch, error) {
+func entry(kind *entity.Type, c history.Conversation) (*journal.Batch, error) {
 	b := &journal.Batch{
 		Entity: id.Ref{Kind: id.Conversation, ID: c.ID},
 		Rows:   []journal.Row{{Sub: journal.SubNumbers, Rest: binary.BigEndian.AppendUint64(nil, c.Number)}},

@@ -11,14 +11,14 @@ import (
 	"path/filepath"
 	"slices"
 
-	"parley/bench"
+	"parley/bench/measure"
 	"parley/node"
 	"parley/node/datadir"
 )
 
 // child is another process of this program, mostly a server with a temporary folder.
 type child struct {
-	*bench.Child
+	*measure.Child
 	serveOutput
 	remove func() error
 
@@ -33,7 +33,7 @@ type serveOutput struct {
 
 // startServer starts a node on free ports, with room for so many connections.
 func (r Runner) startServer(connections int, args ...string) (*child, error) {
-	serve, env := bench.ServeCommand(connections)
+	serve, env := measure.ServeCommand(connections)
 	env = append(env, "PARLEY_PEERS_REBALANCE_CLIENTS=false") // the scenarios place their clients themselves
 	return r.startChild("the server", env, append(serve, args...))
 }
@@ -66,7 +66,7 @@ func (r Runner) startSelf(name string, env, args []string) (*child, error) {
 	p.Stderr, p.Env = r.Stderr, append(append(os.Environ(), "PARLEY_OPS_TOKEN="), env...) // the token of another cluster would lock the benchmark out
 	out, err := p.StdoutPipe()
 	if err == nil {
-		c.Child, err = bench.StartChild(name, p)
+		c.Child, err = measure.StartChild(name, p)
 	}
 	if err != nil {
 		return nil, err

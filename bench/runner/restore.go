@@ -13,7 +13,8 @@ import (
 	"filippo.io/age"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"parley/bench"
+	"parley/bench/history"
+	"parley/bench/measure"
 	"parley/cluster/backup"
 	"parley/internal/backoff"
 	"parley/node"
@@ -40,7 +41,7 @@ type RestoreReport struct {
 	CPU           float64   `json:"cpu_seconds"`    // until then
 	Commit        string    `json:"commit"`
 	Started       time.Time `json:"started"`
-	bench.Profile
+	measure.Profile
 }
 
 // OK reports whether the target was met.
@@ -57,7 +58,7 @@ func (r RestoreReport) Write(w io.Writer) {
 
 // Restore writes past conversations to a node with a continuous backup, removes its data folder, and measures the restore and the first
 // start. It works in h.Dir.
-func (r Runner) Restore(ctx context.Context, run bench.History, h HistoryOptions) (report RestoreReport, err error) {
+func (r Runner) Restore(ctx context.Context, run history.History, h HistoryOptions) (report RestoreReport, err error) {
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		return report, err
@@ -67,9 +68,9 @@ func (r Runner) Restore(ctx context.Context, run bench.History, h HistoryOptions
 	if err := h.backUpPast(ctx, run, report.Logged, from, key.Recipient().String()); err != nil {
 		return report, err
 	}
-	measure := func() error {
+	restore := func() error {
 		report.Started = time.Now()
-		cpu, dir := bench.OwnCPU(), filepath.Join(h.Dir, "restored")
+		cpu, dir := measure.OwnCPU(), filepath.Join(h.Dir, "restored")
 		elapsed := func() float64 { return time.Since(report.Started).Seconds() }
 		made, err := backup.Moment{From: from, Keys: backup.Identities{key}}.Restore(ctx, backup.Target{FS: vfs.Default, Dir: dir, Now: time.Now, Rand: rand.Reader, Progress: run.Progress})
 		if err != nil {
@@ -79,38 +80,38 @@ func (r Runner) Restore(ctx context.Context, run bench.History, h HistoryOptions
 			return errors.New(made.Warnings[0])
 		}
 		report.Restored, report.BackupBytes, report.Segments = elapsed(), made.Manifest.Size(), made.Segments
-		_, err = h.clustered(func(*config.Backup) {}).serve(ctx, dir, false, run, func(_ *node.Node, run bench.History) error {
+		_, err = h.clustered(func(*config.Backup) {}).serve(ctx, dir, false, run, func(_ *node.Node, run history.History) error {
 			report.Ready = elapsed()
 			if err := run.AwaitList(ctx); err != nil {
 				return err
 			}
 			report.List = elapsed()
 			err := run.AwaitIndexes(ctx)
-			report.Search, report.CPU = elapsed(), (bench.OwnCPU() - cpu).Seconds()
+			report.Search, report.CPU = elapsed(), (measure.OwnCPU() - cpu).Seconds()
 			return err
 		})
 		return err
 	}
 	if r.Profile == "" {
-		err = measure()
+		err = restore()
 	} else {
-		report.Profile, err = bench.ProfileSelf(r.Profile, measure)
+		report.Profile, err = measure.ProfileSelf(r.Profile, restore)
 	}
 	return report, err
 }
 
 // backUpPast leaves the conversations in a backup, and the newest of them in its log.
-func (h HistoryOptions) backUpPast(ctx context.Context, run bench.History, logged int, to backup.Folder, recipient string) error {
+func (h HistoryOptions) backUpPast(ctx context.Context, run history.History, logged int, to backup.Folder, recipient string) error {
 	dir := filepath.Join(h.Dir, "original")
-	var past *bench.Past
-	if _, err := h.clustered(func(*config.Backup) {}).serve(ctx, dir, true, run, func(n *node.Node, run bench.History) error {
+	var past *history.Past
+	if _, err := h.clustered(func(*config.Backup) {}).serve(ctx, dir, true, run, func(n *node.Node, run history.History) error {
 		past = pastOf(n, run)
 		return writeConversations(ctx, n, past, past.Count-logged, run.Progress)
 	}); err != nil {
 		return err
 	}
 	continuous := h.clustered(func(b *config.Backup) { b.To, b.Recipients, b.Continuous = to.Dir, recipient, true })
-	if _, err := continuous.serve(ctx, dir, false, run, func(n *node.Node, run bench.History) error {
+	if _, err := continuous.serve(ctx, dir, false, run, func(n *node.Node, run history.History) error {
 		run.Progress("making the backup", 0, 0)
 		if err := awaitBackup(ctx, to); err != nil {
 			return err

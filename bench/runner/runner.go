@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 
-	"parley/bench"
+	"parley/bench/measure"
 )
 
 // Runner measures scenarios in rounds, each on new servers.
@@ -23,11 +23,11 @@ type Runner struct {
 const Relay = "relay"
 
 // profilesOf returns nil without a folder for profiles.
-func (r Runner) profilesOf(nodes ...*child) *bench.Profiles {
+func (r Runner) profilesOf(nodes ...*child) *measure.Profiles {
 	if r.Profile == "" {
 		return nil
 	}
-	p := &bench.Profiles{Dir: r.Profile}
+	p := &measure.Profiles{Dir: r.Profile}
 	for _, n := range nodes {
 		p.Ops = append(p.Ops, n.OpsURL)
 	}

@@ -10,7 +10,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
 	"parley/cluster/backup"
 	"parley/node/ops"
 )
@@ -255,5 +255,5 @@ func progressOn(w io.Writer) func(stage string, done, of int) {
 	if !ops.IsTerminal(w) {
 		return nil
 	}
-	return bench.ProgressOn(w)
+	return measure.ProgressOn(w)
 }

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/internal/testlevel"
 )
@@ -97,7 +97,7 @@ func TestTutorialOfBackups(t *testing.T) {
 	t.Parallel()
 	term := newTerminal(t, "../../docs/operate/backup.md", "Ten minutes to a tested restore")
 	n, printed := term.serve("#link=", "the scheduled backup is complete")
-	token, err := bench.Administrator(t.Context(), n.at.URL, string(regexp.MustCompile(`#link=\S+`).Find(printed)))
+	token, err := fixture.Administrator(t.Context(), n.at.URL, string(regexp.MustCompile(`#link=\S+`).Find(printed)))
 	do(t, err)
 	do(t, client.REST(t.Context(), n.at.URL, token, "put_settings", map[string]any{"name": "Acme Support"}, nil))
 	n.stop(t)

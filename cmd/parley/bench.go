@@ -11,9 +11,12 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/bench/floor"
+	"parley/bench/measure"
+	"parley/bench/reporting"
 	"parley/bench/runner"
+	"parley/bench/scenario"
 	"parley/node"
 	"parley/node/config"
 	"parley/node/ops/probe"
@@ -45,8 +48,8 @@ type benchCmd struct {
 
 // AfterApply has all scenarios end in order when their terminal is closed, and keeps their HTTP connections open.
 func (c *benchCmd) AfterApply(ctx context.Context, parsed *kong.Context) error {
-	http.DefaultTransport.(*http.Transport).MaxIdleConnsPerHost = bench.AtOnce
-	ctx = bench.UntilHangUp(ctx)
+	http.DefaultTransport.(*http.Transport).MaxIdleConnsPerHost = measure.AtOnce
+	ctx = measure.UntilHangUp(ctx)
 	c.ended = ctx.Done()
 	parsed.BindTo(ctx, (*context.Context)(nil))
 	return nil
@@ -56,7 +59,7 @@ func (c *benchCmd) AfterApply(ctx context.Context, parsed *kong.Context) error {
 func (c *benchCmd) explain(err error) error {
 	select {
 	case <-c.ended:
-		if err != nil && !errors.Is(err, bench.ErrNotRemoved) && !errors.Is(err, errPartialReport) {
+		if err != nil && !errors.Is(err, fixture.ErrNotRemoved) && !errors.Is(err, errPartialReport) {
 			return errors.New("bench: interrupted, so there are no figures")
 		}
 	default:
@@ -67,7 +70,7 @@ func (c *benchCmd) explain(err error) error {
 // benchCommit returns the commit of a report.
 func benchCommit() string {
 	b := thisBuild()
-	return bench.Commit(b.Commit, b.Modified)
+	return reporting.Commit(b.Commit, b.Modified)
 }
 
 // fileFlags are the flags of all scenarios.
@@ -76,7 +79,7 @@ type fileFlags struct {
 	HTML string `name:"html" help:"Write the report as a page with charts to this file." placeholder:"FILE"`
 }
 
-func (c *fileFlags) files() bench.ReportFiles { return bench.ReportFiles{JSON: c.JSON, HTML: c.HTML} }
+func (c *fileFlags) files() reporting.Files { return reporting.Files{JSON: c.JSON, HTML: c.HTML} }
 
 // reportFlags are the flags of the scenarios that measure a server.
 type reportFlags struct {
@@ -141,7 +144,7 @@ func (c *reportFlags) tell(s streams, report runner.Report) error {
 	if !report.OK() {
 		return errors.New("bench: messages were lost, too late, duplicated or out of order")
 	}
-	if r, talked := report.(*bench.Report); talked && r.Failed > 0 {
+	if r, talked := report.(*scenario.Report); talked && r.Failed > 0 {
 		return fmt.Errorf("bench: %d conversations or commands have failed, so the figures do not count: %s", r.Failed, r.FirstFault)
 	}
 	return nil

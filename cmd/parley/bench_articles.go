@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/text/language"
 
-	"parley/bench"
+	"parley/bench/measure"
 	"parley/cmd/parley/internal/articlebench"
 	"parley/internal/openai"
 	"parley/internal/outgoing"
@@ -62,7 +62,7 @@ func (c *benchArticlesCmd) measure(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	options := articlebench.Options{Language: c.Language, Embeddings: embeddings, Progress: bench.ProgressOn(s.Err)}
+	options := articlebench.Options{Language: c.Language, Embeddings: embeddings, Progress: measure.ProgressOn(s.Err)}
 	report := &articlebench.Report{
 		Scenario: "articles", Commit: benchCommit(), Language: c.Language, Model: c.Model, ListMissed: c.Missed,
 	}

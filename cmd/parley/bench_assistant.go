@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"parley/bench"
+	"parley/bench/measure"
 	"parley/cmd/parley/internal/articlebench"
 	"parley/cmd/parley/internal/assistantbench"
 	"parley/engine/centre"
@@ -50,7 +50,7 @@ func (c *benchAssistantCmd) measure(ctx context.Context, s streams) error {
 	}
 	report, err := assistantbench.Measure(ctx, api, sets, assistantbench.Options{
 		Assistant: c.Assistant, Inbox: c.Inbox, Language: language, Email: c.Email, SiteID: c.SiteID,
-		Progress: bench.ProgressOn(s.Err),
+		Progress: measure.ProgressOn(s.Err),
 	})
 	if report == nil {
 		return err

@@ -7,8 +7,11 @@ import (
 	"os"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
+	"parley/bench/people"
+	"parley/bench/reporting"
 	"parley/bench/runner"
+	"parley/bench/scenario"
 )
 
 type benchCapacityCmd struct {
@@ -47,19 +50,19 @@ func (c *benchCapacityCmd) Run(ctx context.Context, s streams) error {
 	if c.Quick {
 		c.Steps, c.Duration = min(c.Steps, quickSteps), min(c.Duration, quickStep)
 	}
-	corpus, err := bench.Corpus(c.Corpus)
+	corpus, err := people.Corpus(c.Corpus)
 	if err != nil {
 		return err
 	}
-	search := bench.Capacity{Speed: c.Speed, Steps: c.Steps, Chats: bench.Chats{
+	search := scenario.Capacity{Speed: c.Speed, Steps: c.Steps, Chats: scenario.Chats{
 		Conversations: c.Conversations, Duration: c.Duration, Corpus: corpus, Dir: os.TempDir(), Commit: benchCommit(), Audit: true,
-		Settings: bench.Settings{Speed: c.Speed, Corpus: c.Corpus, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err),
+		Settings: reporting.Settings{Speed: c.Speed, Corpus: c.Corpus, Profile: c.Profile}, Progress: measure.ProgressOn(s.Err),
 	}}
 	r, err := c.cluster(runner.Runner{Profile: c.Profile, Stderr: s.Err}, "capacity", &search.Settings)
 	if err != nil {
 		return err
 	}
-	if err := bench.EnoughHandles(search.FirstConnections()); err != nil {
+	if err := measure.EnoughHandles(search.FirstConnections()); err != nil {
 		return err
 	}
 	if err := c.prepare(len(c.URL) == 0); err != nil {

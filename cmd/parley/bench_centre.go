@@ -8,8 +8,11 @@ import (
 	"os"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
+	"parley/bench/people"
+	"parley/bench/reporting"
 	"parley/bench/runner"
+	"parley/bench/scenario"
 )
 
 type benchCentreCmd struct {
@@ -54,10 +57,10 @@ func (c *benchCentreCmd) check() error {
 	return nil
 }
 
-func (c *benchCentreCmd) scenario() bench.Centre {
-	return bench.Centre{Speed: c.Speed, NoKill: c.NoKill, ShowTabs: c.ShowTabs, Chats: bench.Chats{
+func (c *benchCentreCmd) scenario() scenario.Centre {
+	return scenario.Centre{Speed: c.Speed, NoKill: c.NoKill, ShowTabs: c.ShowTabs, Chats: scenario.Chats{
 		Agents: c.Agents, Queues: c.Queues, Conversations: c.Conversations, Duration: c.Duration, Commit: benchCommit(),
-		Settings: bench.Settings{Speed: c.Speed, Corpus: c.Corpus, Profile: c.Profile},
+		Settings: reporting.Settings{Speed: c.Speed, Corpus: c.Corpus, Profile: c.Profile},
 	}}
 }
 
@@ -70,12 +73,12 @@ func (c *benchCentreCmd) Run(ctx context.Context, s streams) error {
 		c.Conversations = c.Conversations * agents / c.Agents
 		c.Agents, c.Queues, c.Duration, c.Speed = agents, max(1, c.Queues*agents/c.Agents), min(c.Duration, 2*quickDuration), max(c.Speed, quickSpeed)
 	}
-	corpus, err := bench.Corpus(c.Corpus)
+	corpus, err := people.Corpus(c.Corpus)
 	if err != nil {
 		return err
 	}
 	run := c.scenario()
-	run.Corpus, run.Progress = corpus, bench.ProgressOn(s.Err)
+	run.Corpus, run.Progress = corpus, measure.ProgressOn(s.Err)
 	if c.Record != "" {
 		file, err := os.Create(c.Record)
 		if err != nil {
@@ -88,7 +91,7 @@ func (c *benchCentreCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	if err := bench.EnoughHandles(run.Connections()); err != nil {
+	if err := measure.EnoughHandles(run.Connections()); err != nil {
 		return err
 	}
 	if err := c.borrow(ctx, &run.Chats, "centre", r); err != nil {

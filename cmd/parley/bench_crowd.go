@@ -6,8 +6,10 @@ import (
 	"errors"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
+	"parley/bench/reporting"
 	"parley/bench/runner"
+	"parley/bench/scenario"
 )
 
 // crowdFlags are the flags of the scenarios with many idle customers.
@@ -32,19 +34,19 @@ func (c *benchIdleCmd) Run(ctx context.Context, s streams) error {
 		c.Connections, c.Rest = min(c.Connections, quickConnections), min(c.Rest, 2*time.Second)
 	}
 	if c.Nodes == 1 {
-		return c.run(ctx, s, bench.Crowd{Rest: c.Rest})
+		return c.run(ctx, s, scenario.Crowd{Rest: c.Rest})
 	}
 	if c.Connections < 0 {
 		return usageError{errors.New("bench idle: --connections must be 0 or more")}
 	}
-	if err := bench.EnoughHandles(runner.Share(c.Connections, c.Nodes, 0)); err != nil {
+	if err := measure.EnoughHandles(runner.Share(c.Connections, c.Nodes, 0)); err != nil {
 		return err
 	}
 	if err := c.prepare(true); err != nil {
 		return err
 	}
-	run := bench.Spread{Connections: c.Connections, Rest: c.Rest, Commit: benchCommit(), Settings: bench.Settings{Nodes: c.Nodes, Profile: c.Profile},
-		Progress: bench.ProgressOn(s.Err)}
+	run := scenario.Spread{Connections: c.Connections, Rest: c.Rest, Commit: benchCommit(), Settings: reporting.Settings{Nodes: c.Nodes, Profile: c.Profile},
+		Progress: measure.ProgressOn(s.Err)}
 	report, err := c.runner(s).Spread(ctx, run, c.Nodes)
 	if err != nil {
 		return err
@@ -60,7 +62,7 @@ type benchHoldCmd struct {
 }
 
 func (c *benchHoldCmd) Run(ctx context.Context, s streams) error {
-	if err := bench.Hold(ctx, c.URL, c.Inbox, c.Connections); err != nil {
+	if err := scenario.Hold(ctx, c.URL, c.Inbox, c.Connections); err != nil {
 		return err
 	}
 	if err := json.NewEncoder(s.Out).Encode(serveOutput{}); err != nil {
@@ -71,25 +73,25 @@ func (c *benchHoldCmd) Run(ctx context.Context, s streams) error {
 }
 
 func (c *benchStormCmd) Run(ctx context.Context, s streams) error {
-	return c.run(ctx, s, bench.Crowd{Storm: true})
+	return c.run(ctx, s, scenario.Crowd{Storm: true})
 }
 
 // quickConnections is the most that --quick connects.
 const quickConnections = 1000
 
-func (c *crowdFlags) run(ctx context.Context, s streams, run bench.Crowd) error {
+func (c *crowdFlags) run(ctx context.Context, s streams, run scenario.Crowd) error {
 	if c.Connections < 1 {
 		return usageError{errors.New("bench: --connections must be greater than 0")}
 	}
 	if c.Quick {
 		c.Connections = min(c.Connections, quickConnections)
 	}
-	run.Connections, run.Commit, run.Settings, run.Progress = c.Connections, benchCommit(), bench.Settings{Profile: c.Profile}, bench.ProgressOn(s.Err)
+	run.Connections, run.Commit, run.Settings, run.Progress = c.Connections, benchCommit(), reporting.Settings{Profile: c.Profile}, measure.ProgressOn(s.Err)
 	handles := run.Connections
 	if run.Storm { // the server may accept a new connection before it has seen the end of the old one
 		handles += handles / 2
 	}
-	if err := bench.EnoughHandles(handles); err != nil {
+	if err := measure.EnoughHandles(handles); err != nil {
 		return err
 	}
 	if err := c.prepare(true); err != nil {

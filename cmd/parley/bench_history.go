@@ -13,7 +13,10 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"parley/actors/entityactor"
-	"parley/bench"
+	"parley/bench/history"
+	"parley/bench/measure"
+	"parley/bench/people"
+	"parley/bench/reporting"
 	"parley/bench/runner"
 	"parley/cluster/journal"
 	"parley/demo"
@@ -47,7 +50,7 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 	if err := c.prepare(false); err != nil {
 		return err
 	}
-	corpus, err := bench.Corpus(c.Corpus)
+	corpus, err := people.Corpus(c.Corpus)
 	if err != nil {
 		return err
 	}
@@ -63,11 +66,11 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 	if err := c.checkSpace(dir); err != nil {
 		return err
 	}
-	large := bench.LargeCentreFor(c.Conversations)
-	run := bench.History{
+	large := history.LargeCentreFor(c.Conversations)
+	run := history.History{
 		Conversations: c.Conversations, Corpus: corpus, Queries: c.Queries, Commit: benchCommit(),
-		Until: wallClock().Add(-bench.PastMargin), Span: large.Span(c.Conversations),
-		Settings: bench.Settings{Corpus: c.Corpus, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err),
+		Until: wallClock().Add(-history.PastMargin), Span: large.Span(c.Conversations),
+		Settings: reporting.Settings{Corpus: c.Corpus, Profile: c.Profile}, Progress: measure.ProgressOn(s.Err),
 	}
 	options := runner.HistoryOptions{
 		Dir: dir, Again: c.Again, Supervisor: demo.People[2].ID, DuckDB: duckDB, Batches: entityactor.Batches,
@@ -89,19 +92,19 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	if !report.OK() {
-		return fmt.Errorf("bench history: a target was missed. That of a page is %.0f ms at the 99th percentile, and that of a report %.0f ms; the others stand beside their figures", bench.HistoryTarget, bench.ReportTarget)
+		return fmt.Errorf("bench history: a target was missed. That of a page is %.0f ms at the 99th percentile, and that of a report %.0f ms; the others stand beside their figures", history.HistoryTarget, history.ReportTarget)
 	}
 	return nil
 }
 
 // seedLarge creates the demo's centre, so that parley demo can open the folder, and adds the large one to it.
-func seedLarge(ctx context.Context, to demo.Asker, large bench.LargeCentre) error {
+func seedLarge(ctx context.Context, to demo.Asker, large history.LargeCentre) error {
 	if err := demo.Seed(ctx, to); err != nil {
 		return err
 	}
 	for _, stage := range large.Commands() {
 		group, ctx := errgroup.WithContext(ctx)
-		group.SetLimit(bench.AtOnce)
+		group.SetLimit(measure.AtOnce)
 		for _, command := range stage {
 			group.Go(func() error { return demo.Configure(ctx, to, command) })
 		}

@@ -7,8 +7,9 @@ import (
 	"net/url"
 	"strings"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/bench/runner"
+	"parley/bench/scenario"
 )
 
 // remoteFlags are the flags of the scenarios that can measure a running cluster.
@@ -38,14 +39,14 @@ func (f remoteFlags) check(r runner.Runner) error {
 
 // connect returns the API of the cluster after it has checked that the cluster can be measured, or nil without --url.
 // name is that of the command, and r has its other flags.
-func (f remoteFlags) connect(ctx context.Context, name string, r runner.Runner) (*bench.API, error) {
+func (f remoteFlags) connect(ctx context.Context, name string, r runner.Runner) (*fixture.API, error) {
 	if len(f.URL) == 0 {
 		return nil, nil
 	}
 	if err := f.check(r); err != nil {
 		return nil, usageError{fmt.Errorf("bench %s: %w", name, err)}
 	}
-	api := &bench.API{Token: f.Token}
+	api := &fixture.API{Token: f.Token}
 	for _, address := range f.URL {
 		api.Gateways = append(api.Gateways, strings.TrimSuffix(address, "/"))
 	}
@@ -56,7 +57,7 @@ func (f remoteFlags) connect(ctx context.Context, name string, r runner.Runner) 
 }
 
 // borrow directs a scenario at the cluster of --url, if there is one.
-func (f remoteFlags) borrow(ctx context.Context, run *bench.Chats, name string, r runner.Runner) error {
+func (f remoteFlags) borrow(ctx context.Context, run *scenario.Chats, name string, r runner.Runner) error {
 	api, err := f.connect(ctx, name, r)
 	if api != nil {
 		run.URL, run.Others, run.Token = api.Gateways[0], api.Gateways[1:], api.Token

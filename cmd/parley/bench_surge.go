@@ -6,17 +6,19 @@ import (
 	"fmt"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
+	"parley/bench/reporting"
 	"parley/bench/runner"
+	"parley/bench/scenario"
 )
 
 type benchSurgeCmd struct {
-	Conversations int                `default:"50" help:"Conversations that run before, during and after the rush."`
-	Load          float64            `default:"3" help:"How many times more customers arrive than the server can take."`
-	Capacity      float64            `help:"New customers a second that the server can take. Default: it is measured first, without --url on another server." placeholder:"N"`
-	Duration      time.Duration      `default:"20s" help:"How long the rush lasts."`
-	Customers     bench.CustomerKind `default:"announced" enum:"announced,unannounced,signed-in,former" help:"Who arrives: ${enum}."`
-	Server        string             `hidden:"" help:"Measure the server of another build."`
+	Conversations int                   `default:"50" help:"Conversations that run before, during and after the rush."`
+	Load          float64               `default:"3" help:"How many times more customers arrive than the server can take."`
+	Capacity      float64               `help:"New customers a second that the server can take. Default: it is measured first, without --url on another server." placeholder:"N"`
+	Duration      time.Duration         `default:"20s" help:"How long the rush lasts."`
+	Customers     scenario.CustomerKind `default:"announced" enum:"announced,unannounced,signed-in,former" help:"Who arrives: ${enum}."`
+	Server        string                `hidden:"" help:"Measure the server of another build."`
 	nodesFlag
 	remoteFlags
 	reportFlags
@@ -43,18 +45,18 @@ func (c *benchSurgeCmd) Run(ctx context.Context, s streams) error {
 	if c.Quick {
 		c.Duration = min(c.Duration, quickDuration)
 	}
-	run := bench.Surge{Load: c.Load, Capacity: c.Capacity, Chats: bench.Chats{
+	run := scenario.Surge{Load: c.Load, Capacity: c.Capacity, Chats: scenario.Chats{
 		Conversations: c.Conversations, Duration: c.Duration, Patience: time.Minute, Commit: benchCommit(),
-		Settings: bench.Settings{Profile: c.Profile}, Progress: bench.ProgressOn(s.Err),
+		Settings: reporting.Settings{Profile: c.Profile}, Progress: measure.ProgressOn(s.Err),
 	}}
-	if c.Customers != bench.Announced {
-		run.Settings.Customers = c.Customers
+	if c.Customers != scenario.Announced {
+		run.Settings.Customers = string(c.Customers)
 	}
 	r, err := c.cluster(runner.Runner{Server: c.Server, Profile: c.Profile, Stderr: s.Err}, "surge", &run.Settings)
 	if err != nil {
 		return err
 	}
-	if err := bench.EnoughHandles(2 * c.Conversations); err != nil {
+	if err := measure.EnoughHandles(2 * c.Conversations); err != nil {
 		return err
 	}
 	if err := c.borrow(ctx, &run.Chats, "surge", r); err != nil {

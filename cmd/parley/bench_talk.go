@@ -7,8 +7,11 @@ import (
 	"os"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
+	"parley/bench/people"
+	"parley/bench/reporting"
 	"parley/bench/runner"
+	"parley/bench/scenario"
 )
 
 // talkFlags are the flags of the scenarios in which customers and agents talk.
@@ -45,12 +48,12 @@ type routingFlags struct {
 }
 
 // require adds them to a scenario whose agents are known.
-func (f routingFlags) require(run *bench.Chats) error {
+func (f routingFlags) require(run *scenario.Chats) error {
 	run.Skills, run.Settings.Skills = f.Skills, f.Skills
 	run.Rules, run.Settings.Rules = f.Rules, f.Rules
 	run.Webhook, run.Settings.Webhook = f.Webhook, f.Webhook
-	if f.Rules < 0 || f.Rules > bench.MaxRules {
-		return usageError{fmt.Errorf("bench %s: --rules must be from 0 to %d", run.Scenario, bench.MaxRules)}
+	if f.Rules < 0 || f.Rules > scenario.MaxRules {
+		return usageError{fmt.Errorf("bench %s: --rules must be from 0 to %d", run.Scenario, scenario.MaxRules)}
 	}
 	if err := run.CheckSkills(); err != nil {
 		return usageError{fmt.Errorf("bench %s: %w", run.Scenario, err)}
@@ -62,7 +65,7 @@ func (f routingFlags) require(run *bench.Chats) error {
 const maxNodes = 20
 
 // cluster returns a runner that starts the nodes, and records their number in the settings of the scenario with that name.
-func (f nodesFlag) cluster(r runner.Runner, name string, settings *bench.Settings) (runner.Runner, error) {
+func (f nodesFlag) cluster(r runner.Runner, name string, settings *reporting.Settings) (runner.Runner, error) {
 	if f.Nodes < 1 || f.Nodes > maxNodes {
 		return r, usageError{fmt.Errorf("bench %s: --nodes must be from 1 to %d", name, maxNodes)}
 	}
@@ -82,43 +85,43 @@ const (
 const indexesFrom = 10 * time.Second
 
 // scenario checks the flags and returns a scenario without its server. settings has the flags of the scenario itself.
-func (c *talkFlags) scenario(name string, s streams, settings bench.Settings) (run bench.Chats, err error) {
+func (c *talkFlags) scenario(name string, s streams, settings reporting.Settings) (run scenario.Chats, err error) {
 	if c.Conversations < 1 || c.Duration <= 0 {
 		return run, usageError{fmt.Errorf("bench %s: --conversations and --duration must be greater than 0", name)}
 	}
 	if settings.Rate != 0 {
-		if err := bench.CheckRate("--rate", settings.Rate); err != nil {
+		if err := reporting.CheckRate("--rate", settings.Rate); err != nil {
 			return run, usageError{fmt.Errorf("bench %s: %w", name, err)}
 		}
 	}
 	settings.Corpus, settings.Profile = c.Corpus, c.Profile
-	run = bench.Chats{Scenario: name, Conversations: c.Conversations, Duration: c.Duration, Dir: os.TempDir(), Commit: benchCommit(),
-		Settings: settings, Progress: bench.ProgressOn(s.Err), Audit: true}
+	run = scenario.Chats{Scenario: name, Conversations: c.Conversations, Duration: c.Duration, Dir: os.TempDir(), Commit: benchCommit(),
+		Settings: settings, Progress: measure.ProgressOn(s.Err), Audit: true}
 	if c.Quick {
 		run.Conversations, run.Duration = min(run.Conversations, quickConversations), min(run.Duration, quickDuration)
 	}
 	if run.Indexes = !c.Quick && c.Duration >= indexesFrom; c.Indexes != nil {
 		run.Indexes = *c.Indexes
 	}
-	if run.Corpus, err = bench.Corpus(c.Corpus); err != nil {
+	if run.Corpus, err = people.Corpus(c.Corpus); err != nil {
 		return run, err
 	}
 	if settings.Lines > 0 {
-		run.Corpus = bench.Lengthen(run.Corpus, settings.Lines)
+		run.Corpus = people.Lengthen(run.Corpus, settings.Lines)
 	}
 	return run, nil
 }
 
 // run checks the machine, measures a scenario and writes the report. With floor, the reference relay is measured too.
-func (c *talkFlags) run(ctx context.Context, s streams, run bench.Chats, floor bool, measure func(context.Context, bench.Chats, bool) (*bench.Report, error)) error {
-	if err := bench.EnoughHandles(run.Connections()); err != nil {
+func (c *talkFlags) run(ctx context.Context, s streams, run scenario.Chats, floor bool, play func(context.Context, scenario.Chats, bool) (*scenario.Report, error)) error {
+	if err := measure.EnoughHandles(run.Connections()); err != nil {
 		return err
 	}
 	if err := c.prepare(run.URL == "" || floor); err != nil {
 		return err
 	}
 	tuneHeap()
-	report, err := measure(ctx, run, floor)
+	report, err := play(ctx, run, floor)
 	if err != nil {
 		return err
 	}
@@ -126,7 +129,7 @@ func (c *talkFlags) run(ctx context.Context, s streams, run bench.Chats, floor b
 }
 
 // runOn is run on the cluster of --url, or without one on the nodes of the runner.
-func (c *talkFlags) runOn(ctx context.Context, s streams, run bench.Chats, r runner.Runner, at remoteFlags, floor bool) error {
+func (c *talkFlags) runOn(ctx context.Context, s streams, run scenario.Chats, r runner.Runner, at remoteFlags, floor bool) error {
 	if err := at.borrow(ctx, &run, run.Scenario, r); err != nil {
 		return err
 	}
@@ -166,7 +169,7 @@ func (c *benchChatsCmd) Run(ctx context.Context, s streams) error {
 	if c.Quick {
 		c.Open = min(c.Open, quickConnections)
 	}
-	run, err := c.scenario("chats", s, bench.Settings{Rate: c.Rate, Lines: c.Lines, Open: c.Open})
+	run, err := c.scenario("chats", s, reporting.Settings{Rate: c.Rate, Lines: c.Lines, Open: c.Open})
 	if err != nil {
 		return err
 	}
@@ -197,7 +200,7 @@ func (c *benchRoutingCmd) Run(ctx context.Context, s streams) error {
 	if c.Agents < 0 || c.Lines < 1 {
 		return usageError{errors.New("bench routing: --agents and --lines must be greater than 0")}
 	}
-	run, err := c.scenario("routing", s, bench.Settings{Rate: c.Rate, Lines: c.Lines, Queues: c.Queues})
+	run, err := c.scenario("routing", s, reporting.Settings{Rate: c.Rate, Lines: c.Lines, Queues: c.Queues})
 	if err != nil {
 		return err
 	}
@@ -229,7 +232,7 @@ func (c *benchFanoutCmd) Run(ctx context.Context, s streams) error {
 	if c.Watchers < 0 || c.Invited < 0 || c.Invited > 5 || c.Watchers+c.Invited == 0 {
 		return usageError{errors.New("bench fanout: --invited must be 0 to 5 and --watchers 0 or more, and not both 0")}
 	}
-	run, err := c.scenario("fanout", s, bench.Settings{Lines: 400, Watchers: c.Watchers, Invited: c.Invited})
+	run, err := c.scenario("fanout", s, reporting.Settings{Lines: 400, Watchers: c.Watchers, Invited: c.Invited})
 	if err != nil {
 		return err
 	}
@@ -245,17 +248,17 @@ type benchMixedCmd struct {
 }
 
 func (c *benchMixedCmd) Run(ctx context.Context, s streams) error {
-	if err := bench.CheckRate("--speed", c.Speed); err != nil {
+	if err := reporting.CheckRate("--speed", c.Speed); err != nil {
 		return usageError{fmt.Errorf("bench mixed: %w", err)}
 	}
-	run, err := c.scenario("mixed", s, bench.Settings{Speed: c.Speed})
+	run, err := c.scenario("mixed", s, reporting.Settings{Speed: c.Speed})
 	if err != nil {
 		return err
 	}
 	if c.Quick {
 		run.Duration = min(c.Duration, 4*quickDuration) // a conversation takes several seconds
 	}
-	run.Mixed, run.Trend, run.Rate = true, true, float64(run.Conversations)*c.Speed/bench.MixedPace.Seconds()
+	run.Mixed, run.Trend, run.Rate = true, true, float64(run.Conversations)*c.Speed/people.MixedPace.Seconds()
 	r, err := c.cluster(c.runner(s), "mixed", &run.Settings)
 	if err != nil {
 		return err
@@ -269,7 +272,7 @@ type benchFailoverCmd struct {
 }
 
 func (c *benchFailoverCmd) Run(ctx context.Context, s streams) error {
-	run, err := c.scenario("failover", s, bench.Settings{Rate: c.Rate, Lines: 400})
+	run, err := c.scenario("failover", s, reporting.Settings{Rate: c.Rate, Lines: 400})
 	if err != nil {
 		return err
 	}

@@ -5,14 +5,14 @@ import (
 	"reflect"
 	"testing"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 )
 
 // An agent of the benchmark holds six conversations, which is more than either centre allows.
 func TestBenchLeavesTheSettingsOfAServer(t *testing.T) {
 	n := startProgram(t, "parley", filepath.Join(t.TempDir(), "centre"), "--join", "")
-	token, err := bench.Administrator(t.Context(), n.at.URL, n.at.AdminURL)
+	token, err := fixture.Administrator(t.Context(), n.at.URL, n.at.AdminURL)
 	do(t, err)
 	settings := func() map[string]any {
 		var config struct{ Settings map[string]any }

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"parley/bench"
 	"parley/bench/runner"
+	"parley/bench/scenario"
 )
 
 func TestBenchRefusesAFullDisk(t *testing.T) {
@@ -23,11 +23,11 @@ func TestBenchFailsIfMessagesWentWrong(t *testing.T) {
 		report runner.Report
 		fails  bool
 	}{
-		{&bench.Report{}, false},
-		{&bench.Report{Lost: 1}, true},
-		{&bench.Report{Failed: 1}, true},
-		{&bench.CrowdReport{Duplicated: 1}, true},
-		{&bench.CrowdReport{OutOfOrder: 1}, true},
+		{&scenario.Report{}, false},
+		{&scenario.Report{Lost: 1}, true},
+		{&scenario.Report{Failed: 1}, true},
+		{&scenario.CrowdReport{Duplicated: 1}, true},
+		{&scenario.CrowdReport{OutOfOrder: 1}, true},
 	} {
 		var out strings.Builder
 		if err := new(reportFlags).tell(streams{Out: &out, Err: &out}, c.report); (err != nil) != c.fails || out.Len() == 0 {

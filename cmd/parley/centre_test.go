@@ -5,7 +5,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 )
 
@@ -14,7 +14,7 @@ import (
 func cmdAPIKey(ts *testscript.TestScript, _ bool, _ []string) {
 	ctx := theCast(ts).ctx
 	base, link, _ := strings.Cut(strings.TrimSpace(ts.ReadFile("stdout")), "/login#link=")
-	session, err := bench.Redeem(ctx, base, link)
+	session, err := fixture.Redeem(ctx, base, link)
 	ts.Check(err)
 	var key struct{ Token string }
 	ts.Check(client.REST(ctx, base, session, "create_api_key", map[string]string{"name": "Files", "role": "administrator"}, &key))

@@ -12,7 +12,7 @@ import (
 	"path/filepath"
 	"strconv"
 
-	"parley/bench"
+	"parley/bench/measure"
 	"parley/demo/server"
 	"parley/node"
 	"parley/node/config"
@@ -37,7 +37,7 @@ type demoCmd struct {
 type demoOutput = server.Links
 
 func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
-	ctx = bench.UntilHangUp(ctx) // nodes ignore SIGHUP, and would outlive the terminal
+	ctx = measure.UntilHangUp(ctx) // nodes ignore SIGHUP, and would outlive the terminal
 	if c.Nodes > 1 {
 		return c.runNodes(ctx, s)
 	}

@@ -15,7 +15,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/demo"
 	"parley/engine/id"
@@ -28,7 +28,7 @@ func cmdSupervisor(ts *testscript.TestScript, neg bool, args []string) {
 	c := theCast(ts)
 	if args[0] == "signs-in" {
 		_, secret, _ := strings.Cut(c.at.SupervisorURL, "#link=")
-		token, err := bench.Redeem(c.ctx, c.base, secret)
+		token, err := fixture.Redeem(c.ctx, c.base, secret)
 		ts.Check(err)
 		ts.Setenv("SUPERVISOR", token)
 		return
@@ -60,7 +60,7 @@ func cmdMail(ts *testscript.TestScript, _ bool, args []string) {
 	c, inbox := theCast(ts), id.Format(id.Inbox, demo.ShopInbox)
 	if args[0] == "allowed" {
 		_, link, _ := strings.Cut(c.at.AdminURL, "#link=")
-		token, err := bench.Redeem(c.ctx, c.base, link)
+		token, err := fixture.Redeem(c.ctx, c.base, link)
 		ts.Check(err)
 		ts.Check(client.REST(c.ctx, c.base, token, "put_mail", map[string]any{"inbox": inbox, "push": map[string]any{"secret": secret}}, nil))
 		ts.Setenv("ADMIN", token)

@@ -10,7 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
+	"parley/bench/measure"
 	"parley/cmd/parley/internal/moving"
 	"parley/gateway/protocol"
 )
@@ -19,17 +20,17 @@ import (
 // of its own, so give their number: -benchtime 20000x.
 func BenchmarkImport(b *testing.B) {
 	data, folder := b.TempDir(), writeExport(b)
-	args, env := bench.ServeCommand(100)
+	args, env := measure.ServeCommand(100)
 	server := exec.Command("parley", append(args, "--join", "", "--data", data)...)
 	server.Env, server.Stderr = append(os.Environ(), env...), os.Stderr
 	out, err := server.StdoutPipe()
 	succeed(b, err)
-	child, err := bench.StartChild("the server", server)
+	child, err := measure.StartChild("the server", server)
 	succeed(b, err)
 	defer child.Stop()
 	var at serveOutput
 	succeed(b, json.NewDecoder(out).Decode(&at))
-	token, err := bench.Administrator(b.Context(), at.URL, at.AdminURL)
+	token, err := fixture.Administrator(b.Context(), at.URL, at.AdminURL)
 	succeed(b, err)
 
 	importer := exec.Command("parley", "import", "parley", "--url", at.URL, folder)

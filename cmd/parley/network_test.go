@@ -15,7 +15,7 @@ import (
 	"github.com/johannesboyne/gofakes3"
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/cmd/parley/internal/seaweedtest"
 	"parley/demo"
@@ -68,7 +68,7 @@ func TestCompanyNetwork(t *testing.T) {
 	}
 	node := startProgram(t, "parley-pod", dir, "--join", "", "--demo")
 	_, link, _ := strings.Cut(string(runProgram(t, "parley-pod", "admin", "link", "--data", dir)), "#link=")
-	token, err := bench.Redeem(t.Context(), node.at.URL, strings.TrimSpace(link))
+	token, err := fixture.Redeem(t.Context(), node.at.URL, strings.TrimSpace(link))
 	do(t, err)
 	type object = map[string]any
 	call := func(command string, body any, want string) (id string) {

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/demo"
 	"parley/engine/id"
@@ -63,7 +63,7 @@ func startMailCentre(t *testing.T, dir string, server *mailtest.Server, ahead ti
 		do(t, demo.Seed(t.Context(), n.Core().Actors))
 	}
 	_, link, _ := strings.Cut(string(runProgram(t, "parley", "admin", "link", "--data", dir)), "#link=")
-	c.token, err = bench.Redeem(t.Context(), n.LocalURL(), strings.TrimSpace(link))
+	c.token, err = fixture.Redeem(t.Context(), n.LocalURL(), strings.TrimSpace(link))
 	do(t, err)
 	return c
 }

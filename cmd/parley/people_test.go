@@ -16,7 +16,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/demo/server"
 )
@@ -135,7 +135,7 @@ func cmdAgent(ts *testscript.TestScript, _ bool, args []string) {
 	case "signs-in":
 		i := slices.IndexFunc(c.at.Agents, func(a server.AgentLink) bool { return strings.HasPrefix(strings.ToLower(a.Name), name) })
 		_, secret, _ := strings.Cut(c.at.Agents[i].URL, "#link=")
-		token, err := bench.Redeem(c.ctx, c.base, secret)
+		token, err := fixture.Redeem(c.ctx, c.base, secret)
 		ts.Check(err)
 		p = newPersona(map[string]any{"role": "agent", "token": token})
 		c.agents[name] = p

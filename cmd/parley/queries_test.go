@@ -17,7 +17,8 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
+	"parley/bench/measure"
 	"parley/client"
 	"parley/gateway/protocol"
 )
@@ -70,7 +71,7 @@ func BenchmarkSendBesideQueries(b *testing.B) {
 // busyCentre is a server with a history, many agents and articles, and a customer who writes.
 type busyCentre struct {
 	url, admin string
-	fixture    bench.Prepared
+	fixture    fixture.Prepared
 	contact    string // of the customer
 	customer   *client.Conn
 	conv       string
@@ -92,12 +93,12 @@ func startBusyCentre(b *testing.B) *busyCentre {
 			b.Logf("%s", out)
 		}
 	}
-	args, env := bench.ServeCommand(100)
+	args, env := measure.ServeCommand(100)
 	server := exec.Command(*queriesProgram, append(args, "--data", dir)...)
 	server.Env, server.Stderr = append(os.Environ(), env...), os.Stderr
 	out, err := server.StdoutPipe()
 	succeed(b, err)
-	child, err := bench.StartChild("the server", server)
+	child, err := measure.StartChild("the server", server)
 	succeed(b, err)
 	b.Cleanup(child.Stop)
 	var at serveOutput
@@ -107,9 +108,9 @@ func startBusyCentre(b *testing.B) *busyCentre {
 
 	c := &busyCentre{url: at.URL}
 	_, secret, _ := strings.Cut(string(link), "#link=")
-	c.admin, err = bench.Redeem(ctx, c.url, strings.Fields(secret)[0])
+	c.admin, err = fixture.Redeem(ctx, c.url, strings.Fields(secret)[0])
 	succeed(b, err)
-	c.fixture, err = bench.Prepare(ctx, c.url, c.admin, 500, 1)
+	c.fixture, err = fixture.Prepare(ctx, c.url, c.admin, 500, 1)
 	succeed(b, err)
 	for n := range 500 {
 		article := protocol.Article{Title: fmt.Sprint("Question ", n), Text: strings.Repeat("Send the parcel back within 30 days. ", 50)}

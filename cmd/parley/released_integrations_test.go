@@ -77,7 +77,7 @@ func (c *releasedCentre) populateVersion4(t *testing.T, base string) {
 
 // readHistory adds a conversation's present events to the reads. Timers may add more.
 func (c *releasedCentre) readHistory(t *testing.T, base, admin, conv string) {
-	events := history(t, base, admin, conv)
+	events := readHistory(t, base, admin, conv)
 	next := at(events[len(events)-1], "seq").(float64) + 1
 	c.Reads = append(c.Reads, &releasedRead{Cmd: "history", Body: map[string]any{"conv": conv, "before": next, "limit": 200}})
 }

@@ -13,7 +13,7 @@ import (
 
 	"filippo.io/age"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/cluster/journal"
 	"parley/demo"
@@ -257,7 +257,7 @@ func demoQueue(t *testing.T, base, admin string) string {
 
 func redeemed(t *testing.T, base, link string) string {
 	t.Helper()
-	token, err := bench.Redeem(t.Context(), base, link[len(base+"/login#link="):])
+	token, err := fixture.Redeem(t.Context(), base, link[len(base+"/login#link="):])
 	do(t, err)
 	return token
 }

@@ -28,7 +28,7 @@ func messageIsMasked(t *testing.T, r releasedProgram) {
 	conv := c.Customers[0].Conv
 	check := func(n *program, admin string) {
 		t.Helper()
-		holds(t, "the message", "The ▇▇▇▇▇▇ box is missing", at(at(history(t, n.at.URL, admin, conv)[1], "body"), "text"))
+		holds(t, "the message", "The ▇▇▇▇▇▇ box is missing", at(at(readHistory(t, n.at.URL, admin, conv)[1], "body"), "text"))
 		purged := releasedRead{Cmd: "erasures", Body: map[string]any{"redactions": true, "conv": conv}, OK: map[string]any{"erasures": []any{map[string]any{"done": true}}}}
 		purged.await(t, n.at.URL, admin)
 	}

@@ -425,10 +425,10 @@ func (c *releasedCentre) read(t *testing.T, base, agent string, v *releasedCusto
 		Row map[string]any `json:"row"`
 	}
 	do(t, client.REST(t.Context(), base, agent, "view", map[string]any{"conv": v.Conv}, &view))
-	return view.Row, history(t, base, agent, v.Conv), history(t, base, v.auth(), v.Conv)
+	return view.Row, readHistory(t, base, agent, v.Conv), readHistory(t, base, v.auth(), v.Conv)
 }
 
-func history(t *testing.T, base, token, conv string) []any {
+func readHistory(t *testing.T, base, token, conv string) []any {
 	t.Helper()
 	var page struct {
 		Events []any `json:"events"`

@@ -139,7 +139,7 @@ func (c *releasedCentre) compareTickets(t *testing.T, base, admin string) {
 		if tokens[v.By] == "" {
 			tokens[v.By] = c.creatorToken(t, base, v.By)
 		}
-		contains("the history", history(t, base, tokens[v.By], v.Conv), v.Text)
+		contains("the history", readHistory(t, base, tokens[v.By], v.Conv), v.Text)
 		contact := map[string]any{"contact": v.Contact}
 		contains("the card", call(admin, "card", contact)["conversations"], v.Conv)
 		contact["notes"] = true // the first message of such a ticket is a note

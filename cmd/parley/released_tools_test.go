@@ -76,7 +76,7 @@ func (c *releasedCentre) openToolCalls(t *testing.T, base, admin string) {
 		v.Conv = call(v.Visitor, "start", map[string]any{"text": text})["conv"].(string)
 		awaitText(t, base, v.Visitor, "parley:tool:", v.Conv)
 		v.Call = at(v.lastStep(t, base, admin), "call")
-		for _, event := range history(t, base, v.Visitor, v.Conv) {
+		for _, event := range readHistory(t, base, v.Visitor, v.Conv) {
 			if choices, ok := at(event, "body", "choices").([]any); ok {
 				v.Confirm = protocol.Chosen{Seq: uint64(at(event, "seq").(float64)), Value: at(choices[0], "value").(string)}
 			}
@@ -98,7 +98,7 @@ func (v *releasedToolCall) confirm(t *testing.T, base string) {
 
 // lastStep returns the newest step of a tool call in the conversation.
 func (v *releasedToolCall) lastStep(t *testing.T, base, admin string) (step any) {
-	for _, event := range history(t, base, admin, v.Conv) {
+	for _, event := range readHistory(t, base, admin, v.Conv) {
 		if tool := at(event, "body", "tool"); tool != nil {
 			step = tool
 		}

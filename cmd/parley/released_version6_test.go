@@ -130,7 +130,7 @@ func awaitText(t *testing.T, base, token, text string, convs ...string) {
 	t.Helper()
 	eventually(t, "a history has "+text, func() bool {
 		for _, conv := range convs {
-			events, err := json.Marshal(history(t, base, token, conv))
+			events, err := json.Marshal(readHistory(t, base, token, conv))
 			do(t, err)
 			if strings.Contains(string(events), text) {
 				return true

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/cluster/backup"
 	"parley/engine/id"
@@ -21,7 +21,7 @@ func TestRestoreRepeatsRevocations(t *testing.T) {
 	backups, data := filepath.Join(dir, "backups"), filepath.Join(dir, "new")
 	old := startProgram(t, "parley", filepath.Join(dir, "old"), "--join", "", "--shards", "2")
 	base, link, _ := strings.Cut(old.at.AdminURL, "/login#link=")
-	session, err := bench.Redeem(ctx, base, link)
+	session, err := fixture.Redeem(ctx, base, link)
 	do(t, err)
 	keys := map[string]*protocol.CreateAPIKeyOK{"leaked": {}, "kept": {}, "mistake": {}}
 	for name, key := range keys {

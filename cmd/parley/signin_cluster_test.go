@@ -19,7 +19,8 @@ import (
 	"github.com/coreos/go-oidc/v3/oidc/oidctest"
 	"golang.org/x/oauth2"
 
-	"parley/bench"
+	"parley/bench/fixture"
+	"parley/bench/measure"
 	"parley/client"
 	"parley/cluster/rebalancer"
 	"parley/gateway/protocol"
@@ -37,9 +38,9 @@ type signInCluster struct {
 func startSignInCluster(t testing.TB, agents int) *signInCluster {
 	c, ctx := &signInCluster{nodes: startThreeNodes(t)}, t.Context()
 	var err error
-	c.admin, err = bench.Administrator(ctx, c.url(0), c.nodes[0].AdminURL)
+	c.admin, err = fixture.Administrator(ctx, c.url(0), c.nodes[0].AdminURL)
 	succeed(t, err)
-	fixture, err := bench.Prepare(ctx, c.url(0), c.admin, 0, 1)
+	fixture, err := fixture.Prepare(ctx, c.url(0), c.admin, 0, 1)
 	succeed(t, err)
 	var key protocol.CreateAPIKeyOK
 	succeed(t, client.REST(ctx, c.url(0), c.admin, "create_api_key", protocol.CreateAPIKey{Name: "Directory", Role: "administrator"}, &key))
@@ -67,16 +68,16 @@ func startSignInCluster(t testing.TB, agents int) *signInCluster {
 func startThreeNodes(t testing.TB) []serveOutput {
 	nodes, dir := make([]serveOutput, 3), t.TempDir()
 	for i := range nodes {
-		args, env := bench.ServeCommand(100)
-		args = append(args, "--name", bench.NodeName(i), "--data", filepath.Join(dir, bench.NodeName(i)), "--join", nodes[0].Gossip)
+		args, env := measure.ServeCommand(100)
+		args = append(args, "--name", measure.NodeName(i), "--data", filepath.Join(dir, measure.NodeName(i)), "--join", nodes[0].Gossip)
 		if i > 0 {
-			args = append(args, "--keys", filepath.Join(dir, bench.NodeName(0), "keys"))
+			args = append(args, "--keys", filepath.Join(dir, measure.NodeName(0), "keys"))
 		}
 		server := exec.Command("parley", args...)
 		server.Env, server.Stderr = append(os.Environ(), env...), os.Stderr
 		out, err := server.StdoutPipe()
 		succeed(t, err)
-		child, err := bench.StartChild(bench.NodeName(i), server)
+		child, err := measure.StartChild(measure.NodeName(i), server)
 		succeed(t, err)
 		t.Cleanup(func() { child.Kill(); child.Stop() })
 		succeed(t, json.NewDecoder(out).Decode(&nodes[i]))

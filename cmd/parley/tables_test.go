@@ -23,7 +23,8 @@ import (
 	"github.com/johannesboyne/gofakes3"
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
-	"parley/bench"
+	"parley/bench/fixture"
+	"parley/bench/measure"
 	"parley/client"
 	"parley/cluster/rebalancer"
 	"parley/cmd/parley/internal/moving"
@@ -89,7 +90,7 @@ type tablesProof struct {
 	asked      int       // the node that gets the requests
 
 	mu       sync.Mutex // guards children, which handlers kill
-	children [3]*bench.Child
+	children [3]*measure.Child
 	nodes    [3]serveOutput
 
 	storeFull    atomic.Bool
@@ -105,7 +106,7 @@ func startTablesProof(t *testing.T) *tablesProof {
 	}
 	p.awaitSettled()
 	var err error
-	p.token, err = bench.Administrator(t.Context(), p.nodes[0].URL, p.nodes[0].AdminURL)
+	p.token, err = fixture.Administrator(t.Context(), p.nodes[0].URL, p.nodes[0].AdminURL)
 	do(t, err)
 	var config struct{ Settings map[string]any }
 	p.call("config", protocol.Empty{}, &config)
@@ -138,10 +139,10 @@ func (p *tablesProof) startStore() {
 }
 
 func (p *tablesProof) startNode(i int, join string) {
-	args, env := bench.ServeCommand(100)
-	args = append(args, "--name", bench.NodeName(i), "--data", filepath.Join(p.dir, bench.NodeName(i)), "--join", join)
+	args, env := measure.ServeCommand(100)
+	args = append(args, "--name", measure.NodeName(i), "--data", filepath.Join(p.dir, measure.NodeName(i)), "--join", join)
 	if i > 0 {
-		args = append(args, "--keys", filepath.Join(p.dir, bench.NodeName(0), "keys"))
+		args = append(args, "--keys", filepath.Join(p.dir, measure.NodeName(0), "keys"))
 	}
 	server := exec.Command("parley", args...)
 	server.Stderr = p.t.Output()
@@ -152,7 +153,7 @@ func (p *tablesProof) startNode(i int, join string) {
 	})
 	out, err := server.StdoutPipe()
 	do(p.t, err)
-	child, err := bench.StartChild(bench.NodeName(i), server)
+	child, err := measure.StartChild(measure.NodeName(i), server)
 	do(p.t, err)
 	p.t.Cleanup(func() { child.Kill(); child.Stop() })
 	p.mu.Lock()
@@ -315,7 +316,7 @@ func (p *tablesProof) chat(n int) protocol.ArchivedConversation {
 // workShifts lets two new agents go through some states, and waits until they are offline.
 func (p *tablesProof) workShifts() {
 	ctx, base := p.t.Context(), p.nodes[p.asked].URL
-	fixture, err := bench.Prepare(ctx, base, p.token, 2, 1)
+	fixture, err := fixture.Prepare(ctx, base, p.token, 2, 1)
 	do(p.t, err)
 	for _, token := range fixture.Tokens {
 		page := newPersona(map[string]any{"role": "agent", "token": token})

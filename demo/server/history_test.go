@@ -8,7 +8,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/demo"
 	"parley/demo/history"
@@ -49,7 +49,7 @@ func TestACentreGoesOnFromItsHistory(t *testing.T) {
 	signIn := func(p demo.Person) string {
 		link, err := n.SignInLink(ctx, p.ID)
 		must(err)
-		token, err := bench.Administrator(ctx, url, link)
+		token, err := fixture.Administrator(ctx, url, link)
 		must(err)
 		return token
 	}

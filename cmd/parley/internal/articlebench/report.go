@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
 )
 
 // Report is the result of `parley bench articles`, as --json writes it.
@@ -40,8 +40,8 @@ type Ranking struct {
 	Assistant    Share `json:"assistant"`    // questions whose article the model gets
 	Page         Share `json:"page"`         // questions whose article is among the first ten on the article page
 
-	Search bench.Quantiles `json:"search_ms"` // of the widget, with the request for the vector
-	Missed []Miss          `json:"missed"`
+	Search measure.Quantiles `json:"search_ms"` // of the widget, with the request for the vector
+	Missed []Miss            `json:"missed"`
 }
 
 // Share is a part of the questions.
@@ -69,10 +69,10 @@ type Miss struct {
 }
 
 // Quantiles sorts times, of which there is at least one, and returns their quantiles.
-func Quantiles(times []time.Duration) bench.Quantiles {
+func Quantiles(times []time.Duration) measure.Quantiles {
 	slices.Sort(times)
 	at := func(q float64) float64 { return float64(times[int(q*float64(len(times)))].Microseconds()) / 1000 }
-	return bench.Quantiles{P50: at(0.5), P99: at(0.99), P999: at(0.999)}
+	return measure.Quantiles{P50: at(0.5), P99: at(0.99), P999: at(0.999)}
 }
 
 // Write prints the report for people.

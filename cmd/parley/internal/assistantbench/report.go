@@ -6,7 +6,7 @@ import (
 	"io"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
 	"parley/cmd/parley/internal/articlebench"
 	"parley/gateway/protocol"
 )
@@ -49,9 +49,9 @@ type Result struct {
 	FailedLookup articlebench.Share `json:"failed_lookup"`
 	Failed       articlebench.Share `json:"failed"` // the model or its server
 
-	Time    bench.Quantiles `json:"time_ms"` // of a whole turn, with its lookups
-	Tokens  int             `json:"tokens"`
-	Answers []Answer        `json:"answers"`
+	Time    measure.Quantiles `json:"time_ms"` // of a whole turn, with its lookups
+	Tokens  int               `json:"tokens"`
+	Answers []Answer          `json:"answers"`
 
 	times []time.Duration
 }

@@ -11,7 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/people"
+	"parley/bench/scenario"
 	"parley/client"
 )
 
@@ -23,13 +24,13 @@ type customerLoad struct {
 	talks int
 	stop  chan struct{}
 	ended chan struct{}
-	bench *bench.Report
+	bench *scenario.Report
 	err   error
 
 	mu struct {
 		sync.Mutex
 		who   map[string][]*client.Session // customers and agents
-		lines []bench.Message
+		lines []people.Message
 		notes []noted
 		last  map[int]time.Time // time at which the last delivered message was sent, for each conversation
 		bad   []string
@@ -55,9 +56,9 @@ func newCrowd(c *nodes, talks int, pace time.Duration) *customerLoad {
 	c.t.Helper()
 	k := &customerLoad{t: c.t, token: c.token(), talks: talks, stop: make(chan struct{}), ended: make(chan struct{})}
 	k.mu.last, k.mu.who = map[int]time.Time{}, map[string][]*client.Session{}
-	corpus, err := bench.Corpus("")
+	corpus, err := people.Corpus("")
 	must(c.t, err)
-	run := bench.Chats{URL: c.all[0].at.URL, Token: k.token, Conversations: talks, Duration: 24 * time.Hour, Corpus: corpus, Dir: c.dir,
+	run := scenario.Chats{URL: c.all[0].at.URL, Token: k.token, Conversations: talks, Duration: 24 * time.Hour, Corpus: corpus, Dir: c.dir,
 		Pace: pace, Patience: patience, Answer: answerWithin, Silence: silentFor, Audit: true,
 		Stop: k.stop, Opened: k.opened, Watch: k.watch, Fault: k.fault, Noted: k.noted}
 	for _, n := range c.all[1:] {
@@ -94,12 +95,12 @@ func (k *customerLoad) sit(customers, agents string) {
 
 // uses reports whether a message of the last second was sent or received through a node.
 func (k *customerLoad) uses(n *node) bool {
-	return slices.ContainsFunc(k.between(time.Now().Add(-time.Second), time.Now()), func(l bench.Message) bool {
+	return slices.ContainsFunc(k.between(time.Now().Add(-time.Second), time.Now()), func(l people.Message) bool {
 		return l.From == n.at.URL || l.To == n.at.URL
 	})
 }
 
-func (k *customerLoad) watch(l bench.Message) {
+func (k *customerLoad) watch(l people.Message) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.mu.lines = append(k.mu.lines, l)
@@ -153,7 +154,7 @@ func (k *customerLoad) over() bool {
 }
 
 // finish waits until every dialogue has ended, reads each conversation again, and returns the counts.
-func (k *customerLoad) finish() *bench.Report {
+func (k *customerLoad) finish() *scenario.Report {
 	k.t.Helper()
 	close(k.stop)
 	select {
@@ -169,7 +170,7 @@ func (k *customerLoad) finish() *bench.Report {
 }
 
 // between returns the messages that were in flight or sent between two times.
-func (k *customerLoad) between(from, to time.Time) (all []bench.Message) {
+func (k *customerLoad) between(from, to time.Time) (all []people.Message) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for _, l := range k.mu.lines {

@@ -14,7 +14,8 @@ import (
 	"syscall"
 	"time"
 
-	"parley/bench"
+	"parley/bench/measure"
+	"parley/bench/scenario"
 	"parley/cluster/member"
 	"parley/cluster/rebalancer"
 )
@@ -113,8 +114,8 @@ func (c *nodes) starveOthers(k *customerLoad, healthy int) {
 func (c *nodes) rush(k *customerLoad, gateways ...string) (end func()) {
 	c.t.Helper()
 	ctx, cancel := context.WithCancel(c.t.Context())
-	surge := bench.Surge{Chats: bench.Chats{
-		URL: gateways[0], Others: gateways[1:], Token: k.token, Duration: time.Second, Progress: bench.Quiet,
+	surge := scenario.Surge{Chats: scenario.Chats{
+		URL: gateways[0], Others: gateways[1:], Token: k.token, Duration: time.Second, Progress: measure.Quiet,
 	}}
 	rates := make([]float64, 6)
 	var running sync.WaitGroup

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"parley/bench"
+	"parley/bench/people"
 	"parley/client"
 	"parley/engine/id"
 )
@@ -95,7 +95,7 @@ func (g *gaps) during(k *customerLoad, h hit) {
 	}
 }
 
-func shardOf(l bench.Message) uint16 {
+func shardOf(l people.Message) uint16 {
 	c, err := id.Parse(id.Conversation, l.Conv)
 	if err != nil {
 		panic(err)

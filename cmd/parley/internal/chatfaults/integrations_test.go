@@ -20,7 +20,7 @@ import (
 
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
@@ -142,7 +142,7 @@ func (s *systems) serve(as *protocol.Credentials, take func(*hooked) (status int
 
 func (s *systems) prepare() {
 	s.admin = s.token()
-	stage, err := bench.Prepare(s.t.Context(), s.urls[0], s.admin, 1, 1)
+	stage, err := fixture.Prepare(s.t.Context(), s.urls[0], s.admin, 1, 1)
 	must(s.t, err)
 	put := func(cmd string, body map[string]any, ok any) {
 		s.t.Helper()

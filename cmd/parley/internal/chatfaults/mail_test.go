@@ -17,7 +17,7 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/gateway/protocol"
 	"parley/integration/mail/receive"
@@ -113,7 +113,7 @@ func (m *correspondence) prepare() {
 	m.open.Store(int64(m.customers))
 	admin, base := m.token(), m.all[0].at.URL
 	m.admin = admin
-	stage, err := bench.Prepare(m.t.Context(), base, admin, 1, 1)
+	stage, err := fixture.Prepare(m.t.Context(), base, admin, 1, 1)
 	must(m.t, err)
 	put := func(cmd string, body map[string]any) {
 		m.t.Helper()

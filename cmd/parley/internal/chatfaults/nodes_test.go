@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/cluster/rebalancer"
 )
 
@@ -102,7 +102,7 @@ func (c *nodes) gateways() (all []string) {
 func (c *nodes) token() string {
 	c.t.Helper()
 	_, secret, _ := strings.Cut(c.all[0].at.Admin, "#link=")
-	token, err := bench.Redeem(c.t.Context(), c.all[0].at.URL, secret)
+	token, err := fixture.Redeem(c.t.Context(), c.all[0].at.URL, secret)
 	must(c.t, err)
 	return token
 }

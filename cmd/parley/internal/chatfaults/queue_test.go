@@ -11,7 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
+	"parley/bench/measure"
+	"parley/bench/scenario"
 	"parley/client"
 	"parley/engine/id"
 )
@@ -24,7 +26,7 @@ const clerkCount = 20
 func TestChatsQueue(t *testing.T) {
 	rounds := roundsOr(t, 1)
 	c := newNodes(t, 3, nil, calm...)
-	stage, err := bench.Prepare(t.Context(), c.all[0].at.URL, c.token(), clerkCount, 1)
+	stage, err := fixture.Prepare(t.Context(), c.all[0].at.URL, c.token(), clerkCount, 1)
 	must(t, err)
 	fill(c, stage.Inbox, *waitingFlag)
 	pool, err := id.Parse(id.Pool, stage.Pool)
@@ -70,9 +72,9 @@ func TestChatsQueue(t *testing.T) {
 // fill starts a conversation for each of these customers through REST. They wait without a connection.
 func fill(c *nodes, inbox string, count int) {
 	c.t.Helper()
-	http.DefaultTransport.(*http.Transport).MaxIdleConnsPerHost = bench.AtOnce // or each start is a connection of its own
+	http.DefaultTransport.(*http.Transport).MaxIdleConnsPerHost = measure.AtOnce // or each start is a connection of its own
 	began := time.Now()
-	must(c.t, bench.Enqueue(c.t.Context(), c.gateways(), inbox, count, func(string, int, int) {}))
+	must(c.t, scenario.Enqueue(c.t.Context(), c.gateways(), inbox, count, func(string, int, int) {}))
 	c.t.Logf("%d wait after %.0f s, load %s", count, time.Since(began).Seconds(), load())
 }
 

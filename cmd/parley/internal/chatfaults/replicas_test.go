@@ -8,7 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/people"
+	"parley/bench/scenario"
 )
 
 // pairFor is how long people chat in each half of a pair.
@@ -39,9 +40,9 @@ func TestChatsReplicas(t *testing.T) {
 // ackOf returns the median time of acknowledgements with this many nodes, in ms.
 func ackOf(t *testing.T, count int) float64 {
 	c := newNodes(t, count, nil, calm...)
-	corpus, err := bench.Corpus("")
+	corpus, err := people.Corpus("")
 	must(t, err)
-	run := bench.Chats{URL: c.all[0].at.URL, Token: c.token(), Conversations: *talksFlag, Duration: pairFor, Corpus: corpus, Dir: c.dir, Pace: *paceFlag, Patience: patience}
+	run := scenario.Chats{URL: c.all[0].at.URL, Token: c.token(), Conversations: *talksFlag, Duration: pairFor, Corpus: corpus, Dir: c.dir, Pace: *paceFlag, Patience: patience}
 	for _, n := range c.all[1:] {
 		run.Others = append(run.Others, n.at.URL)
 	}

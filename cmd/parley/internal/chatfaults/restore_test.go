@@ -25,7 +25,7 @@ import (
 
 	"filippo.io/age"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/cmd/parley/internal/seaweedtest"
 	"parley/gateway/protocol"
@@ -48,7 +48,7 @@ type site struct {
 	folder   string // in the store's bucket
 	identity string // file of the private key
 	admin    string
-	stage    bench.Prepared
+	stage    fixture.Prepared
 	ledger   *ledger
 	erased   *record
 
@@ -129,7 +129,7 @@ func newSite(t *testing.T, store *seaweedtest.Server, count int) *site {
 	s.nodes = newNodes(t, count, nil, append(seaweedtest.Env(store.Endpoint),
 		"PARLEY_BACKUP_TO=s3://backups/"+s.folder, "PARLEY_BACKUP_CONTINUOUS=true", "PARLEY_BACKUP_RECIPIENTS="+key.Recipient().String())...)
 	s.admin = s.token()
-	s.stage, err = bench.Prepare(t.Context(), s.all[0].at.URL, s.admin, 6, 2)
+	s.stage, err = fixture.Prepare(t.Context(), s.all[0].at.URL, s.admin, 6, 2)
 	must(t, err)
 	s.stopAgents = s.seatAgents(s.nodes)
 	return s

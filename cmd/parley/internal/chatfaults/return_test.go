@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 )
 
@@ -23,7 +23,7 @@ var calm = []string{"PARLEY_LIMITS_PING=25s", "PARLEY_LIMITS_DEAD=35s"}
 func TestChatsReturn(t *testing.T) {
 	rounds := roundsOr(t, 1)
 	c := newNodes(t, 3, nil, calm...)
-	stage, err := bench.Prepare(t.Context(), c.all[0].at.URL, c.token(), 0, 1)
+	stage, err := fixture.Prepare(t.Context(), c.all[0].at.URL, c.token(), 0, 1)
 	must(t, err)
 	h := &waitingCustomers{t: t}
 	began := time.Now()

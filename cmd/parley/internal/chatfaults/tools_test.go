@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/gateway/protocol"
 	"parley/internal/openai/openaitest"
@@ -89,7 +89,7 @@ func (s *toolShop) roll(n int) int {
 
 func (s *toolShop) prepare() {
 	s.admin = s.token()
-	stage, err := bench.Prepare(s.t.Context(), s.urls[0], s.admin, 1, 1)
+	stage, err := fixture.Prepare(s.t.Context(), s.urls[0], s.admin, 1, 1)
 	must(s.t, err)
 	put := func(cmd string, body map[string]any, ok any) {
 		s.t.Helper()

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/cmd/parley/internal/assistantbench"
 	"parley/gateway/protocol"
@@ -78,7 +78,7 @@ func TestTheShopsAssistantIsMeasuredWithARealModel(t *testing.T) {
 	_, url := startLlama(t, *chatModelFlag, "--chat-template-file", chatTemplate, "--temp", "0", "--parallel", "1")
 	n := startNode(t, "outgoing: {allow: 127.0.0.1}", "--join=")
 	token := n.administrator(t)
-	fixture, err := bench.Prepare(t.Context(), n.URL, token, 0, 1)
+	fixture, err := fixture.Prepare(t.Context(), n.URL, token, 0, 1)
 	must(t, err)
 
 	shop := "127.0.0.1:" + testport.Reserve(t)

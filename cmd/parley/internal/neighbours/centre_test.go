@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/gateway/protocol"
 	"parley/internal/testport"
@@ -148,7 +148,7 @@ func (c *centre) embed(change func(*parley.Options)) *parley.Node {
 func (c *centre) open() {
 	first := c.members[0]
 	c.token = first.administrator(c.t)
-	fixture, err := bench.Prepare(c.t.Context(), first.URL, c.token, 0, 1)
+	fixture, err := fixture.Prepare(c.t.Context(), first.URL, c.token, 0, 1)
 	must(c.t, err)
 	c.inbox = fixture.Inbox
 }

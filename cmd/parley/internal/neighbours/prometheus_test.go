@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"parley/bench"
+	"parley/bench/fixture"
 	"parley/client"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
@@ -27,7 +27,7 @@ func TestPrometheus(t *testing.T) {
 	config := fmt.Sprintf("backup: {to: %q, continuous: true}", t.TempDir())
 	first := startNode(t, config, "--name=a", "--join=")
 	hello := protocol.Hello{Role: "agent", Token: first.administrator(t)}
-	_, err := bench.Prepare(t.Context(), first.URL, hello.Token, 0, 1) // creates a queue
+	_, err := fixture.Prepare(t.Context(), first.URL, hello.Token, 0, 1) // creates a queue
 	must(t, err)
 	console, err := client.Dial(t.Context(), first.URL, hello, nil, func(client.Frame) {}) // creates parley_sessions
 	must(t, err)

@@ -1,8 +1,0 @@
-//go:build !linux
-
-package bench
-
-import "os/exec"
-
-// endWithThread does nothing, because only Linux ends a process with its parent.
-func endWithThread(*exec.Cmd) {}

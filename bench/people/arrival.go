@@ -1,0 +1,119 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math/rand/v2"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"parley/bench/fixture"
+	"parley/bench/measure"
+	"parley/client"
+	"parley/gateway/protocol"
+)
+
+// Arrival is a customer who comes at a set time, has one conversation, and leaves if nobody answers.
+type Arrival struct {
+	Habits
+	Dialogue Dialogue
+	Due      time.Time
+	Patience time.Duration // from Due, until the customer leaves without an agent
+
+	WrapUp     time.Duration // for which the ended conversation still takes the agent's room
+	HeldBackAt time.Duration // from this wait on, a setting of the queue may have delayed the offer on purpose; 0 = never
+}
+
+// Arrive plays the conversation of an arrival, and counts a failure. When talking ends, so does the conversation.
+func (d *Group) Arrive(ctx, talking context.Context, a Arrival) {
+	d.hasArrivals.Store(true)
+	t := d.NewCustomer(a.Habits)
+	t.arrival = &a
+	d.Waiting.Add(1)
+	t.endWait = sync.OnceFunc(func() {
+		d.Waiting.Add(-1)
+		d.Wait.Add(time.Since(a.Due))
+	})
+	defer t.endWait()
+	defer t.Close()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	connected, err := t.connectPatiently(ctx, talking, cancel)
+	if connected {
+		err = t.replay(ctx, talking, a.Dialogue)
+	}
+	if err != nil && ctx.Err() == nil {
+		d.Fail("%v", err)
+	}
+}
+
+// connectPatiently tries the gateways in turn, as a widget does, until the customer gives up. interrupt ends ctx.
+func (t *Customer) connectPatiently(
+	ctx, talking context.Context, interrupt func(),
+) (connected bool, err error) {
+	waiting, cancel := context.WithDeadline(talking, t.arrival.Due.Add(t.arrival.Patience))
+	defer cancel()
+	stop := context.AfterFunc(waiting, interrupt)
+	defer stop()
+	for attempt := 1; ; attempt++ {
+		err := t.Connect(ctx)
+		if err == nil {
+			return stop(), nil
+		}
+		refusal, refused := errors.AsType[*client.Error](err)
+		if refused && !refusal.Retry() {
+			return false, err
+		}
+		if code := cmp.Or(fixture.CodeOf(err), refusalOfUpgrade(err)); code != "" {
+			t.registry.noted(client.Note{What: client.Refused, Code: code})
+		}
+		var wait time.Duration
+		if refused || attempt%len(t.registry.Gateways) == 0 {
+			wait = time.Second/2 + rand.N(time.Second)
+		}
+		if waiting.Err() != nil || !measure.Pause(waiting, wait) {
+			t.countAbandoned(talking)
+			return false, nil
+		}
+	}
+}
+
+// OutOfConnections is the code of a refusal by the generator's own machine, which has no file handle or port left.
+const OutOfConnections = "generator"
+
+// refusalOfUpgrade returns a code if a connection has failed because of a limit, and "" for a gateway that is away.
+func refusalOfUpgrade(err error) string {
+	switch {
+	case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.EADDRNOTAVAIL):
+		return OutOfConnections
+	case strings.Contains(err.Error(), "429 Too Many Requests"):
+		return protocol.TooManyConns
+	}
+	return ""
+}
+
+// countAbandoned counts a customer who leaves, unless the end of the run is the reason.
+func (t *Customer) countAbandoned(talking context.Context) {
+	t.endWait()
+	if talking.Err() == nil {
+		t.registry.Abandoned.Add(1)
+	}
+}
+
+// leave ends a conversation that nobody has taken.
+func (t *Customer) leave(ctx, talking context.Context) error {
+	t.countAbandoned(talking)
+	return t.registry.Command(ctx, t.conn, "end", object{"conv": t.record.conv})
+}
+
+// answered ends the wait of a conversation that was started at sent.
+func (t *Customer) answered(sent time.Time, offer offered) {
+	t.endWait()
+	if held := t.arrival.HeldBackAt; held > 0 && offer.at.Sub(sent) >= held {
+		return
+	}
+	t.registry.Routing.Add(min(offer.at.Sub(sent), offer.at.Sub(offer.roomSince)))
+}

@@ -1,0 +1,163 @@
+package people
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"parley/bench/measure"
+	"parley/client"
+	"parley/internal/jsonscan"
+)
+
+// Habits say where a customer writes, and how fast.
+type Habits struct {
+	Number int // from 0; it decides the order of the dialogues
+	Inbox  string
+	Topic  string // empty = none
+
+	Pace       time.Duration // between two messages, from half to one and a half of it; 0 = none
+	Every      time.Duration // between two messages of a schedule, which replaces Pace; 0 = there is none
+	StartEvery time.Duration // between two starts of a schedule; 0 = there is none
+	Mix        *Mix          // may be nil
+	Watchers   []*Watcher
+}
+
+// Customer is one simulated customer, who has one conversation after the other.
+type Customer struct {
+	Habits
+	StartDue time.Time // of the last start of the schedule
+	Kill     *Kill     // until a message that was sent after it is acknowledged; may be nil
+
+	contact  string
+	registry *Group
+	conn     *client.Session
+	served   atomic.Bool  // an agent holds the present conversation
+	resumed  atomic.Int64 // when a connection to the last gateway was lost and resumed while served, unix ms
+
+	lines    chan delivery // messages the customer received
+	seen     chan delivery // messages that the watchers received
+	assigned chan string   // agent
+	closed   chan bool     // whether a rating is asked for
+	mu       struct {
+		sync.Mutex
+		track *sequence // of the present conversation
+	}
+
+	arrival *Arrival  // nil: the customer waits for an agent until the patience ends
+	endWait func()    // of the arrival; only the first call counts
+	due     time.Time // of the next message of the schedule
+	late    bool      // it was due while the last one was under way
+	agent   string    // the assigned agent
+	record  entry     // of the present conversation
+}
+
+// NewCustomer returns a customer who is not connected.
+func (d *Group) NewCustomer(h Habits) *Customer {
+	if h.Mix != nil {
+		h.Mix.chance = rand.New(rand.NewPCG(uint64(h.Number), 2))
+	}
+	return &Customer{Habits: h, registry: d, seen: make(chan delivery, len(h.Watchers))}
+}
+
+// Connect makes one attempt to connect as somebody whom the centre does not know.
+func (t *Customer) Connect(ctx context.Context) error {
+	t.lines, t.assigned, t.closed = make(chan delivery, 64), make(chan string, 4), make(chan bool, 4)
+	hello := object{"role": "customer", "inbox": t.Inbox, "secret": client.NewSecret()}
+	var ok struct {
+		Self actor `json:"self"`
+	}
+	o := t.registry.options(t.registry.customersAt(), hello, t.event)
+	o.Noted = t.noted
+	conn, err := client.Open(ctx, o, &ok)
+	if err != nil {
+		return err
+	}
+	t.conn, t.contact = conn, ok.Self.ID
+	t.registry.opened(conn, "customer")
+	return nil
+}
+
+// Close ends the connection, if there is one.
+func (t *Customer) Close() {
+	if t != nil && t.conn != nil {
+		t.conn.Close()
+	}
+}
+
+// Reconnect connects to the same gateway again, like a page that is loaded again.
+func (t *Customer) Reconnect() { t.conn.Reconnect() }
+
+// ResumedAt returns when the customer was back after the last gateway had been killed, or the zero of unix time.
+func (t *Customer) ResumedAt() time.Time { return time.UnixMilli(t.resumed.Load()) }
+
+// noted records the return from the last gateway, which is the one that is killed. A customer of another gateway may
+// resume long after the kill, when the mix moves it to the killed one; that says nothing about the failover.
+func (t *Customer) noted(n client.Note) {
+	t.registry.noted(n)
+	survivors := t.registry.Gateways[:len(t.registry.Gateways)-1]
+	if n.What == client.Resumed && t.served.Load() && !slices.Contains(survivors, n.From) {
+		t.resumed.Store(time.Now().UnixMilli())
+	}
+}
+
+func (t *Customer) event(f client.Frame) {
+	now := time.Now()
+	if f.Seq == 0 || !t.fresh(f, now) {
+		return
+	}
+	switch f.Ev {
+	case "message":
+		if key := TextOf(f.Body, "key"); key != "" { // automatic messages have none
+			t.lines <- delivery{key: key, seq: f.Seq, at: now}
+		}
+	case "assigned":
+		t.assigned <- TextOf(jsonscan.Member(f.Body, "agent"), "id")
+	case "closed":
+		t.closed <- string(jsonscan.Member(f.Body, "survey")) == "true"
+	}
+}
+
+// fresh reports whether an event of the present conversation is new.
+func (t *Customer) fresh(f client.Frame, now time.Time) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if f.Seq == 1 && f.Ev == "started" {
+		t.mu.track = &sequence{who: "customer", conv: f.Conv, all: t.registry.Counters}
+	}
+	if t.mu.track == nil || t.mu.track.conv != f.Conv {
+		return false
+	}
+	t.mu.track.keepFrame(f, now)
+	return t.mu.track.record(f.Seq)
+}
+
+// heard returns the last events.
+func (t *Customer) heard() string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.mu.track.String()
+}
+
+// received waits for a message, with the acknowledged number unless that is 0. One that does not come in time is late: only
+// the audit can tell whether it is lost.
+func (t *Customer) received(ctx context.Context, lines <-chan delivery, want delivery, what string) (delivery, error) {
+	got, err := measure.Await(ctx, lines, t.registry.Patience)
+	for err == nil && got.by != "" && got.by != t.agent { // another agent sees it, to whom it was about to be offered
+		t.registry.Counters.Overheard.Add(1)
+		got, err = measure.Await(ctx, lines, t.registry.Patience)
+	}
+	switch {
+	case errors.Is(err, measure.ErrPatience):
+		t.registry.Counters.Note(&t.registry.Counters.Late, "%s did not come within %v (%s)", what, t.registry.Patience, want.key)
+	case err == nil && (got.key != want.key || want.seq != 0 && got.seq != want.seq):
+		t.registry.Counters.Note(&t.registry.Counters.OutOfOrder, "%s: %s came as %d instead of %s as %d", what, got.key, got.seq, want.key, want.seq)
+		err = fmt.Errorf("%s: another line came; %s", what, t.heard())
+	}
+	return got, err
+}

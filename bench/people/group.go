@@ -1,0 +1,229 @@
+// Package people simulates customers, agents and supervisors over the public protocol. They check each message.
+package people
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"parley/bench/measure"
+	"parley/client"
+)
+
+// Options describe how simulated people connect, and who learns what they do.
+type Options struct {
+	Gateways []string // customers use the first one first, and agents the second
+	Balanced bool     // everybody uses all gateways in turn instead, as behind a load balancer
+	Counters *measure.Counters
+
+	Patience        time.Duration // how long a command, a message, an offer or an end may take
+	Answer, Silence time.Duration // as in client.SessionOptions
+	Speed           float64       // how many times faster than real pages the consoles act; 0 = 1
+	Audit           bool          // conversations are recorded for Group.AuditAll
+	AuditByAgents   bool          // each agent reads its own, because a server limits the requests of one token
+
+	// These may be nil, and are called from many goroutines.
+	Opened func(*client.Session, string) // with each session, and whether it is a customer's or an agent's
+	Watch  func(Message)                 // with each delivered message
+	Noted  func(client.Note)             // with the events of connections
+	Record io.Writer                     // gets each frame that a console sends, as a line of JSON
+}
+
+// Figures are what the people of a group measure together.
+type Figures struct {
+	Ack        *measure.Latencies // of all messages; without those that start a conversation, if the others have a schedule
+	MessageAck *measure.Latencies // without the messages that start a conversation
+	Deliver    *measure.Latencies
+	Watched    *measure.Latencies // until all watchers have a message
+	Offer      *measure.Latencies // from the start to the offer
+	BurstOffer *measure.Latencies // the same for the starts before Group.BurstUntil, which Offer leaves out
+	Freed      *measure.Latencies // from resolving a conversation to the agent's next offer
+	Routing    *measure.Latencies // to the offer, from when the customer waited and that agent had room
+	Wait       *measure.Latencies // from the arrival until an agent has accepted, or the customer has left
+	Recovered  *measure.Latencies // from the kill to the next acknowledgement of each conversation
+	Queries    *measure.Latencies // of supervisors
+
+	Messages, Finished, Abandoned atomic.Int64
+	Waiting, Served               atomic.Int64 // customers at this moment
+}
+
+// Group is a group of simulated people. It connects customers and agents by conversation, whichever of them learns
+// of it first.
+type Group struct {
+	Options
+	Figures
+	BurstUntil time.Time
+
+	ledger      ledger
+	hasArrivals atomic.Bool
+	customersAt func() []string // gateways of the next customer, in the order in which they are tried
+	agentsAt    func() []string
+	mu          struct {
+		sync.Mutex
+		slots map[string]*agentSide
+		seats map[string]*agent
+	}
+}
+
+// offered is an offer as an agent got it.
+type offered struct {
+	at        time.Time
+	roomSince time.Time // when the agent last had no room; zero: never
+}
+
+// agentSide is the agent's side of one conversation.
+type agentSide struct {
+	offers chan offered
+	lines  chan delivery // messages the agent received
+	over   chan struct{} // closed when the messages are no longer read
+}
+
+// nobody replaces a customer who has ended, so that a late message neither waits for a reader nor adds an entry.
+var nobody = func() *agentSide {
+	s := &agentSide{over: make(chan struct{})}
+	close(s.over)
+	return s
+}()
+
+// NewGroup returns a group without people.
+func NewGroup(o Options) *Group {
+	d := &Group{Options: o}
+	for _, l := range []**measure.Latencies{
+		&d.Ack, &d.MessageAck, &d.Deliver, &d.Watched, &d.Offer, &d.BurstOffer, &d.Freed, &d.Routing, &d.Wait,
+		&d.Recovered, &d.Queries,
+	} {
+		*l = measure.NewLatencies()
+	}
+	d.customersAt = rotation(o.Gateways, 0, o.Balanced)
+	d.agentsAt = rotation(o.Gateways, 1, o.Balanced)
+	d.mu.slots, d.mu.seats = make(map[string]*agentSide), make(map[string]*agent)
+	return d
+}
+
+// DiscardFigures ends a warm-up.
+func (d *Group) DiscardFigures() {
+	for _, l := range []*measure.Latencies{d.Ack, d.Deliver, d.Offer, d.MessageAck, d.Queries} {
+		l.Reset()
+	}
+	d.Messages.Store(0)
+	d.Finished.Store(0)
+}
+
+func (d *Group) noted(n client.Note) {
+	d.Counters.Count(n)
+	if d.Noted != nil {
+		d.Noted(n)
+	}
+}
+
+func (d *Group) opened(s *client.Session, who string) {
+	if d.Opened != nil {
+		d.Opened(s, who)
+	}
+}
+
+// Fail counts a conversation or a command that has failed.
+func (d *Group) Fail(format string, args ...any) {
+	d.Counters.Note(&d.Counters.Failed, format, args...)
+}
+
+// OpenAdministrator opens a session that ignores all events.
+func (d *Group) OpenAdministrator(ctx context.Context, token string) (*client.Session, error) {
+	hello := object{"role": "agent", "token": token, "short": true}
+	return client.Open(ctx, d.options(d.Gateways, hello, func(client.Frame) {}), nil)
+}
+
+// rotation returns a function that lists the gateways for a new client, beginning at the index first. If balanced, each call begins at the next one.
+func rotation(gateways []string, first int, balanced bool) func() []string {
+	var calls atomic.Int64
+	return func() []string {
+		at := first
+		if balanced {
+			at += int(calls.Add(1) - 1)
+		}
+		at %= len(gateways)
+		return slices.Concat(gateways[at:], gateways[:at])
+	}
+}
+
+// options returns the options of a session.
+func (d *Group) options(at []string, hello map[string]any, events func(client.Frame)) client.SessionOptions {
+	return client.SessionOptions{
+		Gateways: at, Hello: hello, Events: events, Answer: d.Answer, Silence: d.Silence, Noted: d.noted,
+		DialContext: dialSpread,
+	}
+}
+
+// do repeats a command until it succeeds, and gives up after the patience. via is the gateway that answered.
+func (d *Group) do(ctx context.Context, by *client.Session, cmd, key string, body, ok any) (via string, err error) {
+	due, cancel := context.WithTimeout(ctx, d.Patience)
+	defer cancel()
+	via, err = by.DoVia(due, cmd, key, body, ok)
+	if err != nil && ctx.Err() == nil && due.Err() != nil {
+		err = fmt.Errorf("%s was not taken in %v: %w", cmd, d.Patience, err)
+	}
+	return via, err
+}
+
+// Command is do with a new key, for a command whose answer is not needed.
+func (d *Group) Command(ctx context.Context, by *client.Session, cmd string, body any) error {
+	_, err := d.do(ctx, by, cmd, by.Key(), body, nil)
+	return err
+}
+
+func (d *Group) slot(conv string) *agentSide {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	s := d.mu.slots[conv]
+	if s == nil {
+		s = &agentSide{offers: make(chan offered, 1), lines: make(chan delivery, 64), over: make(chan struct{})}
+		d.mu.slots[conv] = s
+	}
+	return s
+}
+
+func (d *Group) forget(conv string) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if s := d.mu.slots[conv]; s != nil && s != nobody {
+		close(s.over)
+	}
+	d.mu.slots[conv] = nobody
+}
+
+// heard returns the last events of a conversation for each agent.
+func (d *Group) heard(conv string) string {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	var all []string
+	for _, s := range d.mu.seats {
+		s.mu.Lock()
+		if t := s.mu.tracks[conv]; t != nil {
+			all = append(all, t.String())
+		}
+		s.mu.Unlock()
+	}
+	return strings.Join(all, "; ")
+}
+
+func (d *Group) agent(agent string) *agent {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.mu.seats[agent]
+}
+
+// CloseAgents ends the sessions of all agents.
+func (d *Group) CloseAgents() {
+	d.mu.Lock()
+	all := slices.Collect(maps.Values(d.mu.seats))
+	d.mu.Unlock() // their events need the lock
+	for _, s := range all {
+		s.conn.Close()
+	}
+}

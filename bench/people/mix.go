@@ -1,0 +1,128 @@
+package people
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"parley/bench/measure"
+	"parley/client"
+	"parley/gateway/protocol"
+)
+
+// The contact centre of Chats.Mixed. These are assumptions, not measurements of a real centre.
+const (
+	MixedPace          = 20 * time.Second // between two messages of a conversation, before the time is compressed
+	MixedGap           = 2                // paces from one customer to the next, on average
+	MixedPerAgent      = 4                // conversations of an agent
+	MixedPerSupervisor = 50               // conversations for each supervisor
+
+	noteEvery      = 10 // one of so many replies is followed by a note
+	reconnectEvery = 40 // the customer loses the connection before one of so many messages
+	endEvery       = 4  // one of so many conversations is ended by its customer
+	rateEvery      = 3  // one of so many is rated
+)
+
+// Mix is what the people of one conversation do beside writing messages.
+type Mix struct {
+	Within time.Duration // the next customer arrives within this time
+	Midway bool          // the first dialogue is shortened, so that dialogues end at an even rate from the beginning
+	NoGap  bool          // the next customer arrives as soon as the last one has left
+	Outage bool          // a gateway may be away, so a customer who cannot connect tries again
+
+	chance *rand.Rand
+}
+
+func (m *Mix) oneOf(n int) bool { return m != nil && m.chance.IntN(n) == 0 }
+
+// arrive waits for the next customer, who has a new connection and is unknown to the centre. It returns false if the time is over.
+func (t *Customer) arrive(ctx, talking context.Context) (bool, error) {
+	if !measure.Pause(talking, time.Duration(t.Mix.chance.Int64N(int64(t.Mix.Within)+1))) {
+		return false, nil
+	}
+	t.Mix.Within = 2 * MixedGap * t.Every
+	if t.Mix.NoGap {
+		t.Mix.Within = 0
+	}
+	t.conn.Close()
+	for failures := 0; ; { // the time for which a busy server has the customer wait does not use up the patience
+		err := t.Connect(ctx)
+		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == protocol.Busy && t.Mix.Outage {
+			t.registry.Counters.TurnedAway.Add(1)
+			if !measure.Pause(talking, max(time.Second, time.Duration(refusal.RetryAfterMS)*time.Millisecond)) {
+				return false, nil
+			}
+		} else if failures++; err == nil || !t.Mix.Outage || time.Duration(failures)*time.Second > t.registry.Patience || !measure.Pause(ctx, time.Second) {
+			return true, err
+		}
+	}
+}
+
+// compose is what precedes a message.
+func (t *Customer) compose(ctx context.Context, from *client.Session, conv string) error {
+	if t.Mix.oneOf(reconnectEvery) {
+		t.changePage()
+	}
+	return t.registry.Command(ctx, from, "typing", &protocol.Typing{Conv: conv, On: true})
+}
+
+// follow is what follows a message, which its reader got as seq.
+func (t *Customer) follow(ctx context.Context, reader *client.Session, s *agent, slot *agentSide, conv string, seq uint64) error {
+	if err := t.registry.Command(ctx, reader, "marks", &protocol.Marks{Conv: conv, Delivered: seq, Seen: seq}); err != nil {
+		return err
+	}
+	if reader == s.conn || !t.Mix.oneOf(noteEvery) {
+		return nil
+	}
+	var ok sendAnswer
+	key := s.conn.Key()
+	if _, err := t.post(ctx, s.conn, "note", key, map[string]any{"conv": conv, "text": "Checked the order and the address."}, &ok); err != nil {
+		return err
+	}
+	_, err := t.received(ctx, slot.lines, delivery{key: key, seq: ok.Seq}, "own note")
+	return err
+}
+
+// changePage connects again: at the next gateway, or for an arrival at the same one, because the next may be dead.
+func (t *Customer) changePage() {
+	gateways := t.registry.Gateways
+	if len(gateways) == 1 || t.arrival != nil {
+		t.conn.Reconnect()
+		return
+	}
+	t.conn.Move(gateways[(slices.Index(gateways, t.conn.Gateway())+1)%len(gateways)])
+}
+
+// Supervise reads a list, a search and a report in turn, one at each interval, until talking ends.
+func (w *Watcher) Supervise(ctx, talking context.Context, every time.Duration, corpus []Dialogue) error {
+	for n, wait := 0, rand.N(every+1); measure.Pause(talking, wait); n, wait = n+1, every {
+		cmd, body, now := "list", map[string]any{}, time.Now()
+		switch n % 3 {
+		case 1:
+			cmd, body = "search", map[string]any{"query": longestWord(corpus[n%len(corpus)].Turns[0].Text)}
+		case 2:
+			cmd, body = "report", map[string]any{"metric": "volume", "since": now.Add(-time.Hour).UnixMilli(), "until": now.UnixMilli()}
+		}
+		if err := w.registry.Command(ctx, w.conn, cmd, body); err != nil {
+			return fmt.Errorf("supervisor: %w", err)
+		}
+		w.registry.Queries.Add(time.Since(now))
+	}
+	return nil
+}
+
+// longestWord returns something to search for.
+func longestWord(text string) string {
+	longest := "help"
+	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return !unicode.IsLetter(r) }) {
+		if len(word) > len(longest) && len(word) < 30 {
+			longest = word
+		}
+	}
+	return longest
+}

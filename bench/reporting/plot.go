@@ -1,0 +1,76 @@
+package reporting
+
+import (
+	"fmt"
+	"math"
+	"strings"
+)
+
+// Plot is a chart of figures over time. Both axes begin at 0.
+type Plot struct {
+	Title, Note string
+	Lines       []Line
+	Limit       float64   // drawn as a horizontal line; 0 = none
+	Marks       []float64 // seconds that are drawn as vertical lines
+}
+
+// Line is one figure of a plot. The name is for the legend, and may be empty.
+type Line struct {
+	Name   string
+	Points []Point
+}
+
+// Point is a value at a time.
+type Point struct{ Seconds, Value float64 }
+
+// drawing is a plot in a box of 100 by 100.
+type drawing struct {
+	Paths            []string
+	Top, Middle, End string // labels of the axes
+	Limit            string // empty: it is outside of the box
+	Marks            []string
+}
+
+// Draw returns nil for a plot without a line.
+func (p Plot) Draw() *drawing {
+	var most, end float64
+	for _, line := range p.Lines {
+		if len(line.Points) < 2 {
+			continue
+		}
+		for _, at := range line.Points {
+			most, end = max(most, at.Value), max(end, at.Seconds)
+		}
+	}
+	if end == 0 {
+		return nil
+	}
+	if p.Limit < 5*most { // a limit far above would flatten the lines
+		most = max(most, p.Limit)
+	}
+	most = max(most, 1)
+	step := math.Pow(10, math.Floor(math.Log10(most)))
+	top := math.Ceil(most/step) * step
+	d := &drawing{Top: number(top), Middle: number(top / 2), End: number(math.Round(end)) + " s"}
+	if end > 10*60 {
+		d.End = fmt.Sprintf("%.0f min", end/60)
+	}
+	if p.Limit > 0 && p.Limit <= top {
+		d.Limit = fmt.Sprintf("%.2f", 100-100*p.Limit/top)
+	}
+	for _, mark := range p.Marks {
+		d.Marks = append(d.Marks, fmt.Sprintf("%.2f", 100*min(1, mark/end)))
+	}
+	for _, line := range p.Lines {
+		var path strings.Builder
+		for i, at := range line.Points {
+			command := "L"
+			if i == 0 {
+				command = "M"
+			}
+			fmt.Fprintf(&path, "%s%.2f %.2f", command, 100*at.Seconds/end, 100-100*at.Value/top)
+		}
+		d.Paths = append(d.Paths, path.String())
+	}
+	return d
+}

@@ -1,0 +1,208 @@
+package scenario
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"time"
+
+	"parley/bench/measure"
+	"parley/bench/people"
+	"parley/bench/reporting"
+	"parley/client"
+)
+
+// Crowd is the scenario of many customers who are connected and write nothing. Each has a conversation that waits in the queue.
+type Crowd struct {
+	URL         string
+	Ops         []string          // address of the server's operations port; none: memory is not measured
+	Inbox       string            // empty: the customers begin no conversation, for the reference relay
+	Token       string            // of an administrator, to read the conversations again
+	Profiles    *measure.Profiles // of the rest, or of the storm; may be nil
+	PID         int
+	Connections int
+	Rest        time.Duration // for which the CPU time of the idle server is measured
+	Storm       bool          // afterwards all connections end at once, and the customers resume
+	Commit      string
+	Settings    reporting.Settings               // for the report
+	Progress    func(stage string, done, of int) // may be nil
+}
+
+// CrowdReport is the result of Crowd, as --json writes it.
+type CrowdReport struct {
+	Scenario    string             `json:"scenario"`
+	Settings    reporting.Settings `json:"settings"`
+	Connections int                `json:"connections"`
+	Commit      string             `json:"commit"`
+	LoadAverage float64            `json:"load_average"`
+
+	Connected    *measure.Memory `json:"per_connection,omitempty"`    // of a customer who has only connected
+	Conversation *measure.Memory `json:"per_conversation,omitempty"`  // in addition, with contact and place in the queue
+	IdleCPU      float64         `json:"idle_cpu_percent"`            // of one core; with several nodes, their mean
+	EmptyCPU     float64         `json:"empty_cpu_percent,omitempty"` // the same before the customers connect, with several nodes
+
+	Resume         *measure.Quantiles `json:"resume_ms,omitempty"` // from the end of a connection until it is signed in again
+	StormSeconds   float64            `json:"storm_seconds,omitempty"`
+	ResumeCPU      float64            `json:"server_cpu_us_per_resume,omitempty"`
+	FloorResumeCPU float64            `json:"floor_cpu_us_per_upgrade,omitempty"`
+	RateOfFloor    float64            `json:"rate_of_floor,omitempty"`
+	CPUOfFloor     float64            `json:"cpu_of_floor,omitempty"`
+	ResumeOfFloor  float64            `json:"resume_p99_of_floor,omitempty"`
+
+	measure.Profile
+
+	Lost       int64  `json:"lost" bench:"sum"`
+	Late       int64  `json:"late" bench:"sum"`
+	Duplicated int64  `json:"duplicated" bench:"sum"`
+	OutOfOrder int64  `json:"out_of_order" bench:"sum"`
+	Audited    int64  `json:"audited" bench:"sum"` // conversations that were read again at the end
+	FirstFault string `json:"first_fault,omitempty"`
+
+	Rounds []*CrowdReport `json:"rounds,omitempty"` // if there were several; the other figures are their medians
+}
+
+// Run runs the scenario. A report with faults is no error; an error means that nothing could be measured.
+func (c Crowd) Run(ctx context.Context) (*CrowdReport, error) {
+	if c.Progress == nil {
+		c.Progress = measure.Quiet
+	}
+	ctx, abort := context.WithCancelCause(ctx)
+	defer abort(nil)
+	rep, err := c.run(ctx, &measure.Counters{Abort: abort})
+	return rep, explain(ctx, err)
+}
+
+func (c Crowd) run(ctx context.Context, all *measure.Counters) (*CrowdReport, error) {
+	rep := &CrowdReport{Scenario: "idle", Connections: c.Connections, Commit: c.Commit, Settings: c.Settings}
+	resumed, away := make(chan struct{}, c.Connections), measure.NewLatencies()
+	noted := func(n client.Note) {
+		if n.What == client.Moved || n.What == client.Resumed {
+			away.Add(n.Away)
+			select {
+			case resumed <- struct{}{}:
+			default:
+			}
+		}
+	}
+	group := people.NewGroup(people.Options{
+		Gateways: []string{c.URL}, Counters: all, Patience: time.Minute, Answer: time.Minute, Silence: 10 * time.Minute,
+		Audit: true, Noted: noted,
+	})
+	talks := make([]*people.Customer, c.Connections)
+	defer closeCustomers(talks)
+	var err error
+	rep.Connected, err = c.grow(ctx, "connecting customers", func(i int) error {
+		talks[i] = group.NewCustomer(people.Habits{Inbox: c.Inbox})
+		if err := talks[i].Connect(ctx); err != nil {
+			return fmt.Errorf("connect customer %d: %w", i+1, err)
+		}
+		return nil
+	})
+	if err == nil && c.Inbox != "" {
+		rep.Conversation, err = c.grow(ctx, "beginning conversations", func(i int) error { return talks[i].Enter(ctx) })
+	}
+	if err == nil && c.Inbox != "" && c.Storm { // the storm is short, so it ends before the search index begins
+		err = awaitIdle(ctx, []int{c.PID}, c.Connections, 0, c.Progress)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if c.Storm {
+		c.Profiles.Start(ctx, time.Second+time.Duration(c.Connections)*time.Millisecond) // its length must be known beforehand
+		err = c.storm(ctx, rep, talks, resumed)
+		rep.Resume = new(away.Quantiles())
+	} else {
+		c.Profiles.Start(ctx, c.Rest)
+		rep.IdleCPU = measure.IdleCPU(ctx, []int{c.PID}, c.Rest, "resting", c.Progress)
+	}
+	if err == nil {
+		rep.Profile, err = c.Profiles.Finish(ctx)
+	}
+	if err == nil && c.Inbox != "" {
+		err = c.check(ctx, group, talks)
+	}
+	rep.Audited, rep.Late = all.Audited.Load(), all.Late.Load()
+	rep.Lost, rep.Duplicated, rep.OutOfOrder, rep.FirstFault = all.Lost.Load(), all.Duplicated.Load(), all.OutOfOrder.Load(), all.FirstFault()
+	rep.LoadAverage = measure.LoadAverage()
+	if err != nil && rep.OK() {
+		return nil, err
+	}
+	return rep, ctx.Err()
+}
+
+// check has each customer send another message, which must have the next number on the same session, and reads all conversations again.
+func (c Crowd) check(ctx context.Context, group *people.Group, talks []*people.Customer) error {
+	if err := measure.ForAll("writing again", len(talks), c.Progress, func(i int) error {
+		defer talks[i].Record()
+		return talks[i].Echo(ctx)
+	}); err != nil {
+		return err
+	}
+	return group.AuditAll(ctx, c.Token, c.Progress)
+}
+
+// storm ends all connections, and waits until each has resumed.
+func (c Crowd) storm(ctx context.Context, rep *CrowdReport, talks []*people.Customer, resumed <-chan struct{}) (err error) {
+	began := time.Now()
+	cpu := measure.CPUOf([]int{c.PID}, func() {
+		for _, t := range talks {
+			t.Reconnect()
+		}
+		for back := 0; back < len(talks) && err == nil; back++ {
+			if _, err = measure.Await(ctx, resumed, time.Minute); err != nil {
+				err = fmt.Errorf("%d of %d customers have resumed: %w", back, len(talks), err)
+			}
+			c.Progress("resuming", back+1, len(talks))
+		}
+	})
+	rep.Scenario, rep.StormSeconds, rep.ResumeCPU = "storm", time.Since(began).Seconds(), float64(cpu.Microseconds())/float64(len(talks))
+	return err
+}
+
+// grow is ForAll, and returns the server's memory for each call. It is nil without an operations port.
+func (c Crowd) grow(ctx context.Context, stage string, f func(i int) error) (*measure.Memory, error) {
+	return measure.MemoryOfEach(ctx, c.Ops, c.Connections, func() error { return measure.ForAll(stage, c.Connections, c.Progress, f) })
+}
+
+// Compare adds the figures of the reference relay, which only upgrades the connection and answers hello.
+func (r *CrowdReport) Compare(floor *CrowdReport) {
+	r.FloorResumeCPU, r.CPUOfFloor = floor.ResumeCPU, measure.Ratio(r.ResumeCPU, floor.ResumeCPU)
+	r.RateOfFloor, r.ResumeOfFloor = measure.Ratio(floor.StormSeconds, r.StormSeconds), measure.Ratio(r.Resume.P99, floor.Resume.P99)
+}
+
+// Keep adds the reports of the rounds.
+func (r *CrowdReport) Keep(rounds []*CrowdReport) { r.Rounds = rounds }
+
+// OK reports whether no message was lost, late, duplicated or out of order.
+func (r *CrowdReport) OK() bool { return r.Lost+r.Late+r.Duplicated+r.OutOfOrder == 0 }
+
+// Write prints the report for people.
+func (r *CrowdReport) Write(w io.Writer) {
+	fmt.Fprintf(w, "%s: %d connections, load %.2f, commit %s\n", r.Settings.Heading(r.Scenario), r.Connections, r.LoadAverage, r.Commit)
+	r.Connected.Write(w, "a connection")
+	r.Conversation.Write(w, "a conversation")
+	if r.EmptyCPU > 0 {
+		fmt.Fprintf(w, "  without clients %.2f %% of a core\n", r.EmptyCPU)
+	}
+	if r.Resume == nil {
+		fmt.Fprintf(w, "  idle server     %.2f %% of a core\n", r.IdleCPU)
+	} else {
+		r.Resume.Write(w, "cut to resumed")
+		fmt.Fprintf(w, "  all resumed     after %.2f s, %.0f us of server CPU each\n", r.StormSeconds, r.ResumeCPU)
+	}
+	if r.RateOfFloor > 0 {
+		fmt.Fprintf(w, "  reference relay %.0f us CPU for each upgrade\n", r.FloorResumeCPU)
+		fmt.Fprintf(w, "  against it      %.2f of the rate, %.2f times the CPU, %.2f times the p99 of a resume\n", r.RateOfFloor, r.CPUOfFloor, r.ResumeOfFloor)
+		r.Settings.WriteBias(w)
+	}
+	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d, late %d; %d conversations read again\n",
+		r.Lost, r.Duplicated, r.OutOfOrder, r.Late, r.Audited)
+	if len(r.Rounds) > 0 {
+		fmt.Fprintf(w, "  medians of %d rounds\n", len(r.Rounds))
+	}
+	r.Profile.Write(w)
+	if r.FirstFault != "" {
+		fmt.Fprintf(w, "  first fault: %s\n", r.FirstFault)
+	}
+	writeVerdict(w, r.OK())
+}

@@ -1,0 +1,73 @@
+package scenario
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"parley/bench/fixture"
+	"parley/bench/measure"
+	"parley/bench/people"
+	"parley/client"
+	"parley/gateway/protocol"
+)
+
+// A cluster counts as stopped after so many rounds of connections in a row have failed, one each second.
+const failedDials = 10
+
+// WhileReachable calls run. If none of the gateways accepts connections meanwhile, its context is cancelled,
+// and the error says so.
+func WhileReachable(ctx context.Context, gateways []string, run func(context.Context) error) error {
+	running, cancel := context.WithCancelCause(ctx)
+	gone := fmt.Errorf("the server at %s has stopped during the run, so there are no figures. Its log may say why",
+		strings.Join(gateways, ", "))
+	var watching sync.WaitGroup
+	watching.Go(func() {
+		for failed := 0; failed < failedDials; failed++ {
+			if !measure.Pause(running, time.Second) {
+				return
+			}
+			if slices.ContainsFunc(gateways, func(g string) bool { return accepts(running, g) }) {
+				failed = -1
+			}
+		}
+		cancel(gone)
+	})
+	err := run(running)
+	cancel(nil)
+	watching.Wait()
+	if errors.Is(context.Cause(running), gone) {
+		return instead(gone, err)
+	}
+	return err
+}
+
+func accepts(ctx context.Context, gateway string) bool {
+	conn, err := (&net.Dialer{Timeout: 5 * time.Second}).DialContext(ctx, "tcp", people.HostPort(gateway))
+	return err == nil && conn.Close() == nil
+}
+
+// instead returns the cause of err in its place. An err that says how to clean up is kept.
+func instead(cause, err error) error {
+	if errors.Is(err, fixture.ErrNotRemoved) {
+		return errors.Join(cause, err)
+	}
+	return cause
+}
+
+// explain returns why a run has ended with err.
+func explain(ctx context.Context, err error) error {
+	var refusal *client.Error
+	if errors.Is(context.Cause(ctx), measure.ErrDiskFull) || errors.As(err, &refusal) && refusal.Code == protocol.DiskFull {
+		return instead(measure.ErrDiskFull, err)
+	}
+	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
+		return fmt.Errorf("the server does not answer in time, so there are no figures. Check that it is not suspended, or use fewer conversations: %w", err)
+	}
+	return err
+}
