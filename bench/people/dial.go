@@ -3,8 +3,10 @@ package people
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"net"
 	"net/url"
+	"os"
 	"runtime"
 	"strings"
 	"sync/atomic"
@@ -32,4 +34,22 @@ func HostPort(gateway string) string {
 		return gateway
 	}
 	return net.JoinHostPort(at.Hostname(), cmp.Or(at.Port(), at.Scheme))
+}
+
+// EnoughPorts returns an error if this machine cannot have so many connections to the gateways. Only Linux is checked.
+func EnoughPorts(connections int, gateways []string) error {
+	var first, last int
+	text, _ := os.ReadFile("/proc/sys/net/ipv4/ip_local_port_range")
+	if _, err := fmt.Sscan(string(text), &first, &last); err != nil {
+		return nil
+	}
+	ports := (last - first + 1) * len(gateways)
+	if strings.HasPrefix(HostPort(gateways[0]), "127.0.0.1:") {
+		ports *= sourceAddresses
+	}
+	if connections > ports {
+		return fmt.Errorf("this run needs about %d ports, and this machine has %d. "+
+			"Widen net.ipv4.ip_local_port_range, or give more gateways", connections, ports)
+	}
+	return nil
 }

@@ -24,6 +24,11 @@ import (
 
 // benchCmd is `parley bench`.
 type benchCmd struct {
+	Init   benchInitCmd   `cmd:"" help:"Print a scenario for a load test."`
+	Play   benchRunCmd    `cmd:"" name:"run" help:"Run a load test against your cluster or a temporary one. The exit code is 3 if it does not pass."`
+	Report benchReportCmd `cmd:"" help:"Merge the results of a load test's generators, or compare them with an earlier run."`
+	Clean  benchCleanCmd  `cmd:"" help:"Remove what load tests have left in a centre after a crash. It also ends those that run."`
+
 	Chats    benchChatsCmd    `cmd:"" help:"Measure conversations without pauses, or at a fixed rate."`
 	Routing  benchRoutingCmd  `cmd:"" help:"Measure conversations with one message each: how many are routed, and how soon."`
 	Fanout   benchFanoutCmd   `cmd:"" help:"Measure conversations that supervisors and invited agents follow."`
@@ -59,7 +64,7 @@ func (c *benchCmd) AfterApply(ctx context.Context, parsed *kong.Context) error {
 func (c *benchCmd) explain(err error) error {
 	select {
 	case <-c.ended:
-		if err != nil && !errors.Is(err, fixture.ErrNotRemoved) && !errors.Is(err, errPartialReport) {
+		if err != nil && !errors.Is(err, fixture.ErrNotRemoved) && !errors.Is(err, errPartialReport) && !errors.Is(err, errDiffers) {
 			return errors.New("bench: interrupted, so there are no figures")
 		}
 	default:

@@ -116,7 +116,7 @@ type usageError struct{ error }
 // errSilent ends a command with exit code 1 and prints nothing.
 var errSilent = errors.New("silent")
 
-// exitCode prints the error and returns the exit code: 0 success, 1 failure, 2 wrong usage, 3 differences.
+// exitCode prints the error and returns the exit code: 0 success, 1 failure, 2 wrong usage, 3 differences or a failed load test.
 func exitCode(err error, stderr io.Writer) int {
 	var usage usageError
 	switch {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"parley/engine/id"
+	"parley/internal/nearest"
 )
 
 // renamedFrom is the key with the name that an object had before.
@@ -101,8 +102,8 @@ func (d *decoder) record(s *shape, n *node, also ...string) values {
 		for _, f := range s.fields {
 			known = append(known, f.key)
 		}
-		misspelt[nearest(p.key, known)] = true
-		d.faults.add(p.position, "unknown key %.60q%s", p.key, suggestion(p.key, known))
+		misspelt[nearest.Word(p.key, known)] = true
+		d.faults.add(p.position, "unknown key %.60q%s", p.key, nearest.Suggestion(p.key, known))
 	}
 	for _, f := range s.fields {
 		given := n.get(f.key)

@@ -8,6 +8,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/spelling"
+	"parley/internal/nearest"
 )
 
 // entry is an object in a file.
@@ -58,7 +59,7 @@ func (f *Files) add(section pair) {
 	case strings.HasPrefix(section.key, "x-"): // a place for anchors, as in Compose
 	case i < 0:
 		f.faults.add(section.position, "unknown section %.60q%s", section.key,
-			cmp.Or(suggestion(section.key, Sections()), "; the sections are "+strings.Join(Sections(), ", ")))
+			cmp.Or(nearest.Suggestion(section.key, Sections()), "; the sections are "+strings.Join(Sections(), ", ")))
 	case kinds[i].id == 0:
 		f.sections[kinds[i]] = append(f.sections[kinds[i]], n)
 	case n.form != list:
@@ -233,7 +234,7 @@ func (m *matcher) suggest(k *kind, name string) string {
 	for _, o := range m.centre.objects[k] {
 		known = append(known, o.name())
 	}
-	return suggestion(name, known)
+	return nearest.Suggestion(name, known)
 }
 
 func (m *matcher) read(e *entry) {

@@ -1,20 +1,21 @@
-package centrefile
+// Package nearest finds the word that somebody has misspelt.
+package nearest
 
 import (
 	"fmt"
 	"strings"
 )
 
-// suggestion returns the end of a message about an unknown word.
-func suggestion(word string, known []string) string {
-	if near := nearest(word, known); near != "" {
+// Suggestion returns the end of a message about an unknown word.
+func Suggestion(word string, known []string) string {
+	if near := Word(word, known); near != "" {
 		return fmt.Sprintf("; did you mean %q?", near)
 	}
 	return ""
 }
 
-// nearest returns the known word that needs the fewest changes, or "" if more than about half of the word would change.
-func nearest(word string, known []string) (best string) {
+// Word returns the known word that needs the fewest changes, or "" if more than about half of the word would change.
+func Word(word string, known []string) (best string) {
 	typed := []rune(strings.ToLower(fmt.Sprintf("%.200s", word)))
 	least := min(len(typed)/2+2, len(typed))
 	for _, k := range known {

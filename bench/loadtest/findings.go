@@ -1,0 +1,214 @@
+package loadtest
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"parley/bench/people"
+	"parley/gateway/protocol"
+)
+
+// findings explains a result in sentences. missed has the thresholds that it has not kept.
+func (r *Result) findings(missed []Threshold) (all []string) {
+	late := slices.ContainsFunc(missed, func(t Threshold) bool { return t.Figure == generator })
+	if late && r.Arrivals > 0 || r.RefusedBy[people.OutOfConnections] > 0 {
+		all = append(all, "The generator was the limit: it did not keep its schedule, so the other figures do not describe "+
+			"the cluster. Give it a machine of its own, or share the load with --part.")
+	}
+	all = append(all, r.firstToGiveWay(missed)...)
+	all = append(all, r.gaps()...)
+	for _, code := range slices.Sorted(maps.Keys(r.RefusedBy)) {
+		if why := refusalCauses[code]; why != "" {
+			all = append(all, fmt.Sprintf("%d attempts were refused with %s: %s.", r.RefusedBy[code], code, why))
+		}
+	}
+	if r.FirstFault != "" {
+		all = append(all, fmt.Sprintf("The first fault: %.300s", r.FirstFault))
+	}
+	return append(all, r.memoryTrend()...)
+}
+
+var refusalCauses = map[string]string{
+	protocol.Busy:     "a node was overloaded, or a shard had no leader",
+	protocol.DiskFull: "the disk of a node is full",
+	protocol.TooManyConns: "a node has reached limits.connections, " +
+		"or a proxy or a node of 0.5.0 its limit for the generator's address (limits.per_address)",
+	protocol.RateLimited: "a customer may send one message a second, a session limits.commands, " +
+		"and a proxy may limit the generator's address",
+}
+
+// exceeds reports whether a second has a value for the figure of a threshold, and whether that is beyond its limit.
+func (s Sample) exceeds(t Threshold) (known, beyond bool) {
+	switch t.Figure {
+	case refusals:
+		return true, s.Refused > 0
+	case abandoned:
+		return s.Abandoned > 0, true
+	}
+	return s.P99[t.Figure] > 0, s.P99[t.Figure] >= t.Limit
+}
+
+// exceededAt returns the first second from which three of five values miss a threshold, or else the first that does.
+// It is -1 if there is none.
+func (r *Result) exceededAt(t Threshold) int {
+	var seconds []int
+	var beyond []bool
+	for i, s := range r.Timeline {
+		if known, over := s.exceeds(t); known {
+			seconds, beyond = append(seconds, i), append(beyond, over)
+		}
+	}
+	for i, over := range beyond {
+		following := slices.Clone(beyond[i:min(i+5, len(beyond))])
+		if over && len(slices.DeleteFunc(following, func(b bool) bool { return !b })) >= 3 {
+			return seconds[i]
+		}
+	}
+	if i := slices.Index(beyond, true); i >= 0 {
+		return seconds[i]
+	}
+	return -1
+}
+
+// busyPercent is the use of its cores from which a node is named as the cause.
+const busyPercent = 60
+
+func (r *Result) firstToGiveWay(missed []Threshold) []string {
+	missed = slices.DeleteFunc(slices.Clone(missed), func(t Threshold) bool { return r.exceededAt(t) < 0 })
+	if len(missed) == 0 {
+		return nil
+	}
+	first := slices.MinFunc(missed, func(a, b Threshold) int { return r.exceededAt(a) - r.exceededAt(b) })
+	second := r.exceededAt(first)
+	s := r.Timeline[second]
+	text := fmt.Sprintf("First to give way: %s, at %s, with %s and %d open conversations.",
+		first.Figure, clock(second), formatRate(s.Planned), s.Open)
+	var busiest NodeLoad
+	for _, near := range r.Timeline[max(0, second-1):min(second+4, len(r.Timeline))] {
+		for _, n := range near.Nodes {
+			if n.Gone && !r.goneAt(n.Name, 0) || n.CPU > busiest.CPU && !busiest.Gone {
+				busiest = n
+			}
+		}
+	}
+	staffing := first.Figure == wait || first.Figure == abandoned
+	switch {
+	case busiest.Gone:
+		text += fmt.Sprintf(" The node %s was gone.", busiest.Name)
+	case staffing && busiest.CPU < busyPercent && s.P99[routing] < s.P99[wait]/2:
+		text += " The agents had no room, while routing was fast: it takes more agents, not more nodes."
+	case busiest.Name != "":
+		text += fmt.Sprintf(" The busiest node was %s, at %.0f %% of its CPU.", busiest.Name, busiest.CPU)
+	default:
+		text += " With --ops, the report has the CPU of the nodes."
+	}
+	return []string{text}
+}
+
+// goneAt reports whether a node was gone by the first status from a second on.
+func (r *Result) goneAt(name string, second int) bool {
+	for _, s := range r.Timeline[second:] {
+		if s.Nodes != nil {
+			return slices.Contains(s.Nodes, NodeLoad{Name: name, Gone: true})
+		}
+	}
+	return false
+}
+
+// gap is a period in which clients were cut off or a node died.
+type gap struct {
+	from, to int // seconds
+	Sample       // their sum
+	died     []string
+}
+
+// calmSeconds is the time without a sign of a gap that ends one.
+const calmSeconds = 5
+
+func (r *Result) findGaps() (all []gap) {
+	wasAlive := map[string]bool{}
+	for second, s := range r.Timeline {
+		var died []string
+		for _, n := range s.Nodes {
+			if n.Gone && wasAlive[n.Name] {
+				died = append(died, n.Name)
+			}
+			wasAlive[n.Name] = !n.Gone
+		}
+		if s.Cut == 0 && died == nil {
+			continue
+		}
+		from := max(0, second-int(s.Away/1000))
+		if len(all) == 0 || from > all[len(all)-1].to+calmSeconds {
+			all = append(all, gap{from: from})
+		}
+		last := &all[len(all)-1]
+		last.from, last.to, last.died = min(last.from, from), second, append(last.died, died...)
+	}
+	for i, g := range all {
+		// The others notice a death some seconds after it, and a command may be answered some seconds later.
+		for _, s := range r.Timeline[max(0, g.from-calmSeconds):min(g.to+calmSeconds, len(r.Timeline))] {
+			all[i].add(s)
+		}
+	}
+	return all
+}
+
+func (r *Result) gaps() (all []string) {
+	const most = 5
+	gaps := r.findGaps()
+	for _, g := range gaps[:min(len(gaps), most)] {
+		text := fmt.Sprintf("Gap at %s:", clock(g.from))
+		if g.died != nil {
+			text += fmt.Sprintf(" the node %s died,", strings.Join(g.died, " and "))
+		}
+		if g.Cut > 0 {
+			text += fmt.Sprintf(" %d clients were cut off for up to %s,", g.Cut, formatMS(g.Away))
+		}
+		all = append(all, fmt.Sprintf("%s and the slowest acknowledgement took %s.", text, formatMS(g.SlowestAck)))
+	}
+	if len(gaps) > most {
+		all = append(all, fmt.Sprintf("There were %d further gaps.", len(gaps)-most))
+	}
+	return all
+}
+
+const (
+	soakSeconds = 20 * 60 // the shortest run whose memory is judged
+	flatPercent = 5       // growth from the third quarter of a run to the last
+)
+
+// memoryTrend compares the last quarter of a long run with the one before. Caches fill in the first half.
+func (r *Result) memoryTrend() (all []string) {
+	if len(r.Timeline) < soakSeconds {
+		return nil
+	}
+	quarter := len(r.Timeline) / 4
+	for _, name := range r.nodeNames() {
+		before := mean(r.Timeline[2*quarter:3*quarter], memoryOf(name))
+		after := mean(r.Timeline[3*quarter:], memoryOf(name))
+		if before == 0 || after == 0 {
+			continue
+		}
+		trend := "is flat"
+		if after > before*(1+flatPercent/100.0) {
+			trend = fmt.Sprintf("grows by %.0f MB an hour", (after-before)*3600/float64(quarter))
+		}
+		all = append(all, fmt.Sprintf("The memory of %s %s: %.0f MB in the third quarter of the run, %.0f MB in the last.",
+			name, trend, before, after))
+	}
+	return all
+}
+
+func (r *Result) nodeNames() []string {
+	names := map[string]bool{}
+	for _, s := range r.Timeline {
+		for _, n := range s.Nodes {
+			names[n.Name] = true
+		}
+	}
+	return slices.SortedFunc(maps.Keys(names), cmp.Compare)
+}

@@ -1,0 +1,92 @@
+package loadtest
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"time"
+
+	"parley/bench/fixture"
+	"parley/bench/measure"
+)
+
+// maxParts limits the generators of one scenario.
+const maxParts = 100
+
+// Part is the share of a scenario that one generator plays.
+type Part struct{ Number, Of int }
+
+// UnmarshalText reads a text such as 2/4.
+func (p *Part) UnmarshalText(text []byte) error {
+	_, err := fmt.Sscanf(string(text)+"\n", "%d/%d\n", &p.Number, &p.Of)
+	if err != nil || p.Number < 1 || p.Number > p.Of || p.Of > maxParts {
+		return fmt.Errorf("a part is written as 2/4, for the second of four generators, with at most %d", maxParts)
+	}
+	return nil
+}
+
+// share returns how many of some people belong to the part.
+func (p Part) share(count int) int { return (count + p.Of - p.Number) / p.Of }
+
+// A generator that is ready has an open inbox with a tag in its name. So the generators need no connection to each other.
+var partTag = regexp.MustCompile(`part (\d+)/(\d+) of ([0-9a-f]+)$`)
+
+func (p Part) tag(digest string) string {
+	if p.Of == 1 {
+		return ""
+	}
+	return fmt.Sprintf("part %d/%d of %s", p.Number, p.Of, digest)
+}
+
+// lookEvery bounds the difference between the starts of the generators.
+const lookEvery = 250 * time.Millisecond
+
+// awaitParts waits until the generators of all parts are ready, or the time is over.
+func (r *run) awaitParts(ctx context.Context) error {
+	for late := time.Now().Add(r.WaitForParts); r.Part.Of > 1; measure.Pause(ctx, lookEvery) {
+		missing, foreign, err := r.missingParts(ctx)
+		switch {
+		case err != nil || len(missing) == 0:
+			return err
+		case foreign && time.Now().After(late):
+			return fmt.Errorf("the parts %v have not come, and another generator has a different scenario; use the same files", missing)
+		case time.Now().After(late):
+			r.Progress(fmt.Sprintf("The parts %v have not come, so this one begins alone.", missing), 0, 0)
+			return nil
+		case foreign:
+			r.Progress(fmt.Sprintf("waiting for the parts %v; another generator has a different scenario", missing), 0, 0)
+		default:
+			r.Progress(fmt.Sprintf("waiting up to %s for the parts %v", formatDuration(r.WaitForParts), missing), 0, 0)
+		}
+	}
+	return nil
+}
+
+// missingParts also reports whether a generator of another scenario is ready.
+func (r *run) missingParts(ctx context.Context) (missing []int, foreign bool, err error) {
+	config, err := r.API.ReadConfig(ctx)
+	var ready []int
+	for _, inbox := range config.Inboxes {
+		tag := partTag.FindStringSubmatch(inbox.Name)
+		if tag == nil || !fixture.IsOfLoadTest(inbox.ID) || valueOf(inbox.Archived) || valueOf(inbox.VerifiedOnly) {
+			continue
+		}
+		number, _ := strconv.Atoi(tag[1])
+		switch {
+		case tag[3] != r.result.Digest || tag[2] != strconv.Itoa(r.Part.Of):
+			foreign = true
+		case slices.Contains(ready, number):
+			return nil, false, fmt.Errorf("two generators play the part %d; if one has crashed, run parley bench clean", number)
+		default:
+			ready = append(ready, number)
+		}
+	}
+	for number := 1; number <= r.Part.Of; number++ {
+		if !slices.Contains(ready, number) {
+			missing = append(missing, number)
+		}
+	}
+	return missing, foreign, err
+}
