@@ -96,11 +96,8 @@ func (c *copier) readDay(ctx context.Context, asked *Copy) error {
 	for i, q := range c.queues {
 		c.progress("reading the arrivals", i, len(c.queues))
 		var past protocol.IntradayOK
-		if err := c.api.Do(ctx, "intraday", protocol.Intraday{Date: date, Queue: q.ID}, &past); err != nil {
+		if err := c.read(ctx, "intraday", protocol.Intraday{Date: date, Queue: q.ID}, &past, &past.Partial); err != nil {
 			return err
-		}
-		if past.Partial {
-			return errPartial
 		}
 		var sum float64
 		for n, interval := range past.Intervals {
@@ -127,7 +124,17 @@ func (c *copier) readDay(ctx context.Context, asked *Copy) error {
 	return nil
 }
 
-var errPartial = errors.New("the reports of the centre are incomplete at the moment; see parley cluster status")
+// read repeats a query while its answer is partial, as it is for some time after a node has started.
+func (c *copier) read(ctx context.Context, cmd string, body, answer any, partial *bool) error {
+	for range 20 {
+		*partial = false
+		if err := c.api.Do(ctx, cmd, body, answer); err != nil || !*partial {
+			return err
+		}
+		measure.Pause(ctx, time.Second)
+	}
+	return errors.New("the reports of the centre are incomplete at the moment; see parley cluster status")
+}
 
 // findDay returns the midnight at which a day begins.
 func (c *copier) findDay(ctx context.Context, name string) (time.Time, error) {
@@ -172,10 +179,7 @@ func (c *copier) busiestDay(ctx context.Context, today time.Time) (time.Time, er
 func (c *copier) volume(ctx context.Context, r protocol.Report, since, until time.Time) ([]protocol.ReportRow, error) {
 	r.Metric, r.Since, r.Until = "volume", since.UnixMilli(), until.UnixMilli()
 	var report protocol.ReportOK
-	err := c.api.Do(ctx, "report", r, &report)
-	if report.Partial {
-		err = errPartial
-	}
+	err := c.read(ctx, "report", r, &report, &report.Partial)
 	return report.Rows, err
 }
 

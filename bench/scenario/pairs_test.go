@@ -49,10 +49,10 @@ func TestPairsCountMessagesAndFaults(t *testing.T) {
 	tests := []struct {
 		name    string
 		deliver func(string) []string
-		want    [4]int64 // messages, lost, duplicated, out of order
+		want    [4]int64 // messages, late, duplicated, out of order
 	}{
 		{"all arrive", func(s string) []string { return []string{s} }, [4]int64{100, 0, 0, 0}},
-		{"one is lost", func(string) []string { return nil }, [4]int64{3, 1, 0, 0}},
+		{"one does not come", func(string) []string { return nil }, [4]int64{3, 1, 0, 0}},
 		{"one comes twice", func(s string) []string { return []string{s, s} }, [4]int64{100, 0, 1, 0}},
 		{"a later one comes first", func(s string) []string { return []string{"5 early", s} }, [4]int64{100, 0, 0, 1}},
 	}
@@ -63,7 +63,7 @@ func TestPairsCountMessagesAndFaults(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if got := [4]int64{r.Messages, r.Lost, r.Duplicated, r.OutOfOrder}; got != tt.want {
+				if got := [4]int64{r.Messages, r.Late, r.Duplicated, r.OutOfOrder}; got != tt.want {
 					t.Errorf("%v, want %v", got, tt.want)
 				}
 			})

@@ -10,6 +10,11 @@ import (
 	"testing/synctest"
 	"time"
 
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/cfg"
+	"parley/engine/org"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
@@ -66,6 +71,19 @@ func TestOnlyCustomersCountForTheirAddress(t *testing.T) {
 			t.Errorf("five refusals within 11 s are logged as\n%s", got)
 		}
 	}, perAddress(2), func(so *session.Options, _ *hub.Options) { so.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
+}
+
+func TestCustomersOfALoadTestDoNotCountForTheirAddress(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		marked := id.ForLoadTest(false, 1, 0)
+		put := &centre.Inbox{Id: marked.Bytes(), Name: "Test", Queue: gatewaytest.Queue.Bytes(), Style: centre.Style_LIVE, Anonymous: true}
+		r.backend.Do(event.System, org.Self, &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: put}})
+		for n := range byte(25) { // more than may start in a minute
+			c := r.connect()
+			must[protocol.HelloOK](c, "hello", protocol.Hello{Role: "customer", Inbox: id.Format(id.Inbox, marked), Secret: gatewaytest.Secret(n)})
+			must[protocol.StartOK](c, "start", protocol.Start{Text: "Hello"})
+		}
+	}, perAddress(2))
 }
 
 // Ten times as many agents as the limit connect before any of them has sent its hello.

@@ -1,6 +1,8 @@
 // Takes the pictures of the README and of the guides from running demos, and writes them to docs/pictures/.
 // With names as arguments it takes only those pictures, such as `readme` or `dashboard`.
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { launch } from './lib/browser.mjs';
@@ -116,6 +118,26 @@ async function sidePicture() {
   }
 }
 
+/** The report of a load test on three nodes, whose agents are too few for its spike. */
+async function loadTestPicture() {
+  const folder = mkdtempSync(join(tmpdir(), 'parley-picture-'));
+  const [scenario, report] = [join(folder, 'spike.yaml'), join(folder, 'report.html')];
+  const stages = '[{ramp: 10s, rate: 10/s}, {hold: 10s}, {spike: 6s, rate: 60/s}, {hold: 24s}]';
+  const thresholds = '{acknowledgement: p99 < 100ms, routing: p99 < 250ms, wait: p95 < 2s}';
+  const lines = ['name: Newsletter', 'agents: 30', 'dialogues: {pace: 1s}', `stages: ${stages}`];
+  writeFileSync(scenario, [...lines, `thresholds: ${thresholds}`].join('\n'));
+  spawnSync(String(process.env.PARLEY_BINARY), ['bench', 'run', scenario, '--nodes', '3', '--html', report]);
+  const browser = await launch();
+  try {
+    const page = await browser.newPage({ viewport: { width: 960, height: 1320 } });
+    await page.goto(`file://${report}`);
+    await saveWebP(page, 'load-test');
+  } finally {
+    await browser.close();
+    rmSync(folder, { recursive: true });
+  }
+}
+
 /** These pictures need a demo of their own, because the assistant answers all its customers. */
 async function toolPictures() {
   const script = [];
@@ -146,7 +168,8 @@ async function toolPictures() {
       },
     ];
     const { id: bot } = await boss.call('put_bot', { name: 'Ada', model: { url: model.url, name: 'small' }, tools });
-    if (wanted('assistant-tools')) {
+    if (wanted('load-test')) await loadTestPicture();
+  if (wanted('assistant-tools')) {
       const { people } = await (await fetch(`${place.demo.base}/demo/state`)).json();
       const { url } = people.find((p) => p.role === 'administrator');
       const { page, context } = await place.agent(0, { url, viewport: { width: 1280, height: 1240 } });

@@ -1,0 +1,158 @@
+package loadtest
+
+import (
+	"encoding/json"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"parley/bench/measure"
+	"parley/bench/reporting"
+	"parley/gateway/protocol"
+)
+
+func write(t *testing.T, text string) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "s.yaml")
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+func wantText(t *testing.T, got any, want string) {
+	t.Helper()
+	if !strings.Contains(fmt.Sprint(got), want) {
+		t.Errorf("%q is not in:\n%v", want, got)
+	}
+}
+
+func TestFaultsNameTheirLine(t *testing.T) {
+	const stages = "stages:\n  - hold: 1m\n    rate: 1/s\n"
+	for text, want := range map[string]string{
+		"":                                    "s.yaml:1: the scenario is empty",
+		"agnets: 4\n" + stages:                `s.yaml:1: unknown key "agnets"; did you mean "agents"?`,
+		"agents:\n" + stages:                  "s.yaml:1: agents has no value",
+		"agents: 4\nstages:\n  - hold: 30\n":  "s.yaml:3: hold is a duration with its unit",
+		"agents: 4\nstages:\n  - ramp: 30s\n": "s.yaml:3: rate is missing",
+		"agents: 4\nstages:\n  - replay: 1h":  "s.yaml:3: replay and peak need a past day",
+		"agents: 4\nagents: 5\n":              "s.yaml:2: mapping key \"agents\" already defined",
+		"agents: 4\n" + strings.Replace(stages, "1/s", "5", 1):       "s.yaml:4: rate is a number of new conversations",
+		"agents: 4\n" + stages + "thresholds:\n  routing: p99 < 250": "s.yaml:6: routing is a percentile and a duration",
+	} {
+		_, err := Read(write(t, text))
+		wantText(t, err, want)
+	}
+}
+
+func TestExamplesAreValidAlsoFromWindows(t *testing.T) {
+	paths, _ := filepath.Glob("../../examples/load/*.yaml")
+	for _, path := range append(paths, "example.yaml") {
+		text, _ := os.ReadFile(path)
+		plain, err := Read(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		windows, err := Read(write(t, "\ufeff"+strings.ReplaceAll(string(text), "\n", "\r\n")))
+		if err != nil || windows.digest() != plain.digest() {
+			t.Errorf("%s from Windows: %+v, %v", path, windows, err)
+		}
+	}
+}
+
+func TestArrivalsFollowTheStages(t *testing.T) {
+	const d = 100 * time.Second
+	stages := []Stage{{ramp, d, 200}, {spike, d, peakRate}, {hold, d, sameRate}, {replay, d, sameRate}}
+	counts := make([]float64, 8) // for each half of a stage
+	for at := range newSchedule(stages, []float64{0, 600}, 0.5).arrivals(rand.New(rand.NewPCG(1, 2))) {
+		counts[at/(d/2)]++
+	}
+	for i, want := range []float64{1250, 3750, 15000, 15000, 5000, 5000, 0, 15000} {
+		if math.Abs(counts[i]-want) > 5*math.Sqrt(want) {
+			t.Errorf("half stage %d has %v arrivals, want %v", i, counts[i], want)
+		}
+	}
+}
+
+// Only one agent speaks Polish, so one part gets all who need that.
+func TestPartsShareAllArrivals(t *testing.T) {
+	whole := evenShape(&Scenario{Agents: 11, Queues: 4})
+	whole.agents[5].Skills = &[]protocol.Skill{{Name: "Polish", Level: 3}}
+	whole.demands[1].Skills = []protocol.Requirement{{Name: "polish", Level: 2}}
+	for of := 1; of <= 5; of++ {
+		agents, shares := 0, map[string]float64{}
+		for number := 1; number <= of; number++ {
+			part := whole.of(Part{number, of})
+			agents += len(part.agents)
+			for _, d := range part.demands {
+				shares[d.Queue] += d.share
+			}
+		}
+		for _, d := range whole.demands {
+			if agents != 11 || math.Abs(shares[d.Queue]-0.25) > 1e-9 {
+				t.Errorf("%d parts have %d agents and the shares %v", of, agents, shares)
+			}
+		}
+	}
+}
+
+// someResult has 50 fast values of each figure, and as many of the slow figures from the fifth second on.
+func someResult(part int, slow ...string) *Result {
+	r := &Result{
+		Scenario: "run", Name: "Test", Parts: []int{part}, Of: 2, Counts: Counts{Arrivals: 50},
+		Thresholds: []Threshold{{acknowledgement, 99, 100}, scheduleThreshold}, Histograms: map[string]*measure.Latencies{},
+	}
+	for _, figure := range latencyFigures {
+		r.Histograms[figure] = measure.NewLatencies()
+		r.Histograms[figure].Add(time.Millisecond)
+	}
+	for second := range 10 {
+		s := Sample{Planned: 5, P99: map[string]float64{}, Nodes: []NodeLoad{{Name: "a", CPU: 20}, {Name: "b", CPU: 95}}}
+		for _, figure := range slow[:len(slow)*min(1, second/5)] {
+			r.Histograms[figure].Add(time.Second)
+			s.P99[figure] = 1000
+		}
+		r.Timeline = append(r.Timeline, s)
+	}
+	return r
+}
+
+func merged(t *testing.T, parts ...*Result) string {
+	t.Helper()
+	var paths []string
+	for _, r := range parts {
+		data, _ := json.Marshal(r)
+		paths = append(paths, write(t, string(data)))
+	}
+	sum, err := Merge(paths)
+	if err != nil {
+		return err.Error()
+	}
+	sum.Conclude()
+	var page strings.Builder
+	if err := reporting.WriteHTML(&page, sum); err != nil {
+		t.Fatal(err)
+	}
+	return page.String()
+}
+
+func TestVerdictOfParts(t *testing.T) {
+	other, late, dying := someResult(2), someResult(2), someResult(1)
+	other.Digest, late.Started = "other", late.Started.Add(time.Minute)
+	dying.Timeline[4].Cut, dying.Timeline[4].Away, dying.Timeline[6].Nodes[0] = 30, 1500, NodeLoad{Name: "a", Gone: true}
+
+	wantText(t, merged(t, someResult(1), someResult(2)), "PASSED: Test")
+	wantText(t, merged(t, someResult(1), someResult(2, acknowledgement)),
+		"acknowledgement, at 0:05, with 10 arrivals a second and 0 open conversations. The busiest node was b, at 95 %")
+	wantText(t, merged(t, someResult(1, generator), someResult(2)), "The generator was the limit")
+	wantText(t, merged(t, dying, someResult(2)), "Gap at 0:03: the node a died, 30 clients were cut off for up to 1.5 s")
+	wantText(t, merged(t, someResult(1)), "FAILED: Test, parts [1] of 2")
+	wantText(t, merged(t, someResult(1), late), "FAILED")
+	wantText(t, merged(t, someResult(1), other), "parts of different scenarios")
+	wantText(t, merged(t, someResult(1), someResult(1)), "use --baseline")
+}
