@@ -5,6 +5,7 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
@@ -12,13 +13,14 @@ import (
 )
 
 func TestArchivedInbox(t *testing.T) {
-	inCentre(t, func(h *testCentre) {
+	inCentreWith(t, true, func(h *testCentre) {
 		type object = map[string]any
 		admin := "Bearer " + h.token(3)
 		key, queue := id.Format(id.Inbox, id.ID{7}), id.Format(id.Queue, id.ID{7})
 		customer := func(n byte) string { return "Visitor " + key + ":" + gatewaytest.Secret(n) }
 		expect := func(code, who, cmd string, body any) answer {
 			t.Helper()
+			h.pass(time.Second) // for the list
 			a := h.rest(cmd, body, "", who)
 			if (a.status == http.StatusOK) != (code == "") || !strings.Contains(string(a.body), code) {
 				t.Fatalf("%s: %d %s, want %q", cmd, a.status, a.body, code)
@@ -42,13 +44,15 @@ func TestArchivedInbox(t *testing.T) {
 		putInbox("", false)
 		open := must[protocol.StartOK](t, expect("", customer(1), "start", object{"text": "Hello"}))
 		putQueue("queue_archived", true)
+		putInbox("inbox_archived", true)
+		expect("", customer(1), "end", object{"conv": open.Conv})
 		expect("", admin, "put_mail", receiveMail)
 		putInbox("inbox_archived", true)
 		expect("", admin, "put_mail", object{"inbox": key, "push": object{"secret": ""}})
 		putInbox("", true)
 
 		expect("unknown_inbox", customer(2), "start", object{"text": "Hello"})
-		expect("", customer(1), "send", object{"conv": open.Conv, "text": "Still here"})
+		expect("", customer(1), "history", object{"conv": open.Conv})
 		expect("inbox_archived", admin, "put_mail", receiveMail)
 		module := httptest.NewRecorder()
 		h.gateway.ServeHTTP(module, httptest.NewRequest(http.MethodGet, "http://parley.test/widget-page.js?key="+key, nil))

@@ -124,3 +124,9 @@ func addPlaceholders(e *cfg.Event) {
 		m.Push.Secret = placeholder
 	}
 }
+
+// IsDraft reports whether the command runs in a Draft, which has no conversations.
+func (x *Exec) IsDraft() bool {
+	_, is := x.Backend.(*offline)
+	return is
+}

@@ -34,9 +34,10 @@ func (n *Node) Query(ctx context.Context, q actors.Query) []event.Message {
 }
 
 // A query waits for a shard's next leader until transferWithin after its start, and looks for one every leaderLook. A
-// node without a replica of the shard learns of it from a heartbeat, which comes every second.
+// node without a replica of the shard learns of it from a heartbeat, which comes every second. The first one
+// may have left before the new leader took over.
 const (
-	transferWithin = 1250 * time.Millisecond
+	transferWithin = 2500 * time.Millisecond
 	leaderLook     = 20 * time.Millisecond
 )
 

@@ -5,11 +5,12 @@ package main
 import (
 	"context"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 
 	"filippo.io/age"
+
+	"parley/bench/measure"
 )
 
 // withContinuousBackup is like inSequence, but the server with the index at makes a continuous backup.
@@ -45,16 +46,10 @@ func runWithBackup(ctx context.Context, client string, scenario []string, server
 	if err != nil {
 		return nil, err
 	}
-	var files, bytes int64
-	err = filepath.Walk(filepath.Join(dir, "log"), func(_ string, info fs.FileInfo, err error) error {
-		if err == nil && !info.IsDir() {
-			files, bytes = files+1, bytes+info.Size()
-		}
-		return err
-	})
-	if err != nil || files == 0 {
+	stored := measure.FolderBytes(filepath.Join(dir, "log"))
+	if stored == 0 {
 		return nil, fmt.Errorf("%s has stored no log in %s", server, dir)
 	}
-	fmt.Fprintf(os.Stderr, "the stored log has %d files and %.1f MB\n", files, float64(bytes)/1e6)
+	fmt.Fprintf(os.Stderr, "the stored log has %.1f MB\n", stored/1e6)
 	return r, nil
 }

@@ -3,6 +3,7 @@ package measure
 import (
 	"errors"
 	"fmt"
+	"io"
 	"sync"
 	"sync/atomic"
 
@@ -58,3 +59,45 @@ func (t *Counters) Count(n client.Note) {
 
 // ErrDiskFull ends a run. Clients would repeat their commands until their patience ends, and the messages would count as lost.
 var ErrDiskFull = errors.New("the disk of the server is full, so there are no figures. Free some space; a temporary server uses the folder that TMPDIR names")
+
+// Faults are the counts that every report has.
+type Faults struct {
+	Lost       int64  `json:"lost" bench:"sum"`
+	Late       int64  `json:"late" bench:"sum"` // did not reach a reader within the patience
+	Duplicated int64  `json:"duplicated" bench:"sum"`
+	OutOfOrder int64  `json:"out_of_order" bench:"sum"`
+	Audited    int64  `json:"audited" bench:"sum"` // conversations that were read again at the end
+	FirstFault string `json:"first_fault,omitempty"`
+}
+
+// Faults returns the counts so far.
+func (t *Counters) Faults() Faults {
+	return Faults{t.Lost.Load(), t.Late.Load(), t.Duplicated.Load(), t.OutOfOrder.Load(), t.Audited.Load(), t.FirstFault()}
+}
+
+// Add adds the counts of another run. The description of a wrong message replaces that of any other fault.
+func (f *Faults) Add(other Faults) {
+	if f.FirstFault == "" || f.OK() && !other.OK() {
+		f.FirstFault = other.FirstFault
+	}
+	f.Lost += other.Lost
+	f.Late += other.Late
+	f.Duplicated += other.Duplicated
+	f.OutOfOrder += other.OutOfOrder
+	f.Audited += other.Audited
+}
+
+// Wrong returns how many messages were lost, late, duplicated or out of order.
+func (f Faults) Wrong() int64 { return f.Lost + f.Late + f.Duplicated + f.OutOfOrder }
+
+// OK reports whether no message was wrong.
+func (f Faults) OK() bool { return f.Wrong() == 0 }
+
+// WriteFaults prints a line. prefix and more are parts of it, and may be empty.
+func (f Faults) WriteFaults(w io.Writer, prefix, more string) {
+	fmt.Fprintf(w, "  %slost %d, duplicated %d, out of order %d%s, late %d; %d conversations read again\n",
+		prefix, f.Lost, f.Duplicated, f.OutOfOrder, more, f.Late, f.Audited)
+	if f.FirstFault != "" {
+		fmt.Fprintf(w, "  first fault: %s\n", f.FirstFault)
+	}
+}

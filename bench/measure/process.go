@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,6 +27,7 @@ type Usage struct {
 // ticksPerSecond is USER_HZ, 100 on every Linux that Go runs on.
 const ticksPerSecond = 100
 
+// ReadUsage returns the usage of a process.
 func ReadUsage(pid int) (Usage, error) {
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
@@ -92,6 +95,7 @@ func MachineCPU() time.Duration {
 	return (user + nice + system + irq + softirq + steal) * (time.Second / ticksPerSecond)
 }
 
+// LoadAverage returns that of the last minute; 0 where it is not known.
 func LoadAverage() float64 {
 	data, err := os.ReadFile("/proc/loadavg")
 	if err != nil {
@@ -160,3 +164,16 @@ func CPUOf(pids []int, f func()) time.Duration {
 
 // NodeName returns the name of the node with that index.
 func NodeName(index int) string { return fmt.Sprint("node", index+1) }
+
+// FolderBytes returns the size of all files in some folders. It skips those that are removed meanwhile.
+func FolderBytes(folders ...string) (sum float64) {
+	for _, folder := range folders {
+		_ = filepath.Walk(folder, func(_ string, info fs.FileInfo, err error) error {
+			if err == nil && info.Mode().IsRegular() {
+				sum += float64(info.Size())
+			}
+			return nil
+		})
+	}
+	return sum
+}

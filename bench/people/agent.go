@@ -14,30 +14,31 @@ import (
 
 // agent is one simulated agent. It accepts every offer and passes each event to the customer of its conversation.
 type agent struct {
-	id       string
-	token    string
-	limit    int // of its conversations; 0 = unknown
-	conn     *client.Session
-	registry *Group
-	console  *Console                  // may be nil
-	freed    atomic.Pointer[time.Time] // when it resolved a conversation, until the next offer
+	id      string
+	token   string
+	limit   int // of its conversations; 0 = unknown
+	conn    *client.Session
+	group   *Group
+	console *Console                  // may be nil
+	freed   atomic.Pointer[time.Time] // when it resolved a conversation, until the next offer
 
 	mu struct {
 		sync.Mutex
 		tracks    map[string]*sequence
-		accepted  map[string]string // the last accepted offer, by conversation
-		held      map[string]bool   // conversations that take room
-		roomSince time.Time         // as in offered
+		accepted  map[string]string    // the last accepted offer, by conversation
+		held      map[string]time.Time // conversations that take room, each until a time; zero: it has not ended
+		roomSince time.Time            // as in offered
 	}
 }
 
-// Row is the part of a Row that the benchmark needs.
+// Row is the part of a protocol.Row that the benchmark needs.
 type Row struct {
 	Conv, Offer string
 	Seq         uint64
 	OfferedTo   string
 }
 
+// DecodeRow reads only those fields.
 func DecodeRow(data []byte) (r Row) {
 	jsonscan.Members(data, func(name, value []byte) bool {
 		switch string(name) {
@@ -70,8 +71,8 @@ func (d *Group) StartAgent(ctx context.Context, token string) error {
 
 // openAgent signs an agent in. It replaces the option Events.
 func (d *Group) openAgent(ctx context.Context, o client.SessionOptions, limit int) (*agent, error) {
-	s := &agent{registry: d, token: o.Hello["token"].(string), limit: limit}
-	s.mu.held = map[string]bool{}
+	s := &agent{group: d, token: o.Hello["token"].(string), limit: limit}
+	s.mu.held = map[string]time.Time{}
 	s.mu.tracks, s.mu.accepted = make(map[string]*sequence), make(map[string]string)
 	ready := make(chan struct{})
 	var hello struct {
@@ -110,13 +111,13 @@ func (s *agent) event(ctx context.Context, f client.Frame) {
 			s.accept(ctx, f.Conv, TextOf(f.Body, "offer"), now)
 		}
 	case "unassigned":
-		s.registry.Counters.Note(&s.registry.Counters.Taken, "%s was taken from agent %s: %s", f.Conv, s.id, f.Body)
+		s.group.Counters.Note(&s.group.Counters.Taken, "%s was taken from agent %s: %s", f.Conv, s.id, f.Body)
 	case "message":
 		key := TextOf(f.Body, "key")
 		if key == "" { // it is automatic
 			return
 		}
-		t := s.registry.slot(f.Conv)
+		t := s.group.slot(f.Conv)
 		select {
 		case t.lines <- delivery{key, f.Seq, s.id, now}:
 		case <-t.over:
@@ -155,7 +156,7 @@ func (s *agent) row(ctx context.Context, r Row, now time.Time) {
 	s.mu.Lock()
 	t := s.mu.tracks[r.Conv]
 	if t == nil {
-		s.mu.tracks[r.Conv] = &sequence{who: "agent " + s.id, conv: r.Conv, last: r.Seq, all: s.registry.Counters}
+		s.mu.tracks[r.Conv] = &sequence{who: "agent " + s.id, conv: r.Conv, last: r.Seq, all: s.group.Counters}
 	} else if t.left {
 		t.resume(r.Seq)
 	}
@@ -170,8 +171,9 @@ func (s *agent) accept(ctx context.Context, conv, offer string, now time.Time) {
 	s.mu.Lock()
 	again := s.mu.accepted[conv] == offer
 	s.mu.accepted[conv] = offer
+	s.settleLocked(now)
 	if !again {
-		s.mu.held[conv] = true
+		s.mu.held[conv] = time.Time{}
 	}
 	roomSince := s.mu.roomSince
 	s.mu.Unlock()
@@ -179,17 +181,17 @@ func (s *agent) accept(ctx context.Context, conv, offer string, now time.Time) {
 		return
 	}
 	if at := s.freed.Swap(nil); at != nil {
-		s.registry.Freed.Add(now.Sub(*at))
+		s.group.Freed.Add(now.Sub(*at))
 	}
 	select {
-	case s.registry.slot(conv).offers <- offered{now, roomSince}:
+	case s.group.slot(conv).offers <- offered{now, roomSince}:
 	default:
 	}
 	go func() {
 		err := s.conn.Do(ctx, "accept", map[string]any{"conv": conv, "offer": offer}, nil)
 		// A customer who has an arrival may leave at any time. If the offer has lapsed instead, the wait shows that.
-		if err != nil && ctx.Err() == nil && (fixture.CodeOf(err) == "" || !s.registry.hasArrivals.Load()) {
-			s.registry.Fail("accept of %s: %v", conv, err)
+		if err != nil && ctx.Err() == nil && (fixture.CodeOf(err) == "" || !s.group.hasArrivals.Load()) {
+			s.group.Fail("accept of %s: %v", conv, err)
 		}
 	}()
 }
@@ -202,8 +204,37 @@ func (s *agent) release(conv string, at time.Time) {
 }
 
 func (s *agent) releaseLocked(conv string, at time.Time) {
-	if s.mu.held[conv] && len(s.mu.held) >= s.limit {
-		s.mu.roomSince = at
+	if until, held := s.mu.held[conv]; held && until.IsZero() {
+		s.mu.held[conv] = at
 	}
-	delete(s.mu.held, conv)
+}
+
+// settleLocked drops the conversations that take no room any more, in the order of their ends.
+func (s *agent) settleLocked(now time.Time) {
+	for {
+		first, end := "", now
+		for conv, until := range s.mu.held {
+			if !until.IsZero() && !until.After(end) {
+				first, end = conv, until
+			}
+		}
+		if first == "" {
+			return
+		}
+		if len(s.mu.held) >= s.limit {
+			s.mu.roomSince = end
+		}
+		delete(s.mu.held, first)
+	}
+}
+
+// idleFor returns for how long the agent has had room while a customer waited who came at since.
+func (s *agent) idleFor(since, now time.Time) time.Duration {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.settleLocked(now)
+	if len(s.mu.held) >= s.limit {
+		return 0
+	}
+	return min(now.Sub(since), now.Sub(s.mu.roomSince))
 }

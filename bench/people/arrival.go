@@ -23,6 +23,7 @@ type Arrival struct {
 	Due      time.Time
 	Patience time.Duration // from Due, until the customer leaves without an agent
 
+	Agents     Consoles      // who could take it
 	WrapUp     time.Duration // for which the ended conversation still takes the agent's room
 	HeldBackAt time.Duration // from this wait on, a setting of the queue may have delayed the offer on purpose; 0 = never
 }
@@ -50,6 +51,9 @@ func (d *Group) Arrive(ctx, talking context.Context, a Arrival) {
 	}
 }
 
+// unreachableAfter is the time without a connection or a refusal after which a customer who leaves counts as failed.
+const unreachableAfter = 5 * time.Second
+
 // connectPatiently tries the gateways in turn, as a widget does, until the customer gives up. interrupt ends ctx.
 func (t *Customer) connectPatiently(
 	ctx, talking context.Context, interrupt func(),
@@ -68,14 +72,17 @@ func (t *Customer) connectPatiently(
 			return false, err
 		}
 		if code := cmp.Or(fixture.CodeOf(err), refusalOfUpgrade(err)); code != "" {
-			t.registry.noted(client.Note{What: client.Refused, Code: code})
+			t.group.noted(client.Note{What: client.Refused, Code: code})
 		}
 		var wait time.Duration
-		if refused || attempt%len(t.registry.Gateways) == 0 {
+		if refused || attempt%len(t.group.Gateways) == 0 {
 			wait = time.Second/2 + rand.N(time.Second)
 		}
 		if waiting.Err() != nil || !measure.Pause(waiting, wait) {
 			t.countAbandoned(talking)
+			if !refused && time.Since(t.arrival.Due) > unreachableAfter {
+				t.group.Fail("a customer could not connect: %v", err)
+			}
 			return false, nil
 		}
 	}
@@ -99,21 +106,33 @@ func refusalOfUpgrade(err error) string {
 func (t *Customer) countAbandoned(talking context.Context) {
 	t.endWait()
 	if talking.Err() == nil {
-		t.registry.Abandoned.Add(1)
+		t.group.Abandoned.Add(1)
 	}
 }
 
-// leave ends a conversation that nobody has taken.
-func (t *Customer) leave(ctx, talking context.Context) error {
+// leave ends a conversation that was started at sent, and that nobody has taken. If an agent has had room for it, that
+// time counts for the routing, or a queue that is stuck would have no figure.
+func (t *Customer) leave(ctx, talking context.Context, sent time.Time) error {
 	t.countAbandoned(talking)
-	return t.registry.Command(ctx, t.conn, "end", object{"conv": t.record.conv})
+	var idle time.Duration
+	now := time.Now()
+	for _, c := range t.arrival.Agents {
+		idle = max(idle, c.idleFor(sent, now))
+	}
+	if idle > time.Second && !t.arrival.heldBack(now.Sub(sent)) { // at the end of a run all agents have room
+		t.group.Routing.Add(idle)
+	}
+	return t.group.Command(ctx, t.conn, "end", object{"conv": t.record.conv})
+}
+
+func (a *Arrival) heldBack(waited time.Duration) bool {
+	return a.HeldBackAt > 0 && waited >= a.HeldBackAt
 }
 
 // answered ends the wait of a conversation that was started at sent.
 func (t *Customer) answered(sent time.Time, offer offered) {
 	t.endWait()
-	if held := t.arrival.HeldBackAt; held > 0 && offer.at.Sub(sent) >= held {
-		return
+	if waited := offer.at.Sub(sent); !t.arrival.heldBack(waited) {
+		t.group.Routing.Add(min(waited, offer.at.Sub(offer.roomSince)))
 	}
-	t.registry.Routing.Add(min(offer.at.Sub(sent), offer.at.Sub(offer.roomSince)))
 }

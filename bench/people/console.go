@@ -159,10 +159,10 @@ func (c *Console) ask(ctx context.Context, requests ...client.Command) {
 	if ctx.Err() != nil {
 		return
 	}
-	due, cancel := context.WithTimeout(ctx, c.registry.Patience)
+	due, cancel := context.WithTimeout(ctx, c.group.Patience)
 	defer cancel()
 	if err := c.conn.DoAll(due, requests...); err != nil && ctx.Err() == nil {
-		c.registry.Fail("console of %s: %v", c.id, err)
+		c.group.Fail("console of %s: %v", c.id, err)
 	}
 }
 
@@ -201,7 +201,7 @@ func (c *Console) signIn(ctx context.Context) error {
 	if c.Supervises {
 		return nil
 	}
-	return c.registry.Command(ctx, c.conn, "presence", object{"state": "accepting"})
+	return c.group.Command(ctx, c.conn, "presence", object{"state": "accepting"})
 }
 
 // load sends what follows each hello.

@@ -48,7 +48,7 @@ func (c *Console) repeatViewing(ctx context.Context) {
 	if ctx.Err() == nil {
 		c.page.viewing.Reset(c.viewingEvery)
 		// As in the console, a refusal is ignored: the conversation may have ended.
-		_ = c.registry.Command(ctx, c.conn, "viewing", object{"conv": c.page.conv, "on": true})
+		_ = c.group.Command(ctx, c.conn, "viewing", object{"conv": c.page.conv, "on": true})
 	}
 }
 

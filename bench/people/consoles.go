@@ -9,7 +9,7 @@ import (
 	"parley/bench/measure"
 )
 
-// Consoles is a group of them.
+// Consoles are those of several people.
 type Consoles []*Console
 
 // Bytes returns what all have received.
@@ -23,7 +23,7 @@ func (all Consoles) Bytes() (sum float64) {
 // await waits until a condition holds for each console.
 func (all Consoles) await(ctx context.Context, what string, holds func(*Console) bool) error {
 	for _, c := range all {
-		for late := time.Now().Add(c.registry.Patience); !holds(c); {
+		for late := time.Now().Add(c.group.Patience); !holds(c); {
 			if !measure.Pause(ctx, 20*time.Millisecond) {
 				return ctx.Err()
 			}
@@ -52,7 +52,7 @@ func (all Consoles) Load(ctx context.Context, progress measure.Progress) error {
 	if err := measure.ForAll("loading consoles", len(all), progress, func(i int) error { return all[i].signIn(ctx) }); err != nil {
 		return fmt.Errorf("load a console: %w", err)
 	}
-	if fault := all[0].registry.Counters.FirstFault(); fault != "" {
+	if fault := all[0].group.Counters.FirstFault(); fault != "" {
 		return fmt.Errorf("load a console: %s", fault)
 	}
 	return all.AwaitShown(ctx, "the first value of a subscription")

@@ -67,7 +67,7 @@ func readCorpus(r io.Reader) ([]Dialogue, error) {
 			continue
 		}
 		var d Dialogue
-		if err := json.Unmarshal(lines.Bytes(), &d); err != nil {
+		if err := json.Unmarshal(bytes.TrimPrefix(lines.Bytes(), []byte("\ufeff")), &d); err != nil {
 			return nil, fmt.Errorf("line %d: %w. Each line is one dialogue, such as %s", n, cmp.Or(lines.Err(), err), exampleDialogue)
 		}
 		turns := d.Turns[:0]

@@ -34,11 +34,11 @@ type Customer struct {
 	StartDue time.Time // of the last start of the schedule
 	Kill     *Kill     // until a message that was sent after it is acknowledged; may be nil
 
-	contact  string
-	registry *Group
-	conn     *client.Session
-	served   atomic.Bool  // an agent holds the present conversation
-	resumed  atomic.Int64 // when a connection to the last gateway was lost and resumed while served, unix ms
+	contact string
+	group   *Group
+	conn    *client.Session
+	served  atomic.Bool  // an agent holds the present conversation
+	resumed atomic.Int64 // when a connection to the last gateway was lost and resumed while served, unix ms
 
 	lines    chan delivery // messages the customer received
 	seen     chan delivery // messages that the watchers received
@@ -62,7 +62,7 @@ func (d *Group) NewCustomer(h Habits) *Customer {
 	if h.Mix != nil {
 		h.Mix.chance = rand.New(rand.NewPCG(uint64(h.Number), 2))
 	}
-	return &Customer{Habits: h, registry: d, seen: make(chan delivery, len(h.Watchers))}
+	return &Customer{Habits: h, group: d, seen: make(chan delivery, len(h.Watchers))}
 }
 
 // Connect makes one attempt to connect as somebody whom the centre does not know.
@@ -72,14 +72,14 @@ func (t *Customer) Connect(ctx context.Context) error {
 	var ok struct {
 		Self actor `json:"self"`
 	}
-	o := t.registry.options(t.registry.customersAt(), hello, t.event)
+	o := t.group.options(t.group.customersAt(), hello, t.event)
 	o.Noted = t.noted
 	conn, err := client.Open(ctx, o, &ok)
 	if err != nil {
 		return err
 	}
 	t.conn, t.contact = conn, ok.Self.ID
-	t.registry.opened(conn, "customer")
+	t.group.opened(conn, "customer")
 	return nil
 }
 
@@ -99,8 +99,8 @@ func (t *Customer) ResumedAt() time.Time { return time.UnixMilli(t.resumed.Load(
 // noted records the return from the last gateway, which is the one that is killed. A customer of another gateway may
 // resume long after the kill, when the mix moves it to the killed one; that says nothing about the failover.
 func (t *Customer) noted(n client.Note) {
-	t.registry.noted(n)
-	survivors := t.registry.Gateways[:len(t.registry.Gateways)-1]
+	t.group.noted(n)
+	survivors := t.group.Gateways[:len(t.group.Gateways)-1]
 	if n.What == client.Resumed && t.served.Load() && !slices.Contains(survivors, n.From) {
 		t.resumed.Store(time.Now().UnixMilli())
 	}
@@ -128,7 +128,7 @@ func (t *Customer) fresh(f client.Frame, now time.Time) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if f.Seq == 1 && f.Ev == "started" {
-		t.mu.track = &sequence{who: "customer", conv: f.Conv, all: t.registry.Counters}
+		t.mu.track = &sequence{who: "customer", conv: f.Conv, all: t.group.Counters}
 	}
 	if t.mu.track == nil || t.mu.track.conv != f.Conv {
 		return false
@@ -147,16 +147,16 @@ func (t *Customer) heard() string {
 // received waits for a message, with the acknowledged number unless that is 0. One that does not come in time is late: only
 // the audit can tell whether it is lost.
 func (t *Customer) received(ctx context.Context, lines <-chan delivery, want delivery, what string) (delivery, error) {
-	got, err := measure.Await(ctx, lines, t.registry.Patience)
+	got, err := measure.Await(ctx, lines, t.group.Patience)
 	for err == nil && got.by != "" && got.by != t.agent { // another agent sees it, to whom it was about to be offered
-		t.registry.Counters.Overheard.Add(1)
-		got, err = measure.Await(ctx, lines, t.registry.Patience)
+		t.group.Counters.Overheard.Add(1)
+		got, err = measure.Await(ctx, lines, t.group.Patience)
 	}
 	switch {
 	case errors.Is(err, measure.ErrPatience):
-		t.registry.Counters.Note(&t.registry.Counters.Late, "%s did not come within %v (%s)", what, t.registry.Patience, want.key)
+		t.group.Counters.Note(&t.group.Counters.Late, "%s did not come within %v (%s)", what, t.group.Patience, want.key)
 	case err == nil && (got.key != want.key || want.seq != 0 && got.seq != want.seq):
-		t.registry.Counters.Note(&t.registry.Counters.OutOfOrder, "%s: %s came as %d instead of %s as %d", what, got.key, got.seq, want.key, want.seq)
+		t.group.Counters.Note(&t.group.Counters.OutOfOrder, "%s: %s came as %d instead of %s as %d", what, got.key, got.seq, want.key, want.seq)
 		err = fmt.Errorf("%s: another line came; %s", what, t.heard())
 	}
 	return got, err

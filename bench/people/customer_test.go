@@ -2,6 +2,7 @@ package people
 
 import (
 	"testing"
+	"time"
 
 	"parley/bench/measure"
 	"parley/client"
@@ -27,5 +28,24 @@ func TestOnlyReturnsFromTheKilledGatewayAreTimed(t *testing.T) {
 				t.Errorf("timed: %v, want %v", got, tt.want)
 			}
 		})
+	}
+}
+
+// An agent with room for two ends both conversations, each with a wrap-up of 30 s.
+func TestAnAgentHasRoomAfterTheWrapUp(t *testing.T) {
+	begin := time.Now()
+	at := func(seconds time.Duration) time.Time { return begin.Add(seconds * time.Second) }
+	a := &agent{limit: 2}
+	a.mu.held = map[string]time.Time{"a": {}, "b": {}}
+	a.release("a", at(30))
+	a.release("b", at(40))
+	a.release("b", at(10)) // the event that it is closed
+	if idle := a.idleFor(begin, at(29)); idle != 0 {
+		t.Errorf("idle for %v during the wrap-up", idle)
+	}
+	a.idleFor(begin, at(30))
+	a.mu.held["c"] = time.Time{}
+	if idle := a.idleFor(begin, at(45)); idle != 5*time.Second {
+		t.Errorf("idle for %v, want the 5 s since the second wrap-up", idle)
 	}
 }

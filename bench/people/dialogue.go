@@ -49,11 +49,11 @@ func (t *Customer) replay(ctx, talking context.Context, d Dialogue) error {
 		sent = t.StartDue
 	}
 	if t.Every == 0 { // the starts are not part of the schedule, and come all at once
-		t.registry.Ack.Add(time.Since(sent))
+		t.group.Ack.Add(time.Since(sent))
 	}
 	conv := t.record.conv
-	slot := t.registry.slot(conv)
-	defer t.registry.forget(conv)
+	slot := t.group.slot(conv)
+	defer t.group.forget(conv)
 	defer t.Record()
 	if _, err := t.received(ctx, t.lines, first, "own first line"); err != nil {
 		return err
@@ -64,8 +64,8 @@ func (t *Customer) replay(ctx, talking context.Context, d Dialogue) error {
 	}
 	t.served.Store(true)
 	defer t.served.Store(false)
-	t.registry.Served.Add(1)
-	defer t.registry.Served.Add(-1)
+	t.group.Served.Add(1)
+	defer t.group.Served.Add(-1)
 	if err := t.converse(ctx, talking, s, slot, d.Turns[1:]); err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (t *Customer) replay(ctx, talking context.Context, d Dialogue) error {
 	}
 	s.console.ended(talking, conv)
 	t.conn.Forget(conv)
-	t.registry.Finished.Add(1)
+	t.group.Finished.Add(1)
 	return nil
 }
 
@@ -94,10 +94,10 @@ func (t *Customer) start(ctx context.Context, text string) (delivery, time.Time,
 	if t.Topic != "" {
 		body["topic"] = t.Topic
 	}
-	for late := time.Now().Add(t.registry.Patience); ; {
+	for late := time.Now().Add(t.group.Patience); ; {
 		var started startAnswer
 		key, sent := t.conn.Key(), time.Now()
-		_, err := t.registry.do(ctx, t.conn, "start", key, body, &started)
+		_, err := t.group.do(ctx, t.conn, "start", key, body, &started)
 		if fixture.CodeOf(err) != "conversation_open" || sent.After(late) || !measure.Pause(ctx, stillOpen) {
 			t.record = entry{conv: started.Conv, keys: []string{key}}
 			return delivery{key: key, seq: started.Seq}, sent, err
@@ -107,7 +107,7 @@ func (t *Customer) start(ctx context.Context, text string) (delivery, time.Time,
 
 // awaitAgent returns the agent who has accepted the conversation. It is nil after an error, and if the customer has left.
 func (t *Customer) awaitAgent(ctx, talking context.Context, slot *agentSide, sent time.Time) (*agent, error) {
-	conv, group := t.record.conv, t.registry
+	conv, group := t.record.conv, t.group
 	waiting, patience := ctx, group.Patience
 	if t.arrival != nil {
 		waiting, patience = talking, time.Until(t.arrival.Due.Add(t.arrival.Patience))
@@ -115,7 +115,7 @@ func (t *Customer) awaitAgent(ctx, talking context.Context, slot *agentSide, sen
 	offer, err := measure.Await(waiting, slot.offers, patience)
 	switch {
 	case err != nil && t.arrival != nil:
-		return nil, t.leave(ctx, talking)
+		return nil, t.leave(ctx, talking, sent)
 	case err != nil:
 		return nil, fmt.Errorf("offer of %s: %w", conv, err)
 	case sent.Before(group.BurstUntil):
@@ -123,7 +123,14 @@ func (t *Customer) awaitAgent(ctx, talking context.Context, slot *agentSide, sen
 	default:
 		group.Offer.Add(offer.at.Sub(sent))
 	}
-	if t.agent, err = measure.Await(ctx, t.assigned, group.Patience); err != nil {
+	if t.arrival != nil { // the offer may lapse, and the next one come much later
+		patience = max(group.Patience, time.Until(t.arrival.Due.Add(t.arrival.Patience)))
+	}
+	t.agent, err = measure.Await(waiting, t.assigned, patience)
+	if err != nil && t.arrival != nil {
+		return nil, t.leave(ctx, talking, sent)
+	}
+	if err != nil {
 		return nil, fmt.Errorf("assignment of %s: %w", conv, err)
 	}
 	if t.arrival != nil {
@@ -143,7 +150,7 @@ func (t *Customer) awaitAgent(ctx, talking context.Context, slot *agentSide, sen
 func (t *Customer) converse(ctx, talking context.Context, s *agent, slot *agentSide, turns []Turn) error {
 	conv := t.record.conv
 	if t.Mix != nil {
-		if err := t.registry.Command(ctx, s.conn, "history", object{"conv": conv}); err != nil {
+		if err := t.group.Command(ctx, s.conn, "history", object{"conv": conv}); err != nil {
 			return err
 		}
 	}
@@ -162,7 +169,7 @@ func (t *Customer) converse(ctx, talking context.Context, s *agent, slot *agentS
 			s.console.show(talking, conv, t.contact)
 		}
 		if err := t.say(ctx, s, slot, conv, turn); err != nil {
-			return fmt.Errorf("%s: %w; %s", conv, err, t.registry.heard(conv))
+			return fmt.Errorf("%s: %w; %s", conv, err, t.group.heard(conv))
 		}
 	}
 	for _, w := range t.Watchers {
@@ -184,15 +191,15 @@ func (t *Customer) end(ctx context.Context, s *agent, conv string) error {
 	if t.arrival != nil {
 		s.release(conv, now.Add(t.arrival.WrapUp))
 	}
-	if err := t.registry.Command(ctx, by, cmd, map[string]any{"conv": conv}); err != nil {
+	if err := t.group.Command(ctx, by, cmd, map[string]any{"conv": conv}); err != nil {
 		return err
 	}
-	survey, err := measure.Await(ctx, t.closed, t.registry.Patience)
+	survey, err := measure.Await(ctx, t.closed, t.group.Patience)
 	if err != nil {
 		return fmt.Errorf("end of %s: %w", conv, err)
 	}
 	if survey && t.Mix.oneOf(rateEvery) {
-		return t.registry.Command(ctx, t.conn, "rate", map[string]any{"conv": conv, "score": "good"})
+		return t.group.Command(ctx, t.conn, "rate", map[string]any{"conv": conv, "score": "good"})
 	}
 	return nil
 }
@@ -238,10 +245,10 @@ func (t *Customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 		return err
 	}
 	line.Acked, line.AckedBy = time.Now(), via
-	t.registry.Ack.Add(line.Acked.Sub(line.Sent))
-	t.registry.MessageAck.Add(line.Acked.Sub(line.Sent))
+	t.group.Ack.Add(line.Acked.Sub(line.Sent))
+	t.group.MessageAck.Add(line.Acked.Sub(line.Sent))
 	if afterKill {
-		t.registry.Recovered.Add(line.Acked.Sub(t.Kill.at))
+		t.group.Recovered.Add(line.Acked.Sub(t.Kill.at))
 		t.Kill = nil
 	}
 	got, err := t.received(ctx, other, delivery{key: line.Key}, "line at the other side")
@@ -249,7 +256,7 @@ func (t *Customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 		return err
 	}
 	line.Delivered = got.at
-	t.registry.Deliver.Add(line.Delivered.Sub(line.Sent))
+	t.group.Deliver.Add(line.Delivered.Sub(line.Sent))
 	if _, err := t.received(ctx, own, delivery{key: line.Key, seq: ok.Seq}, "own line"); err != nil {
 		return err
 	}
@@ -259,11 +266,11 @@ func (t *Customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 		}
 	}
 	if len(t.Watchers) > 0 {
-		t.registry.Watched.Add(time.Since(line.Sent))
+		t.group.Watched.Add(time.Since(line.Sent))
 	}
-	t.registry.Messages.Add(1)
-	if t.registry.Watch != nil {
-		t.registry.Watch(line)
+	t.group.Messages.Add(1)
+	if t.group.Watch != nil {
+		t.group.Watch(line)
 	}
 	if t.Mix != nil {
 		return t.follow(ctx, to, s, slot, conv, got.seq)
@@ -273,7 +280,7 @@ func (t *Customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 
 // post sends a message or a note, and records it for the audit.
 func (t *Customer) post(ctx context.Context, by *client.Session, cmd, key string, body, ok any) (via string, err error) {
-	via, err = t.registry.do(ctx, by, cmd, key, body, ok)
+	via, err = t.group.do(ctx, by, cmd, key, body, ok)
 	if err == nil {
 		t.record.keys = append(t.record.keys, key)
 	} else {
@@ -284,13 +291,13 @@ func (t *Customer) post(ctx context.Context, by *client.Session, cmd, key string
 
 // Record adds the present conversation to those of the audit.
 func (t *Customer) Record() {
-	if t.registry.Audit {
-		t.registry.ledger.add(t.record)
+	if t.group.Audit {
+		t.group.ledger.add(t.record)
 	}
 }
 
-// Enter starts a conversation without waiting for an agent.
-func (t *Customer) Enter(ctx context.Context) error {
+// Start starts a conversation without waiting for an agent.
+func (t *Customer) Start(ctx context.Context) error {
 	first, _, err := t.start(ctx, "Hello")
 	if err == nil {
 		_, err = t.received(ctx, t.lines, first, "own first line")
@@ -298,7 +305,7 @@ func (t *Customer) Enter(ctx context.Context) error {
 	return err
 }
 
-// Echo sends a message after Enter, and waits until it comes back with its acknowledged number.
+// Echo sends a message after Start, and waits until it comes back with its acknowledged number.
 func (t *Customer) Echo(ctx context.Context) error {
 	var ok sendAnswer
 	key := t.conn.Key()

@@ -53,11 +53,11 @@ func (t *Customer) arrive(ctx, talking context.Context) (bool, error) {
 	for failures := 0; ; { // the time for which a busy server has the customer wait does not use up the patience
 		err := t.Connect(ctx)
 		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == protocol.Busy && t.Mix.Outage {
-			t.registry.Counters.TurnedAway.Add(1)
+			t.group.Counters.TurnedAway.Add(1)
 			if !measure.Pause(talking, max(time.Second, time.Duration(refusal.RetryAfterMS)*time.Millisecond)) {
 				return false, nil
 			}
-		} else if failures++; err == nil || !t.Mix.Outage || time.Duration(failures)*time.Second > t.registry.Patience || !measure.Pause(ctx, time.Second) {
+		} else if failures++; err == nil || !t.Mix.Outage || time.Duration(failures)*time.Second > t.group.Patience || !measure.Pause(ctx, time.Second) {
 			return true, err
 		}
 	}
@@ -68,12 +68,12 @@ func (t *Customer) compose(ctx context.Context, from *client.Session, conv strin
 	if t.Mix.oneOf(reconnectEvery) {
 		t.changePage()
 	}
-	return t.registry.Command(ctx, from, "typing", &protocol.Typing{Conv: conv, On: true})
+	return t.group.Command(ctx, from, "typing", &protocol.Typing{Conv: conv, On: true})
 }
 
 // follow is what follows a message, which its reader got as seq.
 func (t *Customer) follow(ctx context.Context, reader *client.Session, s *agent, slot *agentSide, conv string, seq uint64) error {
-	if err := t.registry.Command(ctx, reader, "marks", &protocol.Marks{Conv: conv, Delivered: seq, Seen: seq}); err != nil {
+	if err := t.group.Command(ctx, reader, "marks", &protocol.Marks{Conv: conv, Delivered: seq, Seen: seq}); err != nil {
 		return err
 	}
 	if reader == s.conn || !t.Mix.oneOf(noteEvery) {
@@ -90,7 +90,7 @@ func (t *Customer) follow(ctx context.Context, reader *client.Session, s *agent,
 
 // changePage connects again: at the next gateway, or for an arrival at the same one, because the next may be dead.
 func (t *Customer) changePage() {
-	gateways := t.registry.Gateways
+	gateways := t.group.Gateways
 	if len(gateways) == 1 || t.arrival != nil {
 		t.conn.Reconnect()
 		return
@@ -108,10 +108,10 @@ func (w *Watcher) Supervise(ctx, talking context.Context, every time.Duration, c
 		case 2:
 			cmd, body = "report", map[string]any{"metric": "volume", "since": now.Add(-time.Hour).UnixMilli(), "until": now.UnixMilli()}
 		}
-		if err := w.registry.Command(ctx, w.conn, cmd, body); err != nil {
+		if err := w.group.Command(ctx, w.conn, cmd, body); err != nil {
 			return fmt.Errorf("supervisor: %w", err)
 		}
-		w.registry.Queries.Add(time.Since(now))
+		w.group.Queries.Add(time.Since(now))
 	}
 	return nil
 }

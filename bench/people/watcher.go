@@ -16,10 +16,10 @@ const PerWatcher = 25
 
 // Watcher follows conversations of others: a supervisor who opens them, or an agent who is invited to them.
 type Watcher struct {
-	id       string
-	invited  bool
-	conn     *client.Session
-	registry *Group
+	id      string
+	invited bool
+	conn    *client.Session
+	group   *Group
 
 	mu struct {
 		sync.Mutex
@@ -35,7 +35,7 @@ type followed struct {
 
 // StartWatcher signs a watcher in. A supervisor also subscribes to the figures of queues and agents.
 func (d *Group) StartWatcher(ctx context.Context, token string, invited bool) (w *Watcher, err error) {
-	w = &Watcher{registry: d, invited: invited}
+	w = &Watcher{group: d, invited: invited}
 	w.mu.followed = map[string]*followed{}
 	var hello struct {
 		Self actor `json:"self"`
@@ -58,21 +58,21 @@ func (d *Group) StartWatcher(ctx context.Context, token string, invited bool) (w
 
 // open follows a conversation of the owner, and sends its messages to lines, which must have room for them.
 func (w *Watcher) open(ctx context.Context, conv string, owner *agent, lines chan<- delivery) error {
-	f := &followed{track: sequence{who: "watcher", conv: conv, all: w.registry.Counters}, lines: lines, offers: make(chan string, 1)}
+	f := &followed{track: sequence{who: "watcher", conv: conv, all: w.group.Counters}, lines: lines, offers: make(chan string, 1)}
 	w.mu.Lock()
 	w.mu.followed[conv] = f
 	w.mu.Unlock()
 	if !w.invited {
-		return w.registry.Command(ctx, w.conn, "open", map[string]any{"conv": conv})
+		return w.group.Command(ctx, w.conn, "open", map[string]any{"conv": conv})
 	}
-	if err := w.registry.Command(ctx, owner.conn, "invite", map[string]any{"conv": conv, "agent": w.id}); err != nil {
+	if err := w.group.Command(ctx, owner.conn, "invite", map[string]any{"conv": conv, "agent": w.id}); err != nil {
 		return err
 	}
-	offer, err := measure.Await(ctx, f.offers, w.registry.Patience)
+	offer, err := measure.Await(ctx, f.offers, w.group.Patience)
 	if err != nil {
 		return fmt.Errorf("invitation: %w", err)
 	}
-	return w.registry.Command(ctx, w.conn, "accept", map[string]any{"conv": conv, "offer": offer})
+	return w.group.Command(ctx, w.conn, "accept", map[string]any{"conv": conv, "offer": offer})
 }
 
 // close stops following. An invited agent leaves when the conversation is resolved.
@@ -84,7 +84,7 @@ func (w *Watcher) close(ctx context.Context, conv string) error {
 	if w.invited {
 		return nil
 	}
-	return w.registry.Command(ctx, w.conn, "close", map[string]any{"conv": conv})
+	return w.group.Command(ctx, w.conn, "close", map[string]any{"conv": conv})
 }
 
 func (w *Watcher) event(f client.Frame) {

@@ -2,9 +2,6 @@ package reporting
 
 import (
 	"cmp"
-
-	"parley/bench/measure"
-
 	_ "embed"
 	"encoding/json"
 	"fmt"
@@ -16,6 +13,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"parley/bench/measure"
 )
 
 //go:embed report.html

@@ -25,10 +25,10 @@ type Point struct{ Seconds, Value float64 }
 
 // drawing is a plot in a box of 100 by 100.
 type drawing struct {
-	Paths            []string
-	Top, Middle, End string // labels of the axes
-	Limit            string // empty: it is outside of the box
-	Marks            []string
+	Paths                  []string
+	Top, Middle, Half, End string // labels of the axes
+	Limit                  string // empty: it is outside of the box
+	Marks                  []string
 }
 
 // Draw returns nil for a plot without a line.
@@ -51,9 +51,9 @@ func (p Plot) Draw() *drawing {
 	most = max(most, 1)
 	step := math.Pow(10, math.Floor(math.Log10(most)))
 	top := math.Ceil(most/step) * step
-	d := &drawing{Top: number(top), Middle: number(top / 2), End: number(math.Round(end)) + " s"}
+	d := &drawing{Top: number(top), Middle: number(top / 2), Half: number(end/2) + " s", End: number(end) + " s"}
 	if end > 10*60 {
-		d.End = fmt.Sprintf("%.0f min", end/60)
+		d.Half, d.End = fmt.Sprintf("%.3g min", end/120), fmt.Sprintf("%.0f min", end/60)
 	}
 	if p.Limit > 0 && p.Limit <= top {
 		d.Limit = fmt.Sprintf("%.2f", 100-100*p.Limit/top)

@@ -29,7 +29,7 @@ func (r Runner) Capacity(ctx context.Context, search scenario.Capacity) (report 
 // RemoteCapacity is like Capacity, on the running cluster whose gateways are search.URL and search.Others.
 func RemoteCapacity(ctx context.Context, search scenario.Capacity) (*scenario.CapacityReport, error) {
 	step := func(ctx context.Context, run scenario.Chats) (*scenario.Report, error) { return run.Run(ctx) }
-	return OnRemote(ctx, search.Chats, func(ctx context.Context) (*scenario.CapacityReport, error) {
+	return onRemote(ctx, search.Chats, func(ctx context.Context) (*scenario.CapacityReport, error) {
 		return search.Run(ctx, measure.MaxConnections(), step)
 	})
 }

@@ -38,7 +38,7 @@ func (r Runner) Centre(ctx context.Context, run scenario.Centre, tenth bool) (_ 
 func (r Runner) measureCentre(ctx context.Context, run scenario.Centre) (size scenario.CentreSize, err error) {
 	run.Progress(fmt.Sprintf("the centre of %d agents:", run.Agents), 0, 0)
 	if run.Borrowed {
-		return OnRemote(ctx, run.Chats, run.Run)
+		return onRemote(ctx, run.Chats, run.Run)
 	}
 	if r.Profile != "" {
 		r.Profile = filepath.Join(r.Profile, strconv.Itoa(run.Agents))

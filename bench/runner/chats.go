@@ -28,12 +28,12 @@ func (r Runner) Failover(ctx context.Context, run scenario.Chats, floor bool) (*
 // Remote is like Chats, on the running server at run.URL.
 func (r Runner) Remote(ctx context.Context, run scenario.Chats, floor bool) (*scenario.Report, error) {
 	return r.rounds(ctx, run, floor, func(ctx context.Context, run scenario.Chats) (*scenario.Report, error) {
-		return OnRemote(ctx, run, run.Run)
+		return onRemote(ctx, run, run.Run)
 	})
 }
 
-// OnRemote measures a scenario on the running cluster that has its gateways. It goes on while one of them is left.
-func OnRemote[R any](ctx context.Context, at scenario.Chats, run func(context.Context) (R, error)) (report R, err error) {
+// onRemote measures a scenario on the running cluster that has its gateways. It goes on while one of them is left.
+func onRemote[R any](ctx context.Context, at scenario.Chats, run func(context.Context) (R, error)) (report R, err error) {
 	err = scenario.WhileReachable(ctx, at.Gateways(), func(ctx context.Context) error {
 		report, err = run(ctx)
 		return err

@@ -6,14 +6,14 @@ import (
 	"time"
 
 	"parley/bench/fixture"
-	"parley/bench/loadtest"
+	"parley/bench/loadgen"
 	"parley/bench/measure"
 	"parley/cluster/rebalancer"
 	"parley/node/admin"
 )
 
 // LoadTest plays a scenario on a new server or cluster. It goes on if a node dies.
-func (r Runner) LoadTest(ctx context.Context, s *loadtest.Scenario, o loadtest.Options) (result *loadtest.Result, err error) {
+func (r Runner) LoadTest(ctx context.Context, s *loadgen.Scenario, o loadgen.Options) (result *loadgen.Result, err error) {
 	err = r.onNodes(ctx, measure.MaxConnections(), o.Progress, func(nodes []*child) error {
 		o.API = &fixture.API{}
 		var ops []admin.Client
@@ -25,7 +25,7 @@ func (r Runner) LoadTest(ctx context.Context, s *loadtest.Scenario, o loadtest.O
 		if o.API.Token, err = fixture.Administrator(ctx, nodes[0].URL, nodes[0].AdminURL); err != nil {
 			return err
 		}
-		result, err = loadtest.Run(ctx, s, o)
+		result, err = loadgen.Run(ctx, s, o)
 		return err
 	})
 	return result, err

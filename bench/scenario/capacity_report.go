@@ -40,22 +40,12 @@ type CapacityReport struct {
 
 	measure.Profile // of the last step
 
-	Lost       int64  `json:"lost"`
-	Duplicated int64  `json:"duplicated"`
-	OutOfOrder int64  `json:"out_of_order"`
-	Audited    int64  `json:"audited"`
-	FirstFault string `json:"first_fault,omitempty"`
+	measure.Faults
 }
-
-// OK reports whether no message was lost, duplicated or out of order.
-func (r *CapacityReport) OK() bool { return r.Lost == 0 && r.Duplicated == 0 && r.OutOfOrder == 0 }
 
 func (r *CapacityReport) add(s Step, run *Report) {
 	r.Steps, r.Profile, r.LoadAverage = append(r.Steps, s), run.Profile, measure.LoadAverage()
-	r.Lost, r.Duplicated, r.OutOfOrder, r.Audited = r.Lost+run.Lost, r.Duplicated+run.Duplicated, r.OutOfOrder+run.OutOfOrder, r.Audited+run.Audited
-	if r.FirstFault == "" || !run.OK() {
-		r.FirstFault = run.FirstFault
-	}
+	r.Add(run.Faults)
 }
 
 // conclude derives the figures from the steps.
@@ -94,11 +84,8 @@ func (r *CapacityReport) Write(w io.Writer) {
 		fmt.Fprintf(w, "  not included    people acted %v times as fast as real ones, so a real centre has %[1]v times as many\n", speed)
 		fmt.Fprintln(w, "                  connections, open conversations, agents and supervisors. Their memory and upkeep are left out")
 	}
-	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d; %d conversations read again\n", r.Lost, r.Duplicated, r.OutOfOrder, r.Audited)
+	r.WriteFaults(w, "", "")
 	r.Profile.Write(w)
-	if r.FirstFault != "" {
-		fmt.Fprintf(w, "  first fault: %s\n", r.FirstFault)
-	}
 }
 
 func (r *CapacityReport) writeSteps(w io.Writer) {

@@ -103,7 +103,7 @@ func TestWhatEndsTheSearch(t *testing.T) {
 			run.Noted(client.Note{What: client.Refused, Code: protocol.RateLimited})
 			return nil, context.Canceled
 		}, 4000, "limits.starts_minute"},
-		{"a lost message", 19_500, func(Chats) (*Report, error) { return &Report{Lost: 1}, nil }, 4000, "lost 1"},
+		{"a lost message", 19_500, func(Chats) (*Report, error) { return &Report{Faults: measure.Faults{Lost: 1}}, nil }, 4000, "lost 1"},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {

@@ -75,7 +75,7 @@ type centreRun struct {
 	group                                 *people.Group
 	inboxes                               []string
 	everybody, agents, supervisors, walls people.Consoles
-	noGap                                 bool // as in mix
+	noGap                                 bool // as in people.Mix
 	killed                                time.Time
 	report                                CentreSize
 }
@@ -252,7 +252,7 @@ func (r *centreRun) changeSettings(ctx, working context.Context) {
 		case 1:
 			cmd, body = "put_member", object{"queue": f.ID(id.Queue, i%r.Queues), "agent": f.ID(id.Agent, i), "rank": 2}
 		case 2:
-			cmd, body = "put_queue", object{"id": f.ID(id.Queue, 0), "name": name, "pool": f.ID(id.Pool, 0)}
+			cmd, body = "put_queue", object{"id": f.ID(id.Queue, 0), "name": name}
 		case 3:
 			cmd, body = "put_label", object{"id": f.ID(id.Label, 0), "name": name}
 		}

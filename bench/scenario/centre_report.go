@@ -67,22 +67,15 @@ type CentreSize struct {
 	ShowSeconds float64           `json:"show_seconds,omitempty"`
 	ShowAck     measure.Quantiles `json:"show_ack_ms,omitzero"`
 
-	Lost       int64  `json:"lost"`
-	Late       int64  `json:"late"`
-	Duplicated int64  `json:"duplicated"`
-	OutOfOrder int64  `json:"out_of_order"`
-	Failed     int64  `json:"failed"`
-	TurnedAway int64  `json:"turned_away"` // as in counters
-	Audited    int64  `json:"audited"`
-	FirstFault string `json:"first_fault,omitempty"`
+	measure.Faults
+	Failed     int64 `json:"failed"`
+	TurnedAway int64 `json:"turned_away"` // as in counters
 
 	measure.Profile
 }
 
 func (s *CentreSize) tell(t *measure.Counters) {
-	s.Lost, s.Duplicated, s.OutOfOrder, s.Failed = t.Lost.Load(), t.Duplicated.Load(), t.OutOfOrder.Load(), t.Failed.Load()
-	s.Late = t.Late.Load()
-	s.Audited, s.TurnedAway, s.FirstFault = t.Audited.Load(), t.TurnedAway.Load(), t.FirstFault()
+	s.Faults, s.Failed, s.TurnedAway = t.Faults(), t.Failed.Load(), t.TurnedAway.Load()
 }
 
 // Compare returns the report of c and its tenth.
@@ -92,10 +85,7 @@ func (c Centre) Compare(started time.Time, small, large CentreSize) *CentreRepor
 }
 
 // OK reports whether no message was lost, late, duplicated or out of order.
-func (r *CentreReport) OK() bool {
-	s, l := r.Small, r.Large
-	return s.Lost+s.Late+s.Duplicated+s.OutOfOrder+l.Lost+l.Late+l.Duplicated+l.OutOfOrder == 0
-}
+func (r *CentreReport) OK() bool { return r.Small.OK() && r.Large.OK() }
 
 // Write prints the report for people.
 func (r *CentreReport) Write(w io.Writer) {
@@ -151,11 +141,7 @@ func (r *CentreReport) Write(w io.Writer) {
 		}
 	}
 	for _, size := range sizes {
-		fmt.Fprintf(w, "  %d agents: lost %d, duplicated %d, out of order %d, failed %d, late %d; %d conversations read again\n",
-			size.Agents, size.Lost, size.Duplicated, size.OutOfOrder, size.Failed, size.Late, size.Audited)
-		if size.FirstFault != "" {
-			fmt.Fprintf(w, "  first fault: %s\n", size.FirstFault)
-		}
+		size.WriteFaults(w, fmt.Sprint(size.Agents, " agents: "), fmt.Sprint(", failed ", size.Failed))
 		size.Profile.Write(w)
 	}
 	writeVerdict(w, r.OK() && s.Failed+l.Failed == 0)

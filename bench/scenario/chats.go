@@ -1,5 +1,5 @@
 // Package scenario has the fixed scenarios of parley bench. Each keeps a number of conversations going, while those of
-// package loadtest arrive by a schedule.
+// package loadgen arrive by a schedule.
 package scenario
 
 import (
@@ -49,7 +49,7 @@ type Chats struct {
 	Open      int     // further conversations, which wait in a queue of their own
 	Watchers  int     // supervisors who follow each conversation
 	Invited   int     // agents who are invited to each conversation
-	Mixed     bool    // people also do what mixed.go describes; needs Rate
+	Mixed     bool    // people also do what people.Mix describes; needs Rate
 	Kill      func()  // called after half of the duration; may be nil
 
 	Pace            time.Duration                 // between two messages of a conversation, from half to one and a half of it; 0 = none
@@ -59,7 +59,7 @@ type Chats struct {
 	Trend           bool                          // record how memory, disk and delays change during the measurement
 	Indexes         bool                          // afterwards, measure the work of the indexes; ignored without PIDs and Ops
 	Ended           func()                        // called when the measurement has ended, with that work; may be nil
-	Audit           bool                          // read every finished conversation again at the end, from each node in turn
+	Audit           bool                          // read every conversation again at the end, from each node in turn
 	Stop            <-chan struct{}               // closed: the measurement ends before its duration; may be nil
 	Opened          func(*client.Session, string) // called with each session, and whether it is a customer's or an agent's; may be nil
 	Watch           func(people.Message)          // called with each delivered message, from many goroutines; may be nil

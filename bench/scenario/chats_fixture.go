@@ -23,7 +23,7 @@ func (c Chats) withFixture(ctx context.Context, limit int, use func(*fixture.Fix
 		return use(nil)
 	}
 	f, err := fixture.Begin(ctx, fixture.Options{
-		API: &fixture.API{Gateways: c.Gateways(), Token: c.Token}, Borrowed: c.Borrowed, Webhooks: c.Webhook, Limit: limit,
+		API: &fixture.API{Gateways: c.Gateways(), Token: c.Token}, Borrowed: c.Borrowed, Webhooks: c.Webhook, OnlyOwnWebhook: c.Webhook, Limit: limit,
 		Progress: c.Progress,
 	})
 	if err != nil {
@@ -31,9 +31,6 @@ func (c Chats) withFixture(ctx context.Context, limit int, use func(*fixture.Fix
 	}
 	if c.Borrowed {
 		c.Progress(f.Notice(), 0, 0)
-	}
-	for _, exposed := range f.Exposed {
-		c.Progress("This cluster of 0.5.0 applies "+exposed+" to the simulated conversations too.", 0, 0)
 	}
 	return errors.Join(use(f), f.Remove(ctx))
 }

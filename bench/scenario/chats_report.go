@@ -12,39 +12,34 @@ import (
 
 // Report is the result of one scenario, as --json writes it.
 type Report struct {
-	Scenario        string             `json:"scenario"`
-	Settings        reporting.Settings `json:"settings"`
-	Conversations   int                `json:"conversations"` // at the same time
-	Finished        int64              `json:"finished"`      // complete dialogues
-	Agents          int                `json:"agents"`
-	Seconds         float64            `json:"seconds"`
-	Messages        int64              `json:"messages"` // acknowledged and delivered
-	Rate            float64            `json:"rate_per_s"`
-	Ack             measure.Quantiles  `json:"ack_ms"`
-	MessageAck      measure.Quantiles  `json:"message_ack_ms"` // without the messages that start a conversation
-	Deliver         measure.Quantiles  `json:"deliver_ms"`
-	Offer           measure.Quantiles  `json:"offer_ms"` // start sent to offer frame at the agent, without BurstOffer
-	Lost            int64              `json:"lost" bench:"sum"`
-	Late            int64              `json:"late" bench:"sum"` // did not reach a reader within the patience
-	Duplicated      int64              `json:"duplicated" bench:"sum"`
-	OutOfOrder      int64              `json:"out_of_order" bench:"sum"`
-	Failed          int64              `json:"failed" bench:"sum"`    // commands that were refused permanently, and interrupted conversations; not part of lost
-	Taken           int64              `json:"taken" bench:"sum"`     // conversations that were taken from an agent who had not left
-	Refused         int64              `json:"refused" bench:"sum"`   // commands that were refused for now, and repeated
-	Repeated        int64              `json:"repeated" bench:"sum"`  // commands that were repeated after a lost connection or without an answer
-	Resumed         int64              `json:"resumed" bench:"sum"`   // connections that were lost and resumed
-	Overheard       int64              `json:"overheard" bench:"sum"` // messages that an agent got without being assigned
-	Audited         int64              `json:"audited" bench:"sum"`   // conversations that were read again at the end
-	ServerCPU       float64            `json:"server_cpu_us_per_message"`
-	ConversationCPU float64            `json:"cpu_us_per_conversation"` // of the server, with all messages of the conversation; 0 = none finished
-	ClientCPU       float64            `json:"client_cpu_us_per_message"`
-	ServerRSS       float64            `json:"server_rss_bytes_per_connection"`
-	Fdatasync       measure.Quantiles  `json:"fdatasync_ms"`
-	Commit          string             `json:"commit"`
-	LoadAverage     float64            `json:"load_average"`
-	Durable         bool               `json:"durable"` // acknowledged means on disk
-	Started         time.Time          `json:"started"`
-	FirstFault      string             `json:"first_fault,omitempty"`
+	Scenario      string             `json:"scenario"`
+	Settings      reporting.Settings `json:"settings"`
+	Conversations int                `json:"conversations"` // at the same time
+	Finished      int64              `json:"finished"`      // complete dialogues
+	Agents        int                `json:"agents"`
+	Seconds       float64            `json:"seconds"`
+	Messages      int64              `json:"messages"` // acknowledged and delivered
+	Rate          float64            `json:"rate_per_s"`
+	Ack           measure.Quantiles  `json:"ack_ms"`
+	MessageAck    measure.Quantiles  `json:"message_ack_ms"` // without the messages that start a conversation
+	Deliver       measure.Quantiles  `json:"deliver_ms"`
+	Offer         measure.Quantiles  `json:"offer_ms"` // start sent to offer frame at the agent, without BurstOffer
+	measure.Faults
+	Failed          int64             `json:"failed" bench:"sum"`    // commands that were refused permanently, and interrupted conversations; not part of lost
+	Taken           int64             `json:"taken" bench:"sum"`     // conversations that were taken from an agent who had not left
+	Refused         int64             `json:"refused" bench:"sum"`   // commands that were refused for now, and repeated
+	Repeated        int64             `json:"repeated" bench:"sum"`  // commands that were repeated after a lost connection or without an answer
+	Resumed         int64             `json:"resumed" bench:"sum"`   // connections that were lost and resumed
+	Overheard       int64             `json:"overheard" bench:"sum"` // messages that an agent got without being assigned
+	ServerCPU       float64           `json:"server_cpu_us_per_message"`
+	ConversationCPU float64           `json:"cpu_us_per_conversation"` // of the server, with all messages of the conversation; 0 = none finished
+	ClientCPU       float64           `json:"client_cpu_us_per_message"`
+	ServerRSS       float64           `json:"server_rss_bytes_per_connection"`
+	Fdatasync       measure.Quantiles `json:"fdatasync_ms"`
+	Commit          string            `json:"commit"`
+	LoadAverage     float64           `json:"load_average"`
+	Durable         bool              `json:"durable"` // acknowledged means on disk
+	Started         time.Time         `json:"started"`
 
 	// With several nodes, the CPU time of the server is that of all together.
 	CPUPercent float64      `json:"server_cpu_percent,omitempty"`    // of one core
@@ -120,14 +115,9 @@ func (r *Report) Compare(f *Report) {
 func (r *Report) Keep(rounds []*Report) { r.Rounds = rounds }
 
 func (r *Report) tell(t *measure.Counters) {
-	r.Lost, r.Duplicated, r.OutOfOrder, r.Failed, r.Taken = t.Lost.Load(), t.Duplicated.Load(), t.OutOfOrder.Load(), t.Failed.Load(), t.Taken.Load()
-	r.Refused, r.Repeated, r.Resumed, r.Audited = t.Refused.Load(), t.Repeated.Load(), t.Resumed.Load(), t.Audited.Load()
-	r.Late = t.Late.Load()
-	r.FirstFault, r.Overheard = t.FirstFault(), t.Overheard.Load()
+	r.Faults, r.Failed, r.Taken, r.Overheard = t.Faults(), t.Failed.Load(), t.Taken.Load(), t.Overheard.Load()
+	r.Refused, r.Repeated, r.Resumed = t.Refused.Load(), t.Repeated.Load(), t.Resumed.Load()
 }
-
-// OK reports whether no message was lost, late, duplicated or out of order.
-func (r *Report) OK() bool { return r.Lost+r.Late+r.Duplicated+r.OutOfOrder == 0 }
 
 // Write prints the report for people.
 func (r *Report) Write(w io.Writer) {
@@ -164,8 +154,7 @@ func (r *Report) Write(w io.Writer) {
 	if r.OfferOfAck > 0 {
 		fmt.Fprintf(w, "  offer           %.1f times an ack at p50, %.1f times at p99\n", r.OfferOfAck, r.OfferOfAckP99)
 	}
-	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d, refused %d, late %d; %d conversations read again\n",
-		r.Lost, r.Duplicated, r.OutOfOrder, r.Failed, r.Late, r.Audited)
+	r.WriteFaults(w, "", fmt.Sprint(", refused ", r.Failed))
 	if r.Refused+r.Repeated+r.Resumed > 0 {
 		fmt.Fprintf(w, "  %d connections came back, %d commands were sent again, %d refused for now\n", r.Resumed, r.Repeated, r.Refused)
 	}
@@ -189,9 +178,6 @@ func (r *Report) Write(w io.Writer) {
 	}
 	r.Trend.write(w)
 	r.Profile.Write(w)
-	if r.FirstFault != "" {
-		fmt.Fprintf(w, "  first fault: %s\n", r.FirstFault)
-	}
 	writeVerdict(w, r.OK() && r.Failed == 0)
 }
 

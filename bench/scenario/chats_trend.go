@@ -4,9 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
-	"path/filepath"
 	"time"
 
 	"parley/bench/measure"
@@ -93,7 +91,7 @@ func (c Chats) recordTrend(ctx context.Context, begin time.Time, acks, queries *
 			// These are read in the middle, because all conversations end with the last interval.
 			if left == readings/2 {
 				m, _ := measure.ReadMetrics(ctx, c.Ops) // a failure leaves a gap in the charts
-				s.Goroutines, s.Entities, s.Disk = m["go_goroutines"]/nodes, m["parley_entities"]/nodes, folderBytes(c.Folders)/nodes
+				s.Goroutines, s.Entities, s.Disk = m["go_goroutines"]/nodes, m["parley_entities"]/nodes, measure.FolderBytes(c.Folders...)/nodes
 			}
 		}
 		own, _ := measure.ReadUsage(os.Getpid())
@@ -101,17 +99,4 @@ func (c Chats) recordTrend(ctx context.Context, begin time.Time, acks, queries *
 		trend = append(trend, s)
 	}
 	return trend
-}
-
-// folderBytes returns the size of all files in some folders. It skips those that are removed meanwhile.
-func folderBytes(folders []string) (sum float64) {
-	for _, folder := range folders {
-		_ = filepath.Walk(folder, func(_ string, info fs.FileInfo, err error) error {
-			if err == nil && info.Mode().IsRegular() {
-				sum += float64(info.Size())
-			}
-			return nil
-		})
-	}
-	return sum
 }

@@ -85,7 +85,7 @@ func Compare(ctx context.Context, rounds int, progress func(stage string, done, 
 			c.Conversations, c.Seconds = r.Conversations, min(cmp.Or(c.Seconds, r.Seconds), r.Seconds)
 			results[i] = append(results[i], &Result{Name: all[i].Name, Stores: all[i].Stores, Seconds: r.Seconds, Cold: r.Cold,
 				Rate: r.Rate, ServerCPU: r.ServerCPU, ClientCPU: r.ClientCPU,
-				Ack: r.Ack, Deliver: r.Deliver, Faults: r.Lost + r.Duplicated + r.OutOfOrder + r.Failed, FirstFault: r.FirstFault})
+				Ack: r.Ack, Deliver: r.Deliver, Faults: r.Wrong() + r.Failed, FirstFault: r.FirstFault})
 		}
 		for _, of := range results {
 			of[round].EngineToServer, of[round].OfFloor = results[0][round].of(of[round]), of[round].of(results[1][round])

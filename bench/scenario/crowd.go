@@ -51,12 +51,7 @@ type CrowdReport struct {
 
 	measure.Profile
 
-	Lost       int64  `json:"lost" bench:"sum"`
-	Late       int64  `json:"late" bench:"sum"`
-	Duplicated int64  `json:"duplicated" bench:"sum"`
-	OutOfOrder int64  `json:"out_of_order" bench:"sum"`
-	Audited    int64  `json:"audited" bench:"sum"` // conversations that were read again at the end
-	FirstFault string `json:"first_fault,omitempty"`
+	measure.Faults
 
 	Rounds []*CrowdReport `json:"rounds,omitempty"` // if there were several; the other figures are their medians
 }
@@ -99,7 +94,7 @@ func (c Crowd) run(ctx context.Context, all *measure.Counters) (*CrowdReport, er
 		return nil
 	})
 	if err == nil && c.Inbox != "" {
-		rep.Conversation, err = c.grow(ctx, "beginning conversations", func(i int) error { return talks[i].Enter(ctx) })
+		rep.Conversation, err = c.grow(ctx, "beginning conversations", func(i int) error { return talks[i].Start(ctx) })
 	}
 	if err == nil && c.Inbox != "" && c.Storm { // the storm is short, so it ends before the search index begins
 		err = awaitIdle(ctx, []int{c.PID}, c.Connections, 0, c.Progress)
@@ -121,8 +116,7 @@ func (c Crowd) run(ctx context.Context, all *measure.Counters) (*CrowdReport, er
 	if err == nil && c.Inbox != "" {
 		err = c.check(ctx, group, talks)
 	}
-	rep.Audited, rep.Late = all.Audited.Load(), all.Late.Load()
-	rep.Lost, rep.Duplicated, rep.OutOfOrder, rep.FirstFault = all.Lost.Load(), all.Duplicated.Load(), all.OutOfOrder.Load(), all.FirstFault()
+	rep.Faults = all.Faults()
 	rep.LoadAverage = measure.LoadAverage()
 	if err != nil && rep.OK() {
 		return nil, err
@@ -173,9 +167,6 @@ func (r *CrowdReport) Compare(floor *CrowdReport) {
 // Keep adds the reports of the rounds.
 func (r *CrowdReport) Keep(rounds []*CrowdReport) { r.Rounds = rounds }
 
-// OK reports whether no message was lost, late, duplicated or out of order.
-func (r *CrowdReport) OK() bool { return r.Lost+r.Late+r.Duplicated+r.OutOfOrder == 0 }
-
 // Write prints the report for people.
 func (r *CrowdReport) Write(w io.Writer) {
 	fmt.Fprintf(w, "%s: %d connections, load %.2f, commit %s\n", r.Settings.Heading(r.Scenario), r.Connections, r.LoadAverage, r.Commit)
@@ -195,14 +186,10 @@ func (r *CrowdReport) Write(w io.Writer) {
 		fmt.Fprintf(w, "  against it      %.2f of the rate, %.2f times the CPU, %.2f times the p99 of a resume\n", r.RateOfFloor, r.CPUOfFloor, r.ResumeOfFloor)
 		r.Settings.WriteBias(w)
 	}
-	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d, late %d; %d conversations read again\n",
-		r.Lost, r.Duplicated, r.OutOfOrder, r.Late, r.Audited)
+	r.WriteFaults(w, "", "")
 	if len(r.Rounds) > 0 {
 		fmt.Fprintf(w, "  medians of %d rounds\n", len(r.Rounds))
 	}
 	r.Profile.Write(w)
-	if r.FirstFault != "" {
-		fmt.Fprintf(w, "  first fault: %s\n", r.FirstFault)
-	}
 	writeVerdict(w, r.OK())
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"parley/bench/fixture"
+	"parley/bench/measure"
 	"parley/bench/people"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
@@ -107,7 +108,7 @@ func TestTheTokenOfAnAgentIsRefused(t *testing.T) {
 }
 
 func TestReportWithFaultsIsNotOK(t *testing.T) {
-	for _, r := range []Report{{Lost: 1}, {Late: 1}, {Duplicated: 1}, {OutOfOrder: 1}} {
+	for _, r := range []measure.Faults{{Lost: 1}, {Late: 1}, {Duplicated: 1}, {OutOfOrder: 1}} {
 		if r.OK() {
 			t.Errorf("%+v is OK", r)
 		}

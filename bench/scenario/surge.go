@@ -124,7 +124,7 @@ func (r *surgeRun) run(ctx context.Context, f *fixture.Fixture) (*SurgeReport, e
 	if err != nil {
 		return nil, err
 	}
-	each := (r.Conversations/len(gateways))/f.Limit + 1 // agents of a gateway
+	each := (r.Conversations-1)/len(gateways)/f.Limit + 1 // agents of a gateway
 	tokens, err := f.Enrol(ctx, each*len(gateways), func(i int) object { return f.AgentFields(i, nil, 1+i/each) })
 	if err != nil {
 		return nil, err
@@ -193,8 +193,7 @@ func (r *surgeRun) measure(ctx context.Context, chats []runningChat, customers *
 	if rep.Profile, err = r.Profiles.Finish(ctx); err == nil {
 		err = r.group.AuditAll(ctx, r.Token, r.Progress)
 	}
-	rep.Lost, rep.Duplicated, rep.OutOfOrder = r.Lost.Load(), r.Duplicated.Load(), r.OutOfOrder.Load()
-	rep.Audited, rep.Late, rep.FirstFault = r.Audited.Load(), r.Late.Load(), r.FirstFault()
+	rep.Faults = r.Faults()
 	return rep, err
 }
 

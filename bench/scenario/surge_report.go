@@ -46,12 +46,7 @@ type SurgeReport struct {
 
 	measure.Profile
 
-	Lost       int64  `json:"lost"`
-	Late       int64  `json:"late"`
-	Duplicated int64  `json:"duplicated"`
-	OutOfOrder int64  `json:"out_of_order"`
-	Audited    int64  `json:"audited"` // new conversations that were read again at the end
-	FirstFault string `json:"first_fault,omitempty"`
+	measure.Faults
 }
 
 // maxLatenessMS is the p99 of the arrivals' lateness up to which the generator counts as fast enough.
@@ -75,9 +70,6 @@ func (r *surgeRun) report(crowd *arrivals) *SurgeReport {
 	return rep
 }
 
-// OK reports whether no message was lost, late, duplicated or out of order.
-func (r *SurgeReport) OK() bool { return r.Lost+r.Late+r.Duplicated+r.OutOfOrder == 0 }
-
 // Write prints the report for people.
 func (r *SurgeReport) Write(w io.Writer) {
 	fmt.Fprintf(w, "%s: %d conversations, and for %.0f s %g times the capacity of %.0f new customers a second, commit %s\n",
@@ -99,11 +91,7 @@ func (r *SurgeReport) Write(w io.Writer) {
 	if !r.KeptUp {
 		fmt.Fprintln(w, "                  it has not kept up, so the load was lower and the times include its own delays. Leave it a core, or lower --load")
 	}
-	fmt.Fprintf(w, "  lost %d, duplicated %d, out of order %d, late %d; %d conversations read again\n",
-		r.Lost, r.Duplicated, r.OutOfOrder, r.Late, r.Audited)
+	r.WriteFaults(w, "", "")
 	r.Profile.Write(w)
-	if r.FirstFault != "" {
-		fmt.Fprintf(w, "  first fault: %s\n", r.FirstFault)
-	}
 	writeVerdict(w, r.OK())
 }

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"parley/bench/fixture"
-	"parley/bench/loadtest"
+	"parley/bench/loadgen"
 	"parley/client"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
@@ -41,16 +41,16 @@ func startBorrowedCentre(t *testing.T) *borrowedCentre {
 // inUse describes the settings, and all objects and conversations that are not retired. It also counts all accounts.
 func (c *borrowedCentre) inUse() (description string, accounts int) {
 	var all struct {
-		Settings                                                map[string]any
-		Queues, Inboxes, Agents, Teams, Labels, Rules, Webhooks []map[string]any
-		Rows                                                    []struct{ Conv string }
+		Settings                                                       map[string]any
+		Pools, Queues, Inboxes, Agents, Teams, Labels, Rules, Webhooks []map[string]any
+		Rows                                                           []struct{ Conv string }
 	}
 	for cmd, body := range map[string]any{
 		"config": protocol.Empty{}, "rules": protocol.Empty{}, "webhooks": protocol.Empty{}, "list": protocol.List{Ended: new(false)},
 	} {
 		do(c.t, c.api.Do(c.t.Context(), cmd, body, &all))
 	}
-	objects := slices.Concat(all.Queues, all.Inboxes, all.Agents, all.Teams, all.Labels, all.Rules, all.Webhooks)
+	objects := slices.Concat(all.Pools, all.Queues, all.Inboxes, all.Agents, all.Teams, all.Labels, all.Rules, all.Webhooks)
 	objects = slices.DeleteFunc(objects, func(o map[string]any) bool { return o["archived"] == true || o["deactivated"] == true })
 	text, err := json.Marshal([]any{all.Rows, objects, all.Settings})
 	do(c.t, err)
@@ -151,7 +151,7 @@ func TestTwoGeneratorsShareACopyOfTheCentre(t *testing.T) {
 	do(t, other.Wait())
 	c.wantUnchanged("two parts")
 
-	sum, err := loadtest.Merge([]string{first, second})
+	sum, err := loadgen.Merge([]string{first, second})
 	do(t, err)
 	if sum.Agents != 20 || sum.Arrivals < 10 || sum.Audited == 0 || sum.Lost+sum.Failed > 0 {
 		t.Errorf("the parts had %d agents and %+v", sum.Agents, sum.Counts)

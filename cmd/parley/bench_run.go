@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"parley/bench/fixture"
-	"parley/bench/loadtest"
+	"parley/bench/loadgen"
 	"parley/bench/measure"
 	"parley/bench/reporting"
 	"parley/bench/runner"
@@ -25,7 +25,7 @@ import (
 type benchInitCmd struct{}
 
 func (benchInitCmd) Run(s streams) error {
-	_, err := io.WriteString(s.Out, loadtest.Example)
+	_, err := io.WriteString(s.Out, loadgen.Example)
 	return err
 }
 
@@ -34,19 +34,19 @@ type verdictFlags struct {
 	fileFlags
 	Baseline []string `help:"Compare with the JSON of an earlier run, or of its parts, separated by commas." placeholder:"FILE"`
 
-	baseline *loadtest.Result
+	baseline *loadgen.Result
 }
 
 // prepare finds what would waste a run, and reads the baseline.
 func (f *verdictFlags) prepare() (err error) {
 	if len(f.Baseline) > 0 {
-		f.baseline, err = loadtest.Merge(f.Baseline)
+		f.baseline, err = loadgen.Merge(f.Baseline)
 	}
 	return cmp.Or(err, f.files().Check())
 }
 
 // tell writes the report. Errors: errDiffers if the test has not passed.
-func (f *verdictFlags) tell(s streams, result *loadtest.Result) error {
+func (f *verdictFlags) tell(s streams, result *loadgen.Result) error {
 	result.Baseline = f.baseline
 	result.Conclude()
 	if err := f.files().Write(s.Out, s.Err, result); err != nil {
@@ -64,8 +64,8 @@ type benchRunCmd struct {
 	remoteFlags
 	nodesFlag
 	Ops     []string      `help:"Operations addresses of that cluster, for the CPU and memory of its nodes. One is enough while it lives. PARLEY_OPS_TOKEN has their token." placeholder:"HOST:PORT"`
-	Part    loadtest.Part `default:"1/1" help:"Play one of several equal parts of the scenario, such as 2/4. parley bench report merges them."`
-	Wait    time.Duration `default:"2m" help:"How long to wait until the other parts are ready."`
+	Part    loadgen.Part  `default:"1/1" help:"Play one of several equal parts of the scenario, such as 2/4. parley bench report merges them."`
+	Wait    time.Duration `default:"2m" help:"How long to wait until the other parts are ready. With 0, a part begins at once."`
 	Metrics string        `help:"Serve the figures of the run to Prometheus at this address." placeholder:"HOST:PORT"`
 	verdictFlags
 }
@@ -78,16 +78,16 @@ func (c *benchRunCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	scenario, err := loadtest.Read(c.File)
+	scenario, err := loadgen.Read(c.File)
 	if err = cmp.Or(err, c.prepare()); err != nil {
 		return err
 	}
-	o := loadtest.Options{Part: c.Part, WaitForParts: c.Wait, Commit: benchCommit(), Progress: measure.ProgressOn(s.Err), Lines: s.Err}
+	o := loadgen.Options{Part: c.Part, WaitForParts: c.Wait, Commit: benchCommit(), Progress: measure.ProgressOn(s.Err), Lines: s.Err}
 	if o.API, err = c.connect(ctx, "run", r); err != nil {
 		return err
 	}
 	if c.Metrics != "" {
-		o.Metrics = loadtest.NewMetrics()
+		o.Metrics = loadgen.NewMetrics()
 		stop, err := serveMetrics(c.Metrics, o.Metrics)
 		if err != nil {
 			return err
@@ -102,7 +102,7 @@ func (c *benchRunCmd) Run(ctx context.Context, s streams) error {
 	return cmp.Or(err, c.tell(s, result))
 }
 
-func (c *benchRunCmd) play(ctx context.Context, r runner.Runner, s *loadtest.Scenario, o loadtest.Options) (*loadtest.Result, error) {
+func (c *benchRunCmd) play(ctx context.Context, r runner.Runner, s *loadgen.Scenario, o loadgen.Options) (*loadgen.Result, error) {
 	if o.API == nil {
 		if err := enoughSpace(probe.FreeBytes, os.TempDir(), 0); err != nil {
 			return nil, err
@@ -120,7 +120,7 @@ func (c *benchRunCmd) play(ctx context.Context, r runner.Runner, s *loadtest.Sce
 			return nil, fmt.Errorf("--ops: %w", err)
 		}
 	}
-	return loadtest.Run(ctx, s, o)
+	return loadgen.Run(ctx, s, o)
 }
 
 func serveMetrics(address string, metrics http.Handler) (stop func(), err error) {
@@ -140,7 +140,7 @@ type benchReportCmd struct {
 }
 
 func (c *benchReportCmd) Run(s streams) error {
-	result, err := loadtest.Merge(c.Files)
+	result, err := loadgen.Merge(c.Files)
 	if err = cmp.Or(err, c.prepare()); err != nil {
 		return fmt.Errorf("bench report: %w", err)
 	}

@@ -46,8 +46,8 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 	{Name: "archived", Type: Flag, Since: 7,
 		Section: "work", Label: "Archive inbox", TakesEffect: atOnce,
 		Hint: "Remove the chat from your sites and keep its past conversations.",
-		Doc: "The chat no longer appears on your sites, and no new conversations start. Existing ones go on. " +
-			"An archived inbox can have no incoming e-mail and no messaging channel."},
+		Doc: "The chat no longer appears on your sites, and no new conversations start. " +
+			"The inbox must have no open conversations, no incoming e-mail and no messaging channel."},
 	{Name: "anonymous", Type: Flag,
 		Section: "form", Label: "Allow anonymous chats", Hint: "Customers can start without giving their name and e-mail address.", Doc: "Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them.", TakesEffect: atOnce},
 	{Name: "verified_only", Type: Flag, Since: 3,

@@ -199,7 +199,8 @@ func checkStart(c *ctc.Start, key id.ID, env *entity.Env) (*centre.Inbox, error)
 		return nil, entity.ErrInvalid
 	}
 	inbox := env.Config.Inbox(id.FromBytes(c.Inbox))
-	if inbox == nil || inbox.Archived || env.Config.Queue(id.FromBytes(inbox.Queue)) == nil {
+	continues := len(c.Conversation) > 0 || c.Created != nil // createTicket checks a ticket without a conversation
+	if inbox == nil || inbox.Archived && !continues || env.Config.Queue(id.FromBytes(inbox.Queue)) == nil {
 		return nil, ErrUnknownInbox
 	}
 	return inbox, nil

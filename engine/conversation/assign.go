@@ -20,7 +20,7 @@ func (d *draft) assign(who *centre.Agent, c *conv.Assign) error {
 	switch {
 	case d.status == conv.Status_CLOSED:
 		return ErrEnded
-	case a == nil || a.Deactivated:
+	case a == nil || a.Deactivated || d.foreign(target):
 		return ErrUnknownAgent
 	case !d.serves(target) && !d.assignsToAnybody(who):
 		return ErrNotMember
@@ -206,6 +206,9 @@ func (d *draft) mayTransfer(who *centre.Agent) error {
 	return nil
 }
 
+// foreign reports whether an agent or a queue belongs to a load test and the conversation does not, or the reverse.
+func (d *draft) foreign(target id.ID) bool { return target.OfLoadTest() != d.inbox.OfLoadTest() }
+
 // transfer moves the conversation to another queue, where it keeps its age, so that the customer does not wait again from the end
 // (T22), or asks an agent to take it over (transferTo). The sender's note goes with it. A conversation that waits can be transferred too.
 //
@@ -221,7 +224,7 @@ func (d *draft) transfer(who *centre.Agent, c *conv.Transfer) error {
 	queue := d.env.Config.Serving(idOf(c.Queue))
 	waits := d.status == conv.Status_NEW
 	switch {
-	case queue.IsZero():
+	case queue.IsZero() || d.foreign(queue):
 		return entity.Invalid("queue")
 	case d.withBot():
 		return d.handOverWithSummary(&conv.HandOver{Summary: c.Note, Queue: c.Queue})

@@ -109,7 +109,7 @@ func (d *draft) mayAsk(agent id.ID) error {
 		return ErrNotOwner
 	case agent == d.in.By.ID:
 		return ErrOneself
-	case a == nil || a.Deactivated:
+	case a == nil || a.Deactivated || d.foreign(agent):
 		return ErrUnknownAgent
 	case !d.env.Config.MayReply(agent):
 		return ErrCannotReply

@@ -107,7 +107,7 @@ func NewTicket(c *conv.CreateTicket, by, queue id.ID, config *centre.Config) (*c
 	}
 	a := config.Agent(assignee)
 	switch {
-	case queue.IsZero():
+	case queue.IsZero() || queue.OfLoadTest():
 		return nil, nil, entity.Invalid("queue")
 	case !assignee.IsZero() && (a == nil || a.Deactivated):
 		return nil, nil, ErrUnknownAgent

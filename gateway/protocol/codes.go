@@ -278,7 +278,7 @@ var Codes = []Code{
 	{"pool_fixed", http.StatusConflict, Fix, "A queue cannot change its pool. Create a new queue."},
 	{"unknown_reference", http.StatusUnprocessableEntity, Fix, "A pool, queue or attribute that this refers to does not exist."},
 	{"queue_archived", http.StatusConflict, Fix, "An archived queue cannot have members, and no inbox or other queue can lead to it."},
-	{"inbox_archived", http.StatusConflict, Fix, "An archived inbox cannot receive e-mail or have a messaging channel."},
+	{"inbox_archived", http.StatusConflict, Fix, "An inbox cannot be archived while it has open conversations, incoming e-mail or a messaging channel."},
 	{"invitation_not_sent", http.StatusUnprocessableEntity, Fix, "The invitation was not sent. The details have the reason, as test_mail names it."},
 	{"unknown_skill", http.StatusUnprocessableEntity, Fix, "No agent has this skill. Give it to an agent first."},
 	{"overflow_cycle", http.StatusUnprocessableEntity, Fix, "The overflow of this queue leads back to it. Remove a step."},

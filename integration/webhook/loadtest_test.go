@@ -1,6 +1,7 @@
 package webhook_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -42,8 +43,12 @@ func TestLoadTestReachesWebhooksOnlyIfItAsks(t *testing.T) {
 			if (len(stream.Events) > 0) != asks {
 				t.Errorf("with webhooks %v, the stream has %d events", asks, len(stream.Events))
 			}
-			r.begin(1, "Real")
+			_, real := r.begin(1, "Real")
 			r.expect("Real", "From a rule")
+			w := r.call(r.admin, "assign", object{"conv": real, "agent": id.Format(id.Agent, marked)})
+			if !strings.Contains(w.Body.String(), "unknown_agent") {
+				t.Errorf("a real customer for a simulated agent: %s", w.Body)
+			}
 		})
 	}
 }

@@ -14,9 +14,11 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/listing"
 	"parley/engine/msg/cfg"
 	"parley/engine/redact"
 	"parley/gateway/protocol"
+	"parley/index"
 	"parley/internal/pixels"
 	"parley/internal/zone"
 	"parley/service"
@@ -130,7 +132,7 @@ func shutQueue(_ context.Context, _ *service.Exec, b *protocol.ShutQueue) (servi
 	return service.Plan{Target: id.Ref{Kind: id.Org}, Body: &cfg.Command{Body: &cfg.Command_ShutQueue{ShutQueue: c}}, OK: service.VersionOK}, r.Err
 }
 
-func putInbox(_ context.Context, x *service.Exec, b *protocol.PutInbox) (service.Plan, *protocol.Error) {
+func putInbox(ctx context.Context, x *service.Exec, b *protocol.PutInbox) (service.Plan, *protocol.Error) {
 	o := &centre.Inbox{}
 	p, err := put(x, &centre.Inboxes, &b.ID, &b.InboxConfig, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: o}})
 	ok, version := &protocol.PutInboxOK{}, p.OK
@@ -143,7 +145,25 @@ func putInbox(_ context.Context, x *service.Exec, b *protocol.PutInbox) (service
 		ok.VersionOK = *version(reply).(*protocol.VersionOK)
 		return ok
 	}
+	if err == nil && b.Archived != nil && *b.Archived {
+		err = mayArchive(ctx, x, id.FromBytes(o.Id))
+	}
 	return p, cmp.Or(err, checkPatterns(o.RedactPatterns), checkLogo(o.Logo))
+}
+
+// mayArchive refuses to archive an inbox with open conversations, whose customers would no longer see the answers.
+func mayArchive(ctx context.Context, x *service.Exec, inbox id.ID) *protocol.Error {
+	if x.IsDraft() || !x.Backend.Config().Inbox(inbox).ServesCustomers() {
+		return nil
+	}
+	page, partial := index.List.Ask(ctx, x.Backend, &listing.Query{All: true, Inbox: inbox.Bytes(), Ended: new(false), Limit: 1})
+	switch {
+	case len(page.Rows) > 0:
+		return protocol.NewError("inbox_archived")
+	case partial:
+		return protocol.NewError(protocol.Busy)
+	}
+	return nil
 }
 
 // checkLogo refuses a logo that has too many pixels for the browsers of customers.

@@ -32,6 +32,7 @@ export const CODES: Record<string, Do> = {
   hello_first: 'fix',
   identity_invalid: 'fix',
   identity_used: 'fix',
+  inbox_archived: 'fix',
   invalid: 'fix',
   invitation_not_sent: 'fix',
   key_in_future: 'fix',

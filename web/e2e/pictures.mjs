@@ -168,8 +168,7 @@ async function toolPictures() {
       },
     ];
     const { id: bot } = await boss.call('put_bot', { name: 'Ada', model: { url: model.url, name: 'small' }, tools });
-    if (wanted('load-test')) await loadTestPicture();
-  if (wanted('assistant-tools')) {
+    if (wanted('assistant-tools')) {
       const { people } = await (await fetch(`${place.demo.base}/demo/state`)).json();
       const { url } = people.find((p) => p.role === 'administrator');
       const { page, context } = await place.agent(0, { url, viewport: { width: 1280, height: 1240 } });
@@ -199,6 +198,7 @@ mkdirSync(out, { recursive: true });
 const built = build();
 try {
   if (wanted('readme')) await readmePictures();
+  if (wanted('load-test')) await loadTestPicture();
   if (wanted('side-conversation')) await sidePicture();
   if (wanted('assistant-tools') || wanted('tool-call')) await toolPictures();
   const names = Object.keys(GUIDE_PICTURES).filter(wanted);

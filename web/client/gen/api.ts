@@ -10396,7 +10396,7 @@ export interface components {
             address_starts?: number;
             /** @description Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them. */
             anonymous?: boolean;
-            /** @description The chat no longer appears on your sites, and no new conversations start. Existing ones go on. An archived inbox can have no incoming e-mail and no messaging channel. A change without this field leaves it as it is. */
+            /** @description The chat no longer appears on your sites, and no new conversations start. The inbox must have no open conversations, no incoming e-mail and no messaging channel. A change without this field leaves it as it is. */
             archived?: boolean;
             /** @description Customers see articles that may answer their first question. They can continue to an agent at any time. A change without this field leaves it as it is. */
             articles?: boolean;
@@ -12570,7 +12570,7 @@ export interface components {
             address_starts?: number;
             /** @description Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them. */
             anonymous?: boolean;
-            /** @description The chat no longer appears on your sites, and no new conversations start. Existing ones go on. An archived inbox can have no incoming e-mail and no messaging channel. A change without this field leaves it as it is. */
+            /** @description The chat no longer appears on your sites, and no new conversations start. The inbox must have no open conversations, no incoming e-mail and no messaging channel. A change without this field leaves it as it is. */
             archived?: boolean;
             /** @description Customers see articles that may answer their first question. They can continue to an agent at any time. A change without this field leaves it as it is. */
             articles?: boolean;

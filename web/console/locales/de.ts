@@ -146,7 +146,8 @@ export const words = {
     label_name_taken: 'Ein anderes Label hat diesen Namen',
     attribute_key_taken: 'Ein anderes Attribut hat diesen Schlüssel',
     attribute_fixed: 'Schlüssel, Typ und Gegenstand eines Attributs ändern sich nicht. Legen Sie ein neues an',
-    inbox_archived: 'Ein archivierter Posteingang kann keine E-Mails empfangen und keinen Messaging-Kanal haben',
+    inbox_archived:
+      'Ein Posteingang mit offenen Gesprächen, E-Mail-Empfang oder Messaging-Kanal kann nicht archiviert sein',
     queue_archived:
       'Eine archivierte Warteschlange kann keine Mitglieder haben, und kein Posteingang und keine andere Warteschlange kann zu ihr führen',
     invitation_not_sent: 'Die Einladung wurde nicht gesendet',

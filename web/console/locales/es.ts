@@ -142,7 +142,8 @@ export const words = {
     label_name_taken: 'Otra etiqueta ya tiene este nombre',
     attribute_key_taken: 'Otro atributo ya tiene esta clave',
     attribute_fixed: 'La clave, el tipo y el objeto de un atributo no cambian. Crea uno nuevo',
-    inbox_archived: 'Una bandeja de entrada archivada no puede recibir correo ni tener un canal de mensajería',
+    inbox_archived:
+      'Una bandeja de entrada con conversaciones abiertas, correo entrante o canal de mensajería no puede estar archivada',
     queue_archived:
       'Una cola archivada no puede tener miembros, y ninguna bandeja de entrada ni otra cola puede llevar a ella',
     invitation_not_sent: 'La invitación no se ha enviado',

@@ -144,7 +144,8 @@ export const words = {
     label_name_taken: 'Une autre étiquette porte déjà ce nom',
     attribute_key_taken: 'Un autre attribut a déjà cette clé',
     attribute_fixed: 'La clé, le type et l’objet d’un attribut ne changent pas. Créez-en un nouveau',
-    inbox_archived: 'Une boîte de réception archivée ne peut ni recevoir d’e-mails ni avoir de canal de messagerie',
+    inbox_archived:
+      'Une boîte de réception qui a des conversations ouvertes, une réception d’e-mails ou un canal de messagerie ne peut pas être archivée',
     queue_archived:
       'Une file archivée ne peut pas avoir de membres, et aucune boîte de réception ni aucune autre file ne peut y mener',
     invitation_not_sent: 'L’invitation n’a pas été envoyée',

@@ -141,7 +141,8 @@ export const words = {
     label_name_taken: 'Inna etykieta ma już tę nazwę',
     attribute_key_taken: 'Inny atrybut ma już ten klucz',
     attribute_fixed: 'Klucz, typ i przedmiot atrybutu się nie zmieniają. Utwórz nowy',
-    inbox_archived: 'Zarchiwizowana skrzynka nie może odbierać e-maili ani mieć kanału komunikatora',
+    inbox_archived:
+      'Skrzynka z otwartymi rozmowami, pocztą przychodzącą lub kanałem komunikatora nie może być zarchiwizowana',
     queue_archived:
       'Zarchiwizowana kolejka nie może mieć członków i nie może do niej prowadzić żadna skrzynka ani inna kolejka',
     invitation_not_sent: 'Zaproszenie nie zostało wysłane',

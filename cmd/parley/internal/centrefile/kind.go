@@ -30,6 +30,9 @@ type kind struct {
 	delete   string // the command that deletes an object
 }
 
+// prunable reports whether --prune retires the objects. A file that lacks an inbox must not take a chat off its site.
+func (k *kind) prunable() bool { return k.retire != "" && k.id != id.Inbox }
+
 // kinds has the sections in the order of an export, which is also the order in which writes are tried.
 var kinds = listKinds()
 

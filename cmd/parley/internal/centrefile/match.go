@@ -212,7 +212,7 @@ func (m *matcher) resolve(k *kind, name string, at position) string {
 		m.faults.add(at, "unknown %s %.60q%s", k.noun, name, m.suggest(k, name))
 	case m.claimed[o] != nil:
 		m.faults.add(at, "the %s %.60q is renamed to %.60q: use the new name", k.noun, name, m.claimed[o].label)
-	case m.removes(o) && k.retire != "":
+	case m.removes(o) && k.prunable():
 		m.faults.add(at, "the %s %.60q is not in the files, so --prune would remove it", k.noun, name)
 	default:
 		return o.id

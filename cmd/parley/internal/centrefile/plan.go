@@ -162,7 +162,7 @@ func (p *Plan) remove(m *matcher) {
 			case !m.prune:
 				kept++
 				continue
-			case k.retire != "" && k.id != id.Inbox: // a file that lacks an inbox must not take a chat off its site
+			case k.prunable():
 				c.now = o.with(k.retire, true)
 			case k.ofInbox:
 				c.now = &object{kind: k, id: o.id, values: values{k.nameBy.name: o.id}}

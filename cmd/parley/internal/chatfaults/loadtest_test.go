@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"parley/bench/loadtest"
+	"parley/bench/loadgen"
 	"parley/internal/testlevel"
 )
 
@@ -37,7 +37,7 @@ func TestLoadTestOutlivesANode(t *testing.T) {
 	if err := run.Wait(); err != nil || !strings.Contains(report.String(), "the node a died") {
 		t.Fatalf("%v\n%s", err, &report)
 	}
-	result, err := loadtest.ReadResult(results)
+	result, err := loadgen.ReadResult(results)
 	must(t, err)
 	if result.Audited == 0 || result.Timeline[23].Open == 0 {
 		t.Errorf("the run has not gone on:\n%s", &report)

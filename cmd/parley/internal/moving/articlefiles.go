@@ -94,7 +94,8 @@ func (x *articleImport) chooseInbox(inboxes []protocol.InboxConfig) error {
 	var names, ids []string
 	for _, inbox := range inboxes {
 		names = append(names, inbox.Name)
-		if wanted == "" || wanted == inbox.ID || spelling.Login(wanted) == spelling.Login(inbox.Name) {
+		active := inbox.Archived == nil || !*inbox.Archived
+		if wanted == "" && active || wanted == inbox.ID || spelling.Login(wanted) == spelling.Login(inbox.Name) {
 			ids = append(ids, inbox.ID)
 		}
 	}

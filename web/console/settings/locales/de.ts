@@ -317,7 +317,7 @@ export const words = {
     'inbox.archived': 'Posteingang archivieren',
     'inbox.archived.hint': 'Entfernt den Chat von Ihren Websites und behält seine bisherigen Gespräche.',
     'inbox.archived.doc':
-      'Der Chat erscheint nicht mehr auf Ihren Websites, und es beginnen keine neuen Gespräche. Bestehende laufen weiter. Ein archivierter Posteingang kann keine E-Mails empfangen und keinen Messaging-Kanal haben.',
+      'Der Chat erscheint nicht mehr auf Ihren Websites, und es beginnen keine neuen Gespräche. Der Posteingang darf keine offenen Gespräche, keinen E-Mail-Empfang und keinen Messaging-Kanal haben.',
     'inbox.form_senders': 'Absender von Kontaktformularen',
     'inbox.form_senders.hint': 'Bei E-Mails von diesen Adressen ist der Kunde die Reply-To-Adresse.',
     'inbox.form_senders.doc':

@@ -313,7 +313,7 @@ export const words = {
     'inbox.archived': 'Archivar la bandeja de entrada',
     'inbox.archived.hint': 'Quita el chat de tus sitios y conserva sus conversaciones anteriores.',
     'inbox.archived.doc':
-      'El chat ya no aparece en tus sitios y no empiezan conversaciones nuevas. Las existentes continúan. Una bandeja archivada no puede recibir correo ni tener un canal de mensajería.',
+      'El chat ya no aparece en tus sitios y no empiezan conversaciones nuevas. La bandeja no debe tener conversaciones abiertas, correo entrante ni canal de mensajería.',
     'inbox.form_senders': 'Remitentes de formularios de contacto',
     'inbox.form_senders.hint': 'En los correos de estas direcciones, el cliente es la dirección Reply-To.',
     'inbox.form_senders.doc':

@@ -322,7 +322,7 @@ export const words = {
     'inbox.archived': 'Archiver la boîte de réception',
     'inbox.archived.hint': 'Retire le chat de vos sites et conserve ses conversations passées.',
     'inbox.archived.doc':
-      'Le chat n’apparaît plus sur vos sites et aucune nouvelle conversation ne commence. Celles en cours continuent. Une boîte archivée ne peut ni recevoir d’e-mails ni avoir de canal de messagerie.',
+      'Le chat n’apparaît plus sur vos sites et aucune nouvelle conversation ne commence. La boîte ne doit avoir ni conversation ouverte, ni réception d’e-mails, ni canal de messagerie.',
     'inbox.form_senders': 'Expéditeurs des formulaires de contact',
     'inbox.form_senders.hint': 'Pour les e-mails de ces adresses, le client est l’adresse Reply-To.',
     'inbox.form_senders.doc':

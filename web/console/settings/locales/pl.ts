@@ -308,7 +308,7 @@ export const words = {
     'inbox.archived': 'Archiwizuj skrzynkę',
     'inbox.archived.hint': 'Usuwa czat z Twoich witryn i zachowuje dotychczasowe rozmowy.',
     'inbox.archived.doc':
-      'Czat nie pojawia się już w Twoich witrynach i nie zaczynają się nowe rozmowy. Istniejące trwają dalej. Zarchiwizowana skrzynka nie może odbierać e-maili ani mieć kanału komunikatora.',
+      'Czat nie pojawia się już w Twoich witrynach i nie zaczynają się nowe rozmowy. Skrzynka nie może mieć otwartych rozmów, poczty przychodzącej ani kanału komunikatora.',
     'inbox.form_senders': 'Nadawcy formularzy kontaktowych',
     'inbox.form_senders.hint': 'W e-mailach z tych adresów klientem jest adres Reply-To.',
     'inbox.form_senders.doc':

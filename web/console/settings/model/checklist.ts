@@ -1,4 +1,4 @@
-import { activeIn, type Config } from './config';
+import { activeIn, activeInboxes, type Config } from './config';
 import { memberCounts } from './members';
 
 export const STEPS = ['queue', 'inbox', 'online', 'chat'] as const;
@@ -14,7 +14,7 @@ export type Progress = Readonly<Record<Step, boolean>>;
 export function progress(config: Config, online: boolean, answered: boolean): Progress {
   const members = memberCounts(config);
   const served = activeIn(config).filter((q) => members[q.id]);
-  const { inboxes } = config;
+  const inboxes = activeInboxes(config);
   return {
     queue: inboxes.length === 0 ? served.length > 0 : inboxes.some((i) => served.some((q) => q.id === i.queue)),
     inbox: inboxes.length > 0,

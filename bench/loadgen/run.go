@@ -1,4 +1,4 @@
-package loadtest
+package loadgen
 
 import (
 	"cmp"
@@ -67,6 +67,9 @@ func Run(ctx context.Context, s *Scenario, o Options) (result *Result, err error
 	if err != nil {
 		return nil, err
 	}
+	if err := r.checkPartIsFree(ctx); err != nil {
+		return nil, err
+	}
 	limit := s.Capacity
 	if limit == 0 && o.Borrowed {
 		limit = 1000 // the centre's own is lower
@@ -96,6 +99,10 @@ func (r *run) findShape(ctx context.Context) (sh shape, err error) {
 			return sh, fmt.Errorf("copy the centre: %w", err)
 		}
 	}
+	r.result.Target = "The cluster was a temporary one on the generator's machine."
+	if r.Borrowed {
+		r.result.Target = strings.TrimSpace("The cluster was " + strings.Join(r.API.Gateways, ", ") + ". " + sh.origin)
+	}
 	sh = sh.of(r.Part)
 	if len(sh.demands) == 0 {
 		return sh, fmt.Errorf("no agent with customers is left for the part %d of %d; use fewer parts", r.Part.Number, r.Part.Of)
@@ -109,10 +116,6 @@ func (r *run) check(s site) error {
 	f := s.fixture
 	if r.Capacity > f.Limit {
 		return fmt.Errorf("capacity is %d, but the centre allows an agent only %d chats. Use more agents instead", r.Capacity, f.Limit)
-	}
-	if len(f.Exposed) > 0 {
-		return fmt.Errorf("a cluster of 0.5.0 would apply %s to the simulated conversations. "+
-			"Upgrade it, or switch those off. To allow webhooks, set webhooks: true", strings.Join(f.Exposed, " and "))
 	}
 	var places float64
 	for _, a := range s.agents {
@@ -155,14 +158,18 @@ func (r *run) playIn(ctx context.Context, s site) error {
 		Audit: true, AuditByAgents: true,
 	})
 	defer r.group.CloseAgents()
-	consoles, err := r.group.ConnectConsoles(ctx, seats, r.Progress)
+	// After an interrupt the sessions end last, or the customers would see their agents fail.
+	sessions, endSessions := context.WithCancel(context.WithoutCancel(ctx))
+	defer endSessions()
+	keepSessions := context.AfterFunc(ctx, endSessions)
+	consoles, err := r.group.ConnectConsoles(sessions, seats, r.Progress)
 	if err == nil {
-		err = consoles.Load(ctx, r.Progress)
+		err = consoles.Load(sessions, r.Progress)
 	}
 	if err != nil {
 		return err
 	}
-	kinds, err := s.putInboxes(ctx, r.Part.tag(r.result.Digest))
+	kinds, err := s.putInboxes(ctx, r.Part.tag(r.result.Digest), consoles)
 	if err == nil {
 		err = r.awaitParts(ctx)
 	}
@@ -171,14 +178,20 @@ func (r *run) playIn(ctx context.Context, s site) error {
 	}
 	measure.Rest(ctx, time.Second, "starting", r.Progress) // until all nodes have the inboxes
 	r.result.Agents = len(s.agents)
+	keepSessions()
 	r.play(ctx, s.demands, kinds)
-	r.result.Interrupted = ctx.Err() != nil
-	if !r.result.Interrupted {
-		if err := r.group.AuditAll(ctx, r.API.Token, r.Progress); err != nil {
-			r.group.Fail("%v", err)
-		}
+	err = ctx.Err()
+	if err == nil {
+		err = r.group.AuditAll(ctx, r.API.Token, r.Progress)
 	}
-	r.count()
+	if ctx.Err() != nil {
+		r.result.Unchecked = interrupted
+	} else if err != nil {
+		r.result.Unchecked = err.Error()
+	}
+	endSessions()
+	r.group.CloseAgents()
+	r.result.Counts, r.result.RefusedBy, r.result.Histograms = r.counts(), r.mu.refused, r.latencies()
 	return nil
 }
 
@@ -256,18 +269,10 @@ func (r *run) counts() Counts {
 	defer r.mu.Unlock()
 	counts := Counts{
 		Arrivals: r.mu.arrivals, Finished: g.Finished.Load(), Abandoned: g.Abandoned.Load(), Messages: g.Messages.Load(),
-		Lost: c.Lost.Load(), Late: c.Late.Load(), Duplicated: c.Duplicated.Load(), OutOfOrder: c.OutOfOrder.Load(),
-		Failed: c.Failed.Load() + c.Taken.Load(), Audited: c.Audited.Load(),
+		Failed: c.Failed.Load() + c.Taken.Load(), Faults: c.Faults(),
 	}
 	for _, n := range r.mu.refused {
 		counts.Refused += n
 	}
 	return counts
-}
-
-// count completes the result.
-func (r *run) count() {
-	r.group.CloseAgents()
-	r.result.Counts, r.result.RefusedBy = r.counts(), r.mu.refused
-	r.result.Histograms, r.result.FirstFault = r.latencies(), r.group.Counters.FirstFault()
 }

@@ -1,4 +1,4 @@
-package loadtest
+package loadgen
 
 import (
 	"cmp"
@@ -10,6 +10,9 @@ import (
 	"parley/bench/people"
 	"parley/gateway/protocol"
 )
+
+// fewArrivals is the number of values below which a p99 is the maximum.
+const fewArrivals = 100
 
 // findings explains a result in sentences. missed has the thresholds that it has not kept.
 func (r *Result) findings(missed []Threshold) (all []string) {
@@ -24,6 +27,9 @@ func (r *Result) findings(missed []Threshold) (all []string) {
 		if why := refusalCauses[code]; why != "" {
 			all = append(all, fmt.Sprintf("%d attempts were refused with %s: %s.", r.RefusedBy[code], code, why))
 		}
+	}
+	if r.Arrivals*int64(r.Of) < fewArrivals*int64(len(r.Parts)) || r.Messages < r.Arrivals {
+		all = append(all, "The run had few conversations or messages, so its percentiles say little. Make the stages longer.")
 	}
 	if r.FirstFault != "" {
 		all = append(all, fmt.Sprintf("The first fault: %.300s", r.FirstFault))

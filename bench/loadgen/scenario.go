@@ -1,6 +1,6 @@
-// Package loadtest runs a scenario in which customers arrive by a schedule, and judges the result by thresholds.
+// Package loadgen runs a scenario in which customers arrive by a schedule, and judges the result by thresholds.
 // docs/operate/load-testing.md describes it for its users.
-package loadtest
+package loadgen
 
 import (
 	"crypto/sha256"

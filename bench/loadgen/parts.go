@@ -1,4 +1,4 @@
-package loadtest
+package loadgen
 
 import (
 	"context"
@@ -43,23 +43,39 @@ func (p Part) tag(digest string) string {
 // lookEvery bounds the difference between the starts of the generators.
 const lookEvery = 250 * time.Millisecond
 
-// awaitParts waits until the generators of all parts are ready, or the time is over.
+// checkPartIsFree refuses a part that another generator plays, or has left behind.
+func (r *run) checkPartIsFree(ctx context.Context) error {
+	if r.Part.Of == 1 {
+		return nil
+	}
+	missing, _, err := r.missingParts(ctx)
+	if err == nil && !slices.Contains(missing, r.Part.Number) {
+		return errPartTaken(r.Part.Number)
+	}
+	return err
+}
+
+func errPartTaken(number int) error {
+	return fmt.Errorf("another generator plays the part %d; if it has crashed, run parley bench clean", number)
+}
+
+// awaitParts waits until the generators of all parts are ready.
 func (r *run) awaitParts(ctx context.Context) error {
-	for late := time.Now().Add(r.WaitForParts); r.Part.Of > 1; measure.Pause(ctx, lookEvery) {
+	sawForeign := false
+	for late := time.Now().Add(r.WaitForParts); r.Part.Of > 1 && r.WaitForParts > 0; measure.Pause(ctx, lookEvery) {
 		missing, foreign, err := r.missingParts(ctx)
-		switch {
-		case err != nil || len(missing) == 0:
+		if err != nil || len(missing) == 0 {
 			return err
-		case foreign && time.Now().After(late):
-			return fmt.Errorf("the parts %v have not come, and another generator has a different scenario; use the same files", missing)
-		case time.Now().After(late):
-			r.Progress(fmt.Sprintf("The parts %v have not come, so this one begins alone.", missing), 0, 0)
-			return nil
-		case foreign:
-			r.Progress(fmt.Sprintf("waiting for the parts %v; another generator has a different scenario", missing), 0, 0)
-		default:
-			r.Progress(fmt.Sprintf("waiting up to %s for the parts %v", formatDuration(r.WaitForParts), missing), 0, 0)
 		}
+		sawForeign = sawForeign || foreign
+		hint := ""
+		if sawForeign {
+			hint = ". Another generator has a different scenario, or has crashed: use the same files, or run parley bench clean"
+		}
+		if time.Now().After(late) {
+			return fmt.Errorf("the parts %v have not come within --wait; with --wait 0 this one plays alone%s", missing, hint)
+		}
+		r.Progress(fmt.Sprintf("waiting up to %s for the parts %v%s", formatDuration(r.WaitForParts), missing, hint), 0, 0)
 	}
 	return nil
 }
@@ -78,7 +94,7 @@ func (r *run) missingParts(ctx context.Context) (missing []int, foreign bool, er
 		case tag[3] != r.result.Digest || tag[2] != strconv.Itoa(r.Part.Of):
 			foreign = true
 		case slices.Contains(ready, number):
-			return nil, false, fmt.Errorf("two generators play the part %d; if one has crashed, run parley bench clean", number)
+			return nil, false, errPartTaken(number)
 		default:
 			ready = append(ready, number)
 		}

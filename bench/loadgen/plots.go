@@ -1,6 +1,7 @@
-package loadtest
+package loadgen
 
 import (
+	"fmt"
 	"slices"
 
 	"parley/bench/measure"
@@ -17,7 +18,7 @@ func always[T int64 | float64](of func(Sample) T) reading {
 func ofNode(name string, figure func(NodeLoad) float64) reading {
 	return func(s Sample) (float64, bool) {
 		i := slices.IndexFunc(s.Nodes, func(n NodeLoad) bool { return n.Name == name })
-		if i < 0 {
+		if i < 0 || s.Nodes[i].Gone {
 			return 0, false
 		}
 		return figure(s.Nodes[i]), true
@@ -109,7 +110,7 @@ func (r *Result) latencyPlot(title string, unit float64, figures ...string) repo
 	}
 	for _, t := range r.Thresholds {
 		if t.Figure == figures[0] {
-			plot.Limit = t.Limit / unit
+			plot.Limit, plot.Note = t.Limit/unit, fmt.Sprintf("The limit of %s is %s.", t.Figure, formatMS(t.Limit))
 		}
 	}
 	return plot

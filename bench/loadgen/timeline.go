@@ -1,4 +1,4 @@
-package loadtest
+package loadgen
 
 import (
 	"context"
@@ -139,7 +139,7 @@ func formatMS(ms float64) string {
 	switch {
 	case ms == 0:
 		return "-"
-	case ms >= 1000:
+	case ms >= 999.5:
 		return fmt.Sprintf("%.4g s", math.Round(ms/100)/10)
 	}
 	return fmt.Sprintf("%.3g ms", math.Round(ms*100)/100)

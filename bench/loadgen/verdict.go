@@ -1,4 +1,4 @@
-package loadtest
+package loadgen
 
 import (
 	"fmt"
@@ -9,6 +9,9 @@ import (
 	"parley/bench/people"
 	"parley/bench/reporting"
 )
+
+// interrupted is the Result.Unchecked of a run that Ctrl-C has ended.
+const interrupted = "the run was interrupted"
 
 // partsWithin is how far the starts of the parts may be apart.
 const partsWithin = 5 * time.Second
@@ -39,7 +42,10 @@ func (r *Result) Conclude() {
 	if !v.Passed {
 		v.Title = fmt.Sprintf("FAILED: %s (%d of %d checks)", name, failed, len(v.Checks))
 	}
-	v.Findings = r.findings(missed)
+	if r.Unchecked == interrupted {
+		v.Title = "INTERRUPTED: " + name
+	}
+	v.Findings = append(r.findings(missed), r.Target)
 }
 
 // Judge returns the verdict of Conclude.
@@ -63,6 +69,11 @@ func (r *Result) check(t Threshold) reporting.Check {
 	if h.Count() == 0 {
 		check.Measured, check.Passed = "nothing", false
 	}
+	if r.Baseline != nil && ms > 0 {
+		if before := r.Baseline.Histograms[t.Figure].At(t.Percentile); before > 0 {
+			check.Measured += fmt.Sprintf(", %.2f times the baseline", ms/before)
+		}
+	}
 	return check
 }
 
@@ -75,8 +86,8 @@ func (r *Result) fixedChecks() []reporting.Check {
 		none("lost messages", r.Lost), none("late messages", r.Late),
 		none("doubled or out of order", r.Duplicated+r.OutOfOrder), none("failed conversations", r.Failed),
 	}
-	if r.Interrupted {
-		checks[0].Measured, checks[0].Passed = "not checked: the run was interrupted", false
+	if r.Unchecked != "" {
+		checks[0].Measured, checks[0].Passed = "not checked: "+r.Unchecked, false
 	}
 	if short := r.RefusedBy[people.OutOfConnections]; short > 0 {
 		checks = append(checks, none("connections that the generator lacked", short))

@@ -1,7 +1,8 @@
-package loadtest
+package loadgen
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -168,10 +169,7 @@ func (v value) mapping(known ...string) mapping {
 			continue
 		}
 		m.faulty = true
-		hint := nearest.Suggestion(key.Value, known)
-		if hint == "" {
-			hint = "; the keys here are " + strings.Join(known, ", ")
-		}
+		hint := cmp.Or(nearest.Suggestion(key.Value, known), ".") + " The keys here are " + strings.Join(known, ", ")
 		v.file.faults = append(v.file.faults, fault{entry.line, fmt.Sprintf("unknown key %.60q%s", key.Value, hint)})
 	}
 	return m

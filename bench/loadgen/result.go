@@ -1,4 +1,4 @@
-package loadtest
+package loadgen
 
 import (
 	"cmp"
@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"slices"
-	"strconv"
 	"text/tabwriter"
 	"time"
 
@@ -21,20 +20,20 @@ type Result struct {
 	Verdict   reporting.Verdict            `json:"verdict"`      // set by Conclude
 	Quantiles map[string]measure.Quantiles `json:"latencies_ms"` // the same
 
-	Scenario    string    `json:"scenario"` // the command
-	Name        string    `json:"name"`
-	Digest      string    `json:"digest"` // of the scenario
-	Parts       []int     `json:"parts"`
-	Of          int       `json:"of"`
-	Commit      string    `json:"commit"`
-	Started     time.Time `json:"started"`
-	Seconds     float64   `json:"seconds"`
-	Interrupted bool      `json:"interrupted,omitempty"`
-	Agents      int       `json:"agents"`
+	Scenario  string    `json:"scenario"` // the command
+	Name      string    `json:"name"`
+	Digest    string    `json:"digest"` // of the scenario
+	Parts     []int     `json:"parts"`
+	Of        int       `json:"of"`
+	Commit    string    `json:"commit"`
+	Started   time.Time `json:"started"`
+	Seconds   float64   `json:"seconds"`
+	Target    string    `json:"target"`              // the cluster, and what was copied from it
+	Unchecked string    `json:"unchecked,omitempty"` // why the conversations were not read again
+	Agents    int       `json:"agents"`
 
 	Counts
-	RefusedBy  map[string]int64 `json:"refused_by_code,omitempty"`
-	FirstFault string           `json:"first_fault,omitempty"`
+	RefusedBy map[string]int64 `json:"refused_by_code,omitempty"`
 
 	Thresholds []Threshold                   `json:"thresholds"`
 	Histograms map[string]*measure.Latencies `json:"histograms"` // by figure, in microseconds
@@ -47,27 +46,26 @@ type Result struct {
 
 // Counts are those of a whole run.
 type Counts struct {
-	Arrivals   int64 `json:"arrivals"`
-	Finished   int64 `json:"finished"`
-	Abandoned  int64 `json:"abandoned"` // customers whose patience has ended
-	Messages   int64 `json:"messages"`  // acknowledged and delivered, without those that start a conversation
-	Refused    int64 `json:"refused"`   // attempts that were told to try again
-	Lost       int64 `json:"lost"`      // acknowledged, and not in the history afterwards
-	Late       int64 `json:"late"`      // acknowledged, and not delivered within lateAfter
-	Duplicated int64 `json:"duplicated"`
-	OutOfOrder int64 `json:"out_of_order"`
-	Failed     int64 `json:"failed"` // conversations and commands
-	Audited    int64 `json:"audited"`
+	Arrivals  int64 `json:"arrivals"`
+	Finished  int64 `json:"finished"`
+	Abandoned int64 `json:"abandoned"` // customers whose patience has ended
+	Messages  int64 `json:"messages"`  // acknowledged and delivered, without those that start a conversation
+	Refused   int64 `json:"refused"`   // attempts that were told to try again
+	Failed    int64 `json:"failed"`    // conversations and commands
+	measure.Faults
 }
 
-func (c *Counts) all() []*int64 {
-	return []*int64{
-		&c.Arrivals, &c.Finished, &c.Abandoned, &c.Messages, &c.Refused, &c.Lost, &c.Late, &c.Duplicated, &c.OutOfOrder,
-		&c.Failed, &c.Audited,
-	}
+func (c *Counts) add(other Counts) {
+	c.Arrivals += other.Arrivals
+	c.Finished += other.Finished
+	c.Abandoned += other.Abandoned
+	c.Messages += other.Messages
+	c.Refused += other.Refused
+	c.Failed += other.Failed
+	c.Add(other.Faults)
 }
 
-func (c Counts) errors() int64 { return c.Lost + c.Late + c.Duplicated + c.OutOfOrder + c.Failed }
+func (c Counts) errors() int64 { return c.Wrong() + c.Failed }
 
 // ReadResult reads what --json has written.
 func ReadResult(path string) (*Result, error) {
@@ -117,12 +115,10 @@ func Merge(paths []string) (*Result, error) {
 
 func (r *Result) add(part *Result) {
 	r.Parts = slices.Sorted(slices.Values(append(r.Parts, part.Parts...)))
-	r.Seconds, r.Interrupted = max(r.Seconds, part.Seconds), r.Interrupted || part.Interrupted
+	r.Seconds = max(r.Seconds, part.Seconds)
 	r.Agents += part.Agents
-	r.FirstFault = cmp.Or(r.FirstFault, part.FirstFault)
-	for i, count := range part.all() {
-		*r.all()[i] += *count
-	}
+	r.Unchecked = cmp.Or(r.Unchecked, part.Unchecked)
+	r.Counts.add(part.Counts)
 	if r.RefusedBy == nil {
 		r.RefusedBy = map[string]int64{}
 	}
@@ -151,21 +147,20 @@ func (r *Result) share(figure string) float64 {
 // Write prints the report for people. Conclude must have been called.
 func (r *Result) Write(w io.Writer) {
 	r.Verdict.Write(w)
-	fmt.Fprintf(w, "\n%d customers arrived in %s for %d agents: %d were served, %d gave up. %d messages.\n",
+	fmt.Fprintf(w, "\n%d customers arrived in %s for %d agents: %d got one, %d gave up. %d messages.\n",
 		r.Arrivals, formatDuration(time.Duration(r.Seconds)*time.Second), r.Agents, r.Finished, r.Abandoned, r.Messages)
 	fmt.Fprintf(w, "%d conversations were read again. Started %s, commit %s.\n\n", r.Audited, r.Started.Format(time.RFC3339), r.Commit)
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprint(table, "\tp50\tp95\tp99\tmax\t")
 	if r.Baseline != nil {
-		fmt.Fprint(table, "baseline p50\tp99\tp99 now\t")
+		fmt.Fprint(table, "baseline p50\tp99\t")
 	}
 	for _, figure := range latencyFigures {
 		h := r.Histograms[figure]
 		fmt.Fprintf(table, "\n%s\t%s\t%s\t%s\t%s\t", figure, formatMS(h.At(50)), formatMS(h.At(95)), formatMS(h.At(99)), formatMS(h.At(100)))
 		if r.Baseline != nil {
 			b := r.Baseline.Histograms[figure]
-			times := strconv.FormatFloat(measure.Ratio(h.At(99), b.At(99)), 'f', 2, 64)
-			fmt.Fprintf(table, "%s\t%s\t%s×\t", formatMS(b.At(50)), formatMS(b.At(99)), times)
+			fmt.Fprintf(table, "%s\t%s\t", formatMS(b.At(50)), formatMS(b.At(99)))
 		}
 	}
 	fmt.Fprintln(table)

@@ -1,4 +1,4 @@
-package loadtest
+package loadgen
 
 import (
 	"cmp"
@@ -71,7 +71,7 @@ func (c *copier) resize(count, capacity int) {
 func (c *copier) dropUnserved() error {
 	c.demands = slices.DeleteFunc(c.demands, func(d demand) bool { return d.share <= 0 })
 	all := c.share()
-	c.demands = slices.DeleteFunc(c.demands, func(d demand) bool { return c.servers(d) == 0 })
+	c.demands = slices.DeleteFunc(c.demands, func(d demand) bool { return len(c.servers(d)) == 0 })
 	served := c.share()
 	if served == 0 {
 		return errors.New("no agent serves the queues in which the chats of that day waited")
@@ -119,8 +119,9 @@ func (c *copier) readDay(ctx context.Context, asked *Copy) error {
 	for c.day[len(c.day)-1] == 0 {
 		c.day = c.day[:len(c.day)-1]
 	}
-	c.progress(fmt.Sprintf("%s had %.0f chats within %s. Its busiest half hour times %g is %s.",
-		date, chats, formatDuration(time.Duration(len(c.day))*halfHour), asked.Factor, formatRate(slices.Max(c.day))), 0, 0)
+	c.origin = fmt.Sprintf("%s had %.0f chats within %s. Its busiest half hour times %g is %s.",
+		date, chats, formatDuration(time.Duration(len(c.day))*halfHour), asked.Factor, formatRate(slices.Max(c.day)))
+	c.progress(c.origin, 0, 0)
 	return nil
 }
 

@@ -1,4 +1,4 @@
-package loadtest
+package loadgen
 
 import (
 	"cmp"
@@ -22,6 +22,7 @@ type shape struct {
 	agents  []protocol.AgentConfig
 	demands []demand
 	day     []float64 // arrivals a second in each half hour of the copied day
+	origin  string    // describes that day
 }
 
 // demand is a kind of arrival.
@@ -52,9 +53,9 @@ func valueOf[T any](optional *T) (value T) {
 	return value
 }
 
-// servers returns how many agents can take the arrivals of a demand.
-func (sh shape) servers(d demand) (count int) {
-	for _, a := range sh.agents {
+// servers returns the indexes of the agents who can take the arrivals of a demand.
+func (sh shape) servers(d demand) (all []int) {
+	for i, a := range sh.agents {
 		lacks := func(r protocol.Requirement) bool {
 			return !slices.ContainsFunc(valueOf(a.Skills), func(s protocol.Skill) bool {
 				return strings.EqualFold(s.Name, r.Name) && s.Level >= r.Level
@@ -62,10 +63,10 @@ func (sh shape) servers(d demand) (count int) {
 		}
 		member := slices.ContainsFunc(a.Queues, func(m protocol.Member) bool { return m.Queue == d.Queue })
 		if member && !slices.ContainsFunc(d.Skills, lacks) {
-			count++
+			all = append(all, i)
 		}
 	}
-	return count
+	return all
 }
 
 // sortAgents puts those side by side who serve the same, so that taking every nth keeps the proportions.
@@ -82,8 +83,8 @@ func (sh shape) of(p Part) shape {
 		own.agents = append(own.agents, sh.agents[i])
 	}
 	for _, d := range sh.demands {
-		if servers := own.servers(d); servers > 0 {
-			d.share *= float64(servers) / float64(sh.servers(d))
+		if servers := len(own.servers(d)); servers > 0 {
+			d.share *= float64(servers) / float64(len(sh.servers(d)))
 			own.demands = append(own.demands, d)
 		}
 	}
@@ -114,14 +115,8 @@ type site struct {
 
 func newSite(sh shape, f *fixture.Fixture) site {
 	s := site{sh, f, map[string]int{}}
-	var pools []string
-	sizes := map[string]int{}
 	for _, q := range sh.queues {
-		if !slices.Contains(pools, q.Pool) {
-			pools = append(pools, q.Pool)
-		}
-		s.numbers[q.ID] = slices.Index(pools, q.Pool)*fixture.QueuesPerPool + sizes[q.Pool]
-		sizes[q.Pool]++
+		s.numbers[q.ID] = f.QueueIn(q.Pool)
 	}
 	return s
 }
@@ -194,7 +189,7 @@ func (s site) queue(original string) *protocol.Queue {
 
 // putInboxes creates an inbox for each demand, and returns how its customers arrive. The first one has tag in its name,
 // and is created last.
-func (s site) putInboxes(ctx context.Context, tag string) ([]people.Arrival, error) {
+func (s site) putInboxes(ctx context.Context, tag string, consoles people.Consoles) ([]people.Arrival, error) {
 	all := make([]people.Arrival, len(s.demands))
 	for i, d := range slices.Backward(s.demands) {
 		q, label, settings := s.queue(d.Queue), "", map[string]any{"rating": true}
@@ -213,6 +208,9 @@ func (s site) putInboxes(ctx context.Context, tag string) ([]people.Arrival, err
 			Habits:     people.Habits{Inbox: inbox, Topic: d.Name},
 			WrapUp:     time.Duration(valueOf(q.WrapUpMS)) * time.Millisecond,
 			HeldBackAt: heldBackAt(q, d),
+		}
+		for _, agent := range s.servers(d) {
+			all[i].Agents = append(all[i].Agents, consoles[agent])
 		}
 	}
 	return all, nil
