@@ -190,7 +190,14 @@ async function toolPictures() {
   }
 }
 
-const NAMES = ['readme', 'side-conversation', 'assistant-tools', 'tool-call', ...Object.keys(GUIDE_PICTURES)];
+const NAMES = [
+  'readme',
+  'load-test',
+  'side-conversation',
+  'assistant-tools',
+  'tool-call',
+  ...Object.keys(GUIDE_PICTURES),
+];
 const unknown = only.filter((name) => !NAMES.includes(name));
 if (unknown.length > 0) throw new Error(`there is no picture ${unknown.join(', ')}`);
 
