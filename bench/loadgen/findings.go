@@ -28,7 +28,7 @@ func (r *Result) findings(missed []Threshold) (all []string) {
 			all = append(all, fmt.Sprintf("%d attempts were refused with %s: %s.", r.RefusedBy[code], code, why))
 		}
 	}
-	if r.Arrivals*int64(r.Of) < fewArrivals*int64(len(r.Parts)) || r.Messages < r.Arrivals {
+	if r.Arrivals*int64(r.Of) < fewArrivals*int64(len(r.Parts)) || r.Messages < r.Finished {
 		all = append(all, "The run had few conversations or messages, so its percentiles say little. Make the stages longer.")
 	}
 	if r.FirstFault != "" {
