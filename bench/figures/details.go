@@ -85,7 +85,7 @@ func (d *details) measureStorage(run runFunc) {
 			d.add("", "of a waiting conversation, in addition", memory(*idle.Conversation))
 		}
 	}
-	var history history.HistoryReport
+	var history history.Report
 	if run("history --queries 100", &history) != nil {
 		return
 	}

@@ -242,7 +242,7 @@ func TestScenarioThatEndsWithAnError(t *testing.T) {
 	}
 	var f struct {
 		Chats   *scenario.Report
-		History *history.HistoryReport
+		History *history.Report
 	}
 	err := runScenario(t.Context(), program, "chats", &f.Chats)
 	if f.Chats != nil || err == nil || err.Error() != "TMPDIR/data is full (exit status 1)" {

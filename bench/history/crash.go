@@ -14,7 +14,7 @@ const noteText = "Checked the order and the address."
 
 // Annotate writes so many notes, into the conversations on the first page of those that have not ended. A server that is killed next has a log to
 // replay and indexes that are not on disk.
-func (h History) Annotate(ctx context.Context, notes int) error {
+func (h Scenario) Annotate(ctx context.Context, notes int) error {
 	conn, err := client.Dial(ctx, h.URL, protocol.Hello{Role: "agent", Token: h.Token}, nil, func(client.Frame) {})
 	if err != nil {
 		return fmt.Errorf("connect: %w", err)

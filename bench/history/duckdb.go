@@ -63,7 +63,7 @@ var duckDBLoads = []struct {
 }
 
 // MeasureDuckDB runs each load in a new process of the program, in the folder of the tables.
-func (h History) MeasureDuckDB(ctx context.Context, program, tables string) (*DuckDBReport, error) {
+func (h Scenario) MeasureDuckDB(ctx context.Context, program, tables string) (*DuckDBReport, error) {
 	version, err := runDuckDB(ctx, program, tables, ".mode list\n.headers off\nSELECT version();\n")
 	if err != nil {
 		return nil, err

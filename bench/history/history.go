@@ -20,8 +20,8 @@ import (
 	"parley/gateway/protocol"
 )
 
-// History measures the list, the full-text search and the reports of a server that has many conversations.
-type History struct {
+// Scenario measures the list, the full-text search and the reports of a server that has many conversations.
+type Scenario struct {
 	URL           string
 	Token         string            // of a supervisor who may see all of them
 	Conversations int               // on the server; the measurement begins when the list and the search have all of them
@@ -38,14 +38,14 @@ type History struct {
 	Scope       ReportScope
 }
 
-// HistoryTarget is the longest time that a page may take at the 99th percentile, in milliseconds.
-const HistoryTarget = 100.0
+// Target is the longest time that a page may take at the 99th percentile, in milliseconds.
+const Target = 100.0
 
 // ReportTarget is the same for a report, and for a list that reads all conversations.
 const ReportTarget = 2000.0
 
-// HistoryReport is the result, as --json writes it.
-type HistoryReport struct {
+// Report is the result, as --json writes it.
+type Report struct {
 	Scenario      string             `json:"scenario"`
 	Settings      reporting.Settings `json:"settings"`
 	Conversations int                `json:"conversations"`
@@ -54,10 +54,10 @@ type HistoryReport struct {
 	SearchSeconds float64            `json:"search_seconds"` // from then until the search had all that have ended
 	TextBytes     int64              `json:"text_bytes"`     // of all messages; 0 if an earlier run has written them
 	SearchBytes   int64              `json:"search_bytes"`   // of the files of the search index
-	Queries       []HistoryQuery     `json:"queries"`
-	StartEmpty    HistoryStart       `json:"start_empty"` // of a node without conversations
-	StartFilled   HistoryStart       `json:"start_filled"`
-	StartKilled   HistoryStart       `json:"start_killed"` // of a process, after the last one was killed
+	Queries       []Query            `json:"queries"`
+	StartEmpty    Start              `json:"start_empty"` // of a node without conversations
+	StartFilled   Start              `json:"start_filled"`
+	StartKilled   Start              `json:"start_killed"` // of a process, after the last one was killed
 	Growth        []Footprint        `json:"growth"`       // with a tenth of the conversations, and with all
 	Commit        string             `json:"commit"`
 	LoadAverage   float64            `json:"load_average"`
@@ -72,15 +72,15 @@ type HistoryReport struct {
 	DuckDB     *DuckDBReport         `json:"duckdb,omitempty"`
 }
 
-// HistoryStart is the start of a node, in seconds.
-type HistoryStart struct {
+// Start is the start of a node, in seconds.
+type Start struct {
 	Ready float64 `json:"ready_seconds"` // until it accepts clients
 	CPU   float64 `json:"cpu_seconds"`   // in that time
 	List  float64 `json:"list_seconds"`  // until the list has all conversations
 }
 
-// HistoryQuery is one kind of query.
-type HistoryQuery struct {
+// Query is one kind of query.
+type Query struct {
 	Name   string            `json:"name"`
 	Count  int               `json:"count"`
 	Total  int               `json:"total"` // conversations that the last one selected
@@ -90,8 +90,8 @@ type HistoryQuery struct {
 }
 
 // Run waits until list and search have all conversations, and measures queries. An error means that nothing could be measured.
-func (h History) Run(ctx context.Context) (*HistoryReport, error) {
-	rep := &HistoryReport{Scenario: "history", Conversations: h.Conversations, Commit: h.Commit, Settings: h.Settings, Started: time.Now().UTC()}
+func (h Scenario) Run(ctx context.Context) (*Report, error) {
+	rep := &Report{Scenario: "history", Conversations: h.Conversations, Commit: h.Commit, Settings: h.Settings, Started: time.Now().UTC()}
 	conn, err := client.Dial(ctx, h.URL, protocol.Hello{Role: "agent", Token: h.Token}, nil, func(client.Frame) {})
 	if err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
@@ -136,19 +136,19 @@ func (h History) Run(ctx context.Context) (*HistoryReport, error) {
 }
 
 // AwaitList returns when the list has all conversations.
-func (h History) AwaitList(ctx context.Context) error {
+func (h Scenario) AwaitList(ctx context.Context) error {
 	return h.connected(ctx, func(conn *client.Conn) error { return h.complete(ctx, listOn(ctx, conn)) })
 }
 
 // AwaitIndexes returns when the search has them too.
-func (h History) AwaitIndexes(ctx context.Context) error {
+func (h Scenario) AwaitIndexes(ctx context.Context) error {
 	if err := h.AwaitList(ctx); err != nil {
 		return err
 	}
 	return h.connected(ctx, func(conn *client.Conn) error { return h.searchable(ctx, searchOn(ctx, conn)) })
 }
 
-func (h History) connected(ctx context.Context, use func(*client.Conn) error) error {
+func (h Scenario) connected(ctx context.Context, use func(*client.Conn) error) error {
 	conn, err := client.Dial(ctx, h.URL, protocol.Hello{Role: "agent", Token: h.Token}, nil, func(client.Frame) {})
 	if err != nil {
 		return fmt.Errorf("connect: %w", err)
@@ -172,8 +172,8 @@ func searchOn(ctx context.Context, conn *client.Conn) func(query string) (protoc
 }
 
 // timed measures so many calls of ask, which returns how many conversations it has selected.
-func (h History) timed(name string, count int, target float64, ask func() (int, error)) (HistoryQuery, error) {
-	q, took, cpu := HistoryQuery{Name: name, Count: count, Target: target}, measure.NewLatencies(), measure.OwnCPU()
+func (h Scenario) timed(name string, count int, target float64, ask func() (int, error)) (Query, error) {
+	q, took, cpu := Query{Name: name, Count: count, Target: target}, measure.NewLatencies(), measure.OwnCPU()
 	for n := range count {
 		began := time.Now()
 		total, err := ask()
@@ -197,7 +197,7 @@ var figures = []protocol.Report{
 }
 
 // measureReport asks for a figure a tenth as often as for a page.
-func (h History) measureReport(ctx context.Context, conn *client.Conn, q protocol.Report) (HistoryQuery, error) {
+func (h Scenario) measureReport(ctx context.Context, conn *client.Conn, q protocol.Report) (Query, error) {
 	return h.timed(q.Metric, (h.Queries+9)/10, ReportTarget, func() (total int, err error) {
 		var ok protocol.ReportOK
 		err = conn.Do(ctx, "report", q, &ok)
@@ -211,7 +211,7 @@ func (h History) measureReport(ctx context.Context, conn *client.Conn, q protoco
 type lister func(protocol.List) (protocol.ListOK, error)
 
 // complete waits until the list has all conversations.
-func (h History) complete(ctx context.Context, list lister) error {
+func (h Scenario) complete(ctx context.Context, list lister) error {
 	return h.until(ctx, "reading the log", h.Conversations, func() (int, bool, error) {
 		ok, err := list(protocol.List{})
 		return ok.Total, ok.Partial, err
@@ -235,7 +235,7 @@ func daysOf(list lister) (protocol.ReportPeriod, error) {
 }
 
 // reported waits until the reports count all conversations.
-func (h History) reported(ctx context.Context, conn *client.Conn, days protocol.ReportPeriod) error {
+func (h Scenario) reported(ctx context.Context, conn *client.Conn, days protocol.ReportPeriod) error {
 	return h.until(ctx, "indexing the reports", h.Conversations, func() (total int, partial bool, err error) {
 		var ok protocol.ReportOK
 		err = conn.Do(ctx, "report", protocol.Report{Metric: "volume", Since: days.Since, Until: days.Until}, &ok)
@@ -247,14 +247,14 @@ func (h History) reported(ctx context.Context, conn *client.Conn, days protocol.
 }
 
 // searchable waits until the index of the search has the conversations that have ended.
-func (h History) searchable(ctx context.Context, search func(query string) (protocol.SearchOK, error)) error {
+func (h Scenario) searchable(ctx context.Context, search func(query string) (protocol.SearchOK, error)) error {
 	return h.until(ctx, "indexing the texts", h.Conversations-unfinished(h.Conversations), func() (int, bool, error) {
 		ok, err := search("after:1970-01-02")
 		return ok.Total, ok.Partial || ok.Missing > 0, err
 	})
 }
 
-func (h History) until(ctx context.Context, stage string, all int, look func() (total int, partial bool, err error)) error {
+func (h Scenario) until(ctx context.Context, stage string, all int, look func() (total int, partial bool, err error)) error {
 	again := time.NewTicker(200 * time.Millisecond)
 	defer again.Stop()
 	for {
@@ -285,9 +285,9 @@ var searches = []struct {
 	{"with filters", func(w []string) string { return w[0] + " status:closed from:customer" }},
 }
 
-func (h History) measureSearch(name string, query func([]string) string, search func(string) (protocol.SearchOK, error)) (HistoryQuery, error) {
+func (h Scenario) measureSearch(name string, query func([]string) string, search func(string) (protocol.SearchOK, error)) (Query, error) {
 	dice := rand.New(rand.NewPCG(2, 2))
-	return h.timed(name, h.Queries, HistoryTarget, func() (int, error) {
+	return h.timed(name, h.Queries, Target, func() (int, error) {
 		var words []string
 		for len(words) == 0 {
 			turns := h.Corpus[dice.IntN(len(h.Corpus))].Turns
@@ -300,14 +300,14 @@ func (h History) measureSearch(name string, query func([]string) string, search 
 }
 
 // OK reports whether all targets were met.
-func (r *HistoryReport) OK() bool {
+func (r *Report) OK() bool {
 	return r.Rush.OK() &&
-		!slices.ContainsFunc(r.Queries, func(q HistoryQuery) bool { return q.Page.P99 >= q.Target }) &&
+		!slices.ContainsFunc(r.Queries, func(q Query) bool { return q.Page.P99 >= q.Target }) &&
 		!slices.ContainsFunc(r.Loads, func(l LoadTimes) bool { return !l.OK() })
 }
 
 // Write prints the report for people.
-func (r *HistoryReport) Write(w io.Writer) {
+func (r *Report) Write(w io.Writer) {
 	fmt.Fprintf(w, "%s: %d conversations, written in %.1f s, in the list %.1f s later, load %.2f, commit %s\n",
 		r.Settings.Heading(r.Scenario), r.Conversations, r.FillSeconds, r.IndexSeconds, r.LoadAverage, r.Commit)
 	fmt.Fprintf(w, "  centre: %d agents in %d queues\n  indexes on disk:", r.Agents, r.Queues)
@@ -337,6 +337,6 @@ func (r *HistoryReport) Write(w io.Writer) {
 	r.Rush.write(w)
 	r.DuckDB.write(w)
 	if r.OK() {
-		fmt.Fprintf(w, "  each kind of page takes less than %.0f ms at the 99th percentile, and each report and each list that reads the whole history less than %.0f ms\n", HistoryTarget, ReportTarget)
+		fmt.Fprintf(w, "  each kind of page takes less than %.0f ms at the 99th percentile, and each report and each list that reads the whole history less than %.0f ms\n", Target, ReportTarget)
 	}
 }

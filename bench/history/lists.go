@@ -79,9 +79,9 @@ func some(p protocol.ListOK) protocol.ListRow {
 }
 
 // measureLists measures each kind; those that read all conversations a tenth as often.
-func (h History) measureLists(kinds []listKind, list lister) (all []HistoryQuery, err error) {
+func (h Scenario) measureLists(kinds []listKind, list lister) (all []Query, err error) {
 	for _, kind := range kinds {
-		count, target := h.Queries, HistoryTarget
+		count, target := h.Queries, Target
 		if kind.scan {
 			count, target = (count+9)/10, ReportTarget
 		}
@@ -114,12 +114,12 @@ type Footprint struct {
 }
 
 // Footprint measures a server in another process, whose operations port has the address ops.
-func (h History) Footprint(ctx context.Context, server *measure.Child, ops string) (Footprint, error) {
+func (h Scenario) Footprint(ctx context.Context, server *measure.Child, ops string) (Footprint, error) {
 	f := Footprint{Conversations: h.Conversations}
 	if err := h.AwaitIndexes(ctx); err != nil {
 		return f, err
 	}
-	var measured []HistoryQuery
+	var measured []Query
 	if err := h.connected(ctx, func(conn *client.Conn) (err error) {
 		measured, err = h.measureLists(pages, listOn(ctx, conn))
 		return err

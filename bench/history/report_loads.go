@@ -79,10 +79,10 @@ func writeIncomplete(w io.Writer, requests int64) {
 }
 
 // repeats returns how often a load is measured after the first time.
-func (h History) repeats() int { return min((h.Queries+9)/10, 9) }
+func (h Scenario) repeats() int { return min((h.Queries+9)/10, 9) }
 
 // MeasureLoad measures a load on a server that has answered no report since its start.
-func (h History) MeasureLoad(ctx context.Context, server *measure.Child, load ReportLoad) (LoadTimes, error) {
+func (h Scenario) MeasureLoad(ctx context.Context, server *measure.Child, load ReportLoad) (LoadTimes, error) {
 	requests := load.requests(h.Scope)
 	result := LoadTimes{Name: load.name, Requests: load.supervisors * len(requests)}
 	if h.Conversations <= LoadTargetSize {
@@ -125,7 +125,7 @@ func medianElapsed(times []Elapsed) Elapsed {
 
 // dialSupervisors connects so many supervisors. If the centre has fewer, some have several connections. After an error
 // it returns those that are connected.
-func (h History) dialSupervisors(ctx context.Context, count int) (conns []*client.Conn, _ error) {
+func (h Scenario) dialSupervisors(ctx context.Context, count int) (conns []*client.Conn, _ error) {
 	for n := range count {
 		hello := protocol.Hello{Role: "agent", Token: h.Supervisors[n%len(h.Supervisors)]}
 		conn, err := client.Dial(ctx, h.URL, hello, nil, func(client.Frame) {})

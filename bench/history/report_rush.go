@@ -49,7 +49,7 @@ func (r *OverviewRush) write(w io.Writer) {
 // MeasureRush lets twenty supervisors open the overview again and again, until twice Queries notes
 // are acknowledged. They write these by a schedule, over connections of their own.
 // The result is nil if no conversation is open.
-func (h History) MeasureRush(ctx context.Context, server *measure.Child) (*OverviewRush, error) {
+func (h Scenario) MeasureRush(ctx context.Context, server *measure.Child) (*OverviewRush, error) {
 	if err := h.AwaitList(ctx); err != nil {
 		return nil, err
 	}

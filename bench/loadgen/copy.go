@@ -157,7 +157,9 @@ func (c *copier) busiestDay(ctx context.Context, today time.Time) (time.Time, er
 	counts := map[int64]uint64{}
 	for i, q := range c.queues {
 		c.progress("looking for the busiest day", i, len(c.queues))
-		rows, err := c.volume(ctx, protocol.Report{Queue: q.ID, Interval: "day"}, today.AddDate(0, 0, -busiestWithin), today)
+		rows, err := c.volume(
+			ctx, protocol.Report{Queue: q.ID, Interval: "day"}, today.AddDate(0, 0, -busiestWithin), today,
+		)
 		if err != nil {
 			return today, err
 		}

@@ -18,8 +18,11 @@ const fewArrivals = 100
 func (r *Result) findings(missed []Threshold) (all []string) {
 	late := slices.ContainsFunc(missed, func(t Threshold) bool { return t.Figure == generator })
 	if late && r.Arrivals > 0 || r.RefusedBy[people.OutOfConnections] > 0 {
-		all = append(all, "The generator was the limit: it did not keep its schedule, so the other figures do not describe "+
-			"the cluster. Give it a machine of its own, or share the load with --part.")
+		all = append(
+			all,
+			"The generator was the limit: it did not keep its schedule, so the other figures do not describe "+
+				"the cluster. Give it a machine of its own, or share the load with --part.",
+		)
 	}
 	all = append(all, r.firstToGiveWay(missed)...)
 	all = append(all, r.gaps()...)
@@ -29,7 +32,9 @@ func (r *Result) findings(missed []Threshold) (all []string) {
 		}
 	}
 	if r.Arrivals*int64(r.Of) < fewArrivals*int64(len(r.Parts)) || r.Messages < r.Finished {
-		all = append(all, "The run had few conversations or messages, so its percentiles say little. Make the stages longer.")
+		all = append(
+			all, "The run had few conversations or messages, so its percentiles say little. Make the stages longer.",
+		)
 	}
 	if r.FirstFault != "" {
 		all = append(all, fmt.Sprintf("The first fault: %.300s", r.FirstFault))
@@ -203,8 +208,11 @@ func (r *Result) memoryTrend() (all []string) {
 		if after > before*(1+flatPercent/100.0) {
 			trend = fmt.Sprintf("grows by %.0f MB an hour", (after-before)*3600/float64(quarter))
 		}
-		all = append(all, fmt.Sprintf("The memory of %s %s: %.0f MB in the third quarter of the run, %.0f MB in the last.",
-			name, trend, before, after))
+		all = append(
+			all,
+			fmt.Sprintf("The memory of %s %s: %.0f MB in the third quarter of the run, %.0f MB in the last.",
+				name, trend, before, after),
+		)
 	}
 	return all
 }

@@ -105,14 +105,21 @@ func TestPartsShareAllArrivals(t *testing.T) {
 func someResult(part int, slow ...string) *Result {
 	r := &Result{
 		Scenario: "run", Name: "Test", Parts: []int{part}, Of: 2, Counts: Counts{Arrivals: 50},
-		Thresholds: []Threshold{{acknowledgement, 99, 100}, scheduleThreshold}, Histograms: map[string]*measure.Latencies{},
+		Thresholds: []Threshold{
+			{acknowledgement, 99, 100},
+			scheduleThreshold,
+		}, Histograms: map[string]*measure.Latencies{},
 	}
 	for _, figure := range latencyFigures {
 		r.Histograms[figure] = measure.NewLatencies()
 		r.Histograms[figure].Add(time.Millisecond)
 	}
 	for second := range 10 {
-		s := Sample{Planned: 5, P99: map[string]float64{}, Nodes: []NodeLoad{{Name: "a", CPU: 20}, {Name: "b", CPU: 95}}}
+		s := Sample{
+			Planned: 5,
+			P99:     map[string]float64{},
+			Nodes:   []NodeLoad{{Name: "a", CPU: 20}, {Name: "b", CPU: 95}},
+		}
 		for _, figure := range slow[:len(slow)*min(1, second/5)] {
 			r.Histograms[figure].Add(time.Second)
 			s.P99[figure] = 1000
@@ -144,13 +151,18 @@ func merged(t *testing.T, parts ...*Result) string {
 func TestVerdictOfParts(t *testing.T) {
 	other, late, dying := someResult(2), someResult(2), someResult(1)
 	other.Digest, late.Started = "other", late.Started.Add(time.Minute)
-	dying.Timeline[4].Cut, dying.Timeline[4].Away, dying.Timeline[6].Nodes[0] = 30, 1500, NodeLoad{Name: "a", Gone: true}
+	dying.Timeline[4].Cut, dying.Timeline[4].Away, dying.Timeline[6].Nodes[0] = 30, 1500, NodeLoad{
+		Name: "a",
+		Gone: true,
+	}
 
 	wantText(t, merged(t, someResult(1), someResult(2)), "PASSED: Test")
 	wantText(t, merged(t, someResult(1), someResult(2, acknowledgement)),
 		"acknowledgement, at 0:05, with 10 arrivals a second and 0 open conversations. The busiest node was b, at 95 %")
 	wantText(t, merged(t, someResult(1, generator), someResult(2)), "The generator was the limit")
-	wantText(t, merged(t, dying, someResult(2)), "Gap at 0:03: the node a died, 30 clients were cut off for up to 1.5 s")
+	wantText(
+		t, merged(t, dying, someResult(2)), "Gap at 0:03: the node a died, 30 clients were cut off for up to 1.5 s",
+	)
 	wantText(t, merged(t, someResult(1)), "FAILED: Test, parts [1] of 2")
 	wantText(t, merged(t, someResult(1), late), "FAILED")
 	wantText(t, merged(t, someResult(1), other), "parts of different scenarios")

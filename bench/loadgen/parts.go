@@ -73,9 +73,13 @@ func (r *run) awaitParts(ctx context.Context) error {
 			hint = ". Another generator has a different scenario, or has crashed: use the same files, or run parley bench clean"
 		}
 		if time.Now().After(late) {
-			return fmt.Errorf("the parts %v have not come within --wait; with --wait 0 this one plays alone%s", missing, hint)
+			return fmt.Errorf(
+				"the parts %v have not come within --wait; with --wait 0 this one plays alone%s", missing, hint,
+			)
 		}
-		r.Progress(fmt.Sprintf("waiting up to %s for the parts %v%s", formatDuration(r.WaitForParts), missing, hint), 0, 0)
+		r.Progress(
+			fmt.Sprintf("waiting up to %s for the parts %v%s", formatDuration(r.WaitForParts), missing, hint), 0, 0,
+		)
 	}
 	return nil
 }

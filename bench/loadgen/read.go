@@ -102,7 +102,9 @@ func (s *Scenario) readStages(v value) {
 	hasDay := s.Copy != nil && s.Copy.Day != ""
 	for i, item := range v.list() {
 		m := item.mapping(ramp, hold, spike, replay, "rate")
-		kinds := slices.DeleteFunc([]string{ramp, hold, spike, replay}, func(k string) bool { return !m.get(k).given() })
+		kinds := slices.DeleteFunc(
+			[]string{ramp, hold, spike, replay}, func(k string) bool { return !m.get(k).given() },
+		)
 		if len(kinds) != 1 {
 			m.failUnlessFaulty("a stage has one of the keys ramp, hold, spike and replay")
 			continue
@@ -145,7 +147,11 @@ var scheduleThreshold = Threshold{generator, 99, 100}
 
 func (s *Scenario) readThresholds(v value) {
 	if !v.given() {
-		s.Thresholds = []Threshold{{acknowledgement, 99, measure.AckLimit}, {routing, 99, measure.OfferLimit}, {refusals, 0, 1}}
+		s.Thresholds = []Threshold{
+			{acknowledgement, 99, measure.AckLimit},
+			{routing, 99, measure.OfferLimit},
+			{refusals, 0, 1},
+		}
 	}
 	m := v.mapping(append([]string{refusals, abandoned}, latencyFigures...)...)
 	for _, figure := range []string{acknowledgement, delivery, routing, wait, refusals, abandoned, generator} {

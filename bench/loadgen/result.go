@@ -101,9 +101,13 @@ func Merge(paths []string) (*Result, error) {
 		case err != nil:
 			return nil, err
 		case part.Digest != sum.Digest || part.Of != sum.Of:
-			return nil, fmt.Errorf("%s and %s are parts of different scenarios. To compare two runs, use --baseline", paths[0], path)
+			return nil, fmt.Errorf(
+				"%s and %s are parts of different scenarios. To compare two runs, use --baseline", paths[0], path,
+			)
 		case slices.ContainsFunc(part.Parts, func(n int) bool { return slices.Contains(sum.Parts, n) }):
-			return nil, fmt.Errorf("%s has a part that an earlier file has too. To compare two runs, use --baseline", path)
+			return nil, fmt.Errorf(
+				"%s has a part that an earlier file has too. To compare two runs, use --baseline", path,
+			)
 		}
 		sum.add(part)
 		times := []time.Time{first, last, part.Started}
@@ -149,7 +153,10 @@ func (r *Result) Write(w io.Writer) {
 	r.Verdict.Write(w)
 	fmt.Fprintf(w, "\n%d customers arrived in %s for %d agents: %d got one, %d gave up. %d messages.\n",
 		r.Arrivals, formatDuration(time.Duration(r.Seconds)*time.Second), r.Agents, r.Finished, r.Abandoned, r.Messages)
-	fmt.Fprintf(w, "%d conversations were read again. Started %s, commit %s.\n\n", r.Audited, r.Started.Format(time.RFC3339), r.Commit)
+	fmt.Fprintf(
+		w, "%d conversations were read again. Started %s, commit %s.\n\n", r.Audited, r.Started.Format(time.RFC3339),
+		r.Commit,
+	)
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprint(table, "\tp50\tp95\tp99\tmax\t")
 	if r.Baseline != nil {
@@ -157,7 +164,10 @@ func (r *Result) Write(w io.Writer) {
 	}
 	for _, figure := range latencyFigures {
 		h := r.Histograms[figure]
-		fmt.Fprintf(table, "\n%s\t%s\t%s\t%s\t%s\t", figure, formatMS(h.At(50)), formatMS(h.At(95)), formatMS(h.At(99)), formatMS(h.At(100)))
+		fmt.Fprintf(
+			table, "\n%s\t%s\t%s\t%s\t%s\t", figure, formatMS(h.At(50)), formatMS(h.At(95)), formatMS(h.At(99)),
+			formatMS(h.At(100)),
+		)
 		if r.Baseline != nil {
 			b := r.Baseline.Histograms[figure]
 			fmt.Fprintf(table, "%s\t%s\t", formatMS(b.At(50)), formatMS(b.At(99)))

@@ -105,7 +105,9 @@ func (r *run) findShape(ctx context.Context) (sh shape, err error) {
 	}
 	sh = sh.of(r.Part)
 	if len(sh.demands) == 0 {
-		return sh, fmt.Errorf("no agent with customers is left for the part %d of %d; use fewer parts", r.Part.Number, r.Part.Of)
+		return sh, fmt.Errorf(
+			"no agent with customers is left for the part %d of %d; use fewer parts", r.Part.Number, r.Part.Of,
+		)
 	}
 	r.schedule = newSchedule(r.Stages, sh.day, sh.share())
 	return sh, nil
@@ -115,7 +117,10 @@ func (r *run) findShape(ctx context.Context) (sh shape, err error) {
 func (r *run) check(s site) error {
 	f := s.fixture
 	if r.Capacity > f.Limit {
-		return fmt.Errorf("capacity is %d, but the centre allows an agent only %d chats. Use more agents instead", r.Capacity, f.Limit)
+		return fmt.Errorf(
+			"capacity is %d, but the centre allows an agent only %d chats. Use more agents instead", r.Capacity,
+			f.Limit,
+		)
 	}
 	var places float64
 	for _, a := range s.agents {

@@ -96,9 +96,12 @@ func (r *run) recordTimeline(ctx context.Context, begin time.Time) {
 		r.mu.Unlock()
 		r.result.Timeline = append(r.result.Timeline, s)
 		r.Metrics.update(s)
-		fmt.Fprintf(r.Lines, "%s/%s %4d arrivals %5d open %4d waiting %5d messages  p99: ack %-7s routing %-7s %d refused, %d errors\n",
-			clock(second), clock(seconds), s.Arrivals, s.Open, s.Waiting, s.Messages,
-			formatMS(s.P99[acknowledgement]), formatMS(s.P99[routing]), now.Refused, now.errors())
+		fmt.Fprintf(
+			r.Lines,
+			"%s/%s %4d arrivals %5d open %4d waiting %5d messages  p99: ack %-7s routing %-7s %d refused, %d errors\n",
+			clock(second), clock(seconds), s.Arrivals, s.Open, s.Waiting, s.Messages, formatMS(s.P99[acknowledgement]),
+			formatMS(s.P99[routing]), now.Refused, now.errors(),
+		)
 	}
 }
 

@@ -65,7 +65,12 @@ func (r *Result) check(t Threshold) reporting.Check {
 		percentile = "max"
 	}
 	ms := h.At(t.Percentile)
-	check := reporting.Check{Name: t.Figure, Limit: percentile + " < " + formatMS(t.Limit), Measured: formatMS(ms), Passed: ms < t.Limit}
+	check := reporting.Check{
+		Name:     t.Figure,
+		Limit:    percentile + " < " + formatMS(t.Limit),
+		Measured: formatMS(ms),
+		Passed:   ms < t.Limit,
+	}
 	if h.Count() == 0 {
 		check.Measured, check.Passed = "nothing", false
 	}

@@ -25,35 +25,35 @@ type Counters struct {
 }
 
 // Note counts a fault in one of the counters.
-func (t *Counters) Note(n *atomic.Int64, format string, args ...any) {
+func (c *Counters) Note(n *atomic.Int64, format string, args ...any) {
 	n.Add(1)
 	words := fmt.Sprintf(format, args...)
-	t.first.Do(func() { t.words.Store(words) })
-	if t.OnFault != nil {
-		t.OnFault(words)
+	c.first.Do(func() { c.words.Store(words) })
+	if c.OnFault != nil {
+		c.OnFault(words)
 	}
 }
 
 // FirstFault describes the first fault, if there was one.
-func (t *Counters) FirstFault() string {
-	s, _ := t.words.Load().(string)
+func (c *Counters) FirstFault() string {
+	s, _ := c.words.Load().(string)
 	return s
 }
 
 // Count counts an event of a session. A conversation that cannot be resumed has lost messages.
-func (t *Counters) Count(n client.Note) {
+func (c *Counters) Count(n client.Note) {
 	switch n.What {
 	case client.Resumed:
-		t.Resumed.Add(1)
+		c.Resumed.Add(1)
 	case client.Repeat:
-		t.Repeated.Add(1)
+		c.Repeated.Add(1)
 	case client.Refused:
-		t.Refused.Add(1)
-		if n.Code == protocol.DiskFull && t.Abort != nil && t.OnFault == nil { // a test of faults fills disks on purpose
-			t.Abort(ErrDiskFull)
+		c.Refused.Add(1)
+		if n.Code == protocol.DiskFull && c.Abort != nil && c.OnFault == nil { // a test of faults fills disks on purpose
+			c.Abort(ErrDiskFull)
 		}
 	case client.TooOld:
-		t.Note(&t.OutOfOrder, "%s was not resumed", n.Conv)
+		c.Note(&c.OutOfOrder, "%s was not resumed", n.Conv)
 	}
 }
 
@@ -71,8 +71,8 @@ type Faults struct {
 }
 
 // Faults returns the counts so far.
-func (t *Counters) Faults() Faults {
-	return Faults{t.Lost.Load(), t.Late.Load(), t.Duplicated.Load(), t.OutOfOrder.Load(), t.Audited.Load(), t.FirstFault()}
+func (c *Counters) Faults() Faults {
+	return Faults{c.Lost.Load(), c.Late.Load(), c.Duplicated.Load(), c.OutOfOrder.Load(), c.Audited.Load(), c.FirstFault()}
 }
 
 // Add adds the counts of another run. The description of a wrong message replaces that of any other fault.

@@ -49,39 +49,39 @@ func newHistogram() *hdrhistogram.Histogram {
 }
 
 // Add records a latency.
-func (c *Latencies) Add(d time.Duration) {
+func (l *Latencies) Add(d time.Duration) {
 	value := max(1, min(d, longestLatency).Microseconds()) // so that recording cannot fail
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	_ = c.mu.h.RecordValue(value)
-	if c.mu.recent != nil {
-		_ = c.mu.recent.RecordValue(value)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	_ = l.mu.h.RecordValue(value)
+	if l.mu.recent != nil {
+		_ = l.mu.recent.RecordValue(value)
 	}
 }
 
 // Lap returns the quantiles since its previous call.
-func (c *Latencies) Lap() Quantiles {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.mu.recent == nil {
-		c.mu.recent = newHistogram()
+func (l *Latencies) Lap() Quantiles {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.mu.recent == nil {
+		l.mu.recent = newHistogram()
 	}
-	defer c.mu.recent.Reset()
-	return quantilesOf(c.mu.recent)
+	defer l.mu.recent.Reset()
+	return quantilesOf(l.mu.recent)
 }
 
 // Reset forgets all latencies.
-func (c *Latencies) Reset() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.mu.h.Reset()
+func (l *Latencies) Reset() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.mu.h.Reset()
 }
 
 // Quantiles returns those of all latencies.
-func (c *Latencies) Quantiles() Quantiles {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return quantilesOf(c.mu.h)
+func (l *Latencies) Quantiles() Quantiles {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return quantilesOf(l.mu.h)
 }
 
 func quantilesOf(h *hdrhistogram.Histogram) Quantiles {
@@ -90,49 +90,49 @@ func quantilesOf(h *hdrhistogram.Histogram) Quantiles {
 }
 
 // IfAny returns the quantiles, or nil if nothing was added.
-func (c *Latencies) IfAny() *Quantiles {
-	if q := c.Quantiles(); q.P50 > 0 {
+func (l *Latencies) IfAny() *Quantiles {
+	if q := l.Quantiles(); q.P50 > 0 {
 		return &q
 	}
 	return nil
 }
 
 // At returns the latency at a percentile, in milliseconds.
-func (c *Latencies) At(percentile float64) float64 {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return float64(c.mu.h.ValueAtQuantile(percentile)) / 1000
+func (l *Latencies) At(percentile float64) float64 {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return float64(l.mu.h.ValueAtQuantile(percentile)) / 1000
 }
 
 // Count returns the number of latencies.
-func (c *Latencies) Count() int64 {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.mu.h.TotalCount()
+func (l *Latencies) Count() int64 {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.mu.h.TotalCount()
 }
 
 // Merge adds the latencies of a collection that does not change any more.
-func (c *Latencies) Merge(other *Latencies) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.mu.h.Merge(other.mu.h)
+func (l *Latencies) Merge(other *Latencies) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.mu.h.Merge(other.mu.h)
 }
 
 // MarshalText returns the histogram in the compressed form of HdrHistogram, in base64.
-func (c *Latencies) MarshalText() ([]byte, error) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.mu.h.Encode(hdrhistogram.V2CompressedEncodingCookieBase)
+func (l *Latencies) MarshalText() ([]byte, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.mu.h.Encode(hdrhistogram.V2CompressedEncodingCookieBase)
 }
 
 // UnmarshalText reads what MarshalText has written.
-func (c *Latencies) UnmarshalText(text []byte) (err error) {
+func (l *Latencies) UnmarshalText(text []byte) (err error) {
 	defer func() {
 		if recover() != nil { // the library trusts the lengths in the text
 			err = errors.New("a histogram is damaged")
 		}
 	}()
-	c.mu.h, err = hdrhistogram.Decode(text)
+	l.mu.h, err = hdrhistogram.Decode(text)
 	return err
 }
 

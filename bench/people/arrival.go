@@ -29,14 +29,14 @@ type Arrival struct {
 }
 
 // Arrive plays the conversation of an arrival, and counts a failure. When talking ends, so does the conversation.
-func (d *Group) Arrive(ctx, talking context.Context, a Arrival) {
-	d.hasArrivals.Store(true)
-	t := d.NewCustomer(a.Habits)
+func (g *Group) Arrive(ctx, talking context.Context, a Arrival) {
+	g.hasArrivals.Store(true)
+	t := g.NewCustomer(a.Habits)
 	t.arrival = &a
-	d.Waiting.Add(1)
+	g.Waiting.Add(1)
 	t.endWait = sync.OnceFunc(func() {
-		d.Waiting.Add(-1)
-		d.Wait.Add(time.Since(a.Due))
+		g.Waiting.Add(-1)
+		g.Wait.Add(time.Since(a.Due))
 	})
 	defer t.endWait()
 	defer t.Close()
@@ -47,7 +47,7 @@ func (d *Group) Arrive(ctx, talking context.Context, a Arrival) {
 		err = t.replay(ctx, talking, a.Dialogue)
 	}
 	if err != nil && ctx.Err() == nil {
-		d.Fail("%v", err)
+		g.Fail("%v", err)
 	}
 }
 
@@ -55,15 +55,15 @@ func (d *Group) Arrive(ctx, talking context.Context, a Arrival) {
 const unreachableAfter = 5 * time.Second
 
 // connectPatiently tries the gateways in turn, as a widget does, until the customer gives up. interrupt ends ctx.
-func (t *Customer) connectPatiently(
+func (c *Customer) connectPatiently(
 	ctx, talking context.Context, interrupt func(),
 ) (connected bool, err error) {
-	waiting, cancel := context.WithDeadline(talking, t.arrival.Due.Add(t.arrival.Patience))
+	waiting, cancel := context.WithDeadline(talking, c.arrival.Due.Add(c.arrival.Patience))
 	defer cancel()
 	stop := context.AfterFunc(waiting, interrupt)
 	defer stop()
 	for attempt := 1; ; attempt++ {
-		err := t.Connect(ctx)
+		err := c.Connect(ctx)
 		if err == nil {
 			return stop(), nil
 		}
@@ -72,16 +72,16 @@ func (t *Customer) connectPatiently(
 			return false, err
 		}
 		if code := cmp.Or(fixture.CodeOf(err), refusalOfUpgrade(err)); code != "" {
-			t.group.noted(client.Note{What: client.Refused, Code: code})
+			c.group.noted(client.Note{What: client.Refused, Code: code})
 		}
 		var wait time.Duration
-		if refused || attempt%len(t.group.Gateways) == 0 {
+		if refused || attempt%len(c.group.Gateways) == 0 {
 			wait = time.Second/2 + rand.N(time.Second)
 		}
 		if waiting.Err() != nil || !measure.Pause(waiting, wait) {
-			t.countAbandoned(talking)
-			if !refused && time.Since(t.arrival.Due) > unreachableAfter {
-				t.group.Fail("a customer could not connect: %v", err)
+			c.countAbandoned(talking)
+			if !refused && time.Since(c.arrival.Due) > unreachableAfter {
+				c.group.Fail("a customer could not connect: %v", err)
 			}
 			return false, nil
 		}
@@ -103,26 +103,26 @@ func refusalOfUpgrade(err error) string {
 }
 
 // countAbandoned counts a customer who leaves, unless the end of the run is the reason.
-func (t *Customer) countAbandoned(talking context.Context) {
-	t.endWait()
+func (c *Customer) countAbandoned(talking context.Context) {
+	c.endWait()
 	if talking.Err() == nil {
-		t.group.Abandoned.Add(1)
+		c.group.Abandoned.Add(1)
 	}
 }
 
 // leave ends a conversation that was started at sent, and that nobody has taken. If an agent has had room for it, that
 // time counts for the routing, or a queue that is stuck would have no figure.
-func (t *Customer) leave(ctx, talking context.Context, sent time.Time) error {
-	t.countAbandoned(talking)
+func (c *Customer) leave(ctx, talking context.Context, sent time.Time) error {
+	c.countAbandoned(talking)
 	var idle time.Duration
 	now := time.Now()
-	for _, c := range t.arrival.Agents {
-		idle = max(idle, c.idleFor(sent, now))
+	for _, console := range c.arrival.Agents {
+		idle = max(idle, console.idleFor(sent, now))
 	}
-	if idle > time.Second && !t.arrival.heldBack(now.Sub(sent)) { // at the end of a run all agents have room
-		t.group.Routing.Add(idle)
+	if idle > time.Second && !c.arrival.heldBack(now.Sub(sent)) { // at the end of a run all agents have room
+		c.group.Routing.Add(idle)
 	}
-	return t.group.Command(ctx, t.conn, "end", object{"conv": t.record.conv})
+	return c.group.Command(ctx, c.conn, "end", object{"conv": c.record.conv})
 }
 
 func (a *Arrival) heldBack(waited time.Duration) bool {
@@ -130,9 +130,9 @@ func (a *Arrival) heldBack(waited time.Duration) bool {
 }
 
 // answered ends the wait of a conversation that was started at sent.
-func (t *Customer) answered(sent time.Time, offer offered) {
-	t.endWait()
-	if waited := offer.at.Sub(sent); !t.arrival.heldBack(waited) {
-		t.group.Routing.Add(min(waited, offer.at.Sub(offer.roomSince)))
+func (c *Customer) answered(sent time.Time, offer offered) {
+	c.endWait()
+	if waited := offer.at.Sub(sent); !c.arrival.heldBack(waited) {
+		c.group.Routing.Add(min(waited, offer.at.Sub(offer.roomSince)))
 	}
 }

@@ -34,19 +34,19 @@ func (b *ledger) add(e entry) {
 }
 
 // RecordStart adds a conversation of one message to those of the audit.
-func (d *Group) RecordStart(conv, key string) {
-	d.ledger.add(entry{conv: conv, keys: []string{key}})
+func (g *Group) RecordStart(conv, key string) {
+	g.ledger.add(entry{conv: conv, keys: []string{key}})
 }
 
 // AuditAll reads every recorded conversation again, from each node in turn. Every acknowledged message must be there
 // once, in order, and no other.
-func (d *Group) AuditAll(ctx context.Context, token string, progress measure.Progress) error {
-	b := &d.ledger
+func (g *Group) AuditAll(ctx context.Context, token string, progress measure.Progress) error {
+	b := &g.ledger
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	var nodes []*fixture.API
-	for i := range d.Gateways {
-		nodes = append(nodes, &fixture.API{Gateways: slices.Concat(d.Gateways[i:], d.Gateways[:i]), Patience: d.Patience})
+	for i := range g.Gateways {
+		nodes = append(nodes, &fixture.API{Gateways: slices.Concat(g.Gateways[i:], g.Gateways[:i]), Patience: g.Patience})
 	}
 	return measure.ForAll("reading conversations again", len(b.mu.all), progress, func(i int) error {
 		e := b.mu.all[i]
@@ -54,8 +54,8 @@ func (d *Group) AuditAll(ctx context.Context, token string, progress measure.Pro
 		if err != nil {
 			return fmt.Errorf("read %s again: %w", e.conv, err)
 		}
-		d.Counters.Audited.Add(1)
-		e.check(got, d.Counters)
+		g.Counters.Audited.Add(1)
+		e.check(got, g.Counters)
 		return nil
 	})
 }
@@ -91,7 +91,7 @@ func keysOf(ctx context.Context, api *fixture.API, token, conv string) (keys []s
 				return nil, fmt.Errorf("number %d after %d", f.Seq, last)
 			}
 			last = f.Seq
-			if key := TextOf(f.Body, "key"); f.Ev == "message" && key != "" {
+			if key := StringField(f.Body, "key"); f.Ev == "message" && key != "" {
 				keys = append(keys, key)
 			}
 		}

@@ -36,11 +36,11 @@ func (all Consoles) await(ctx context.Context, what string, holds func(*Console)
 }
 
 // ConnectConsoles lets everybody say hello. Load has to follow.
-func (d *Group) ConnectConsoles(ctx context.Context, seats []Seat, progress measure.Progress) (Consoles, error) {
+func (g *Group) ConnectConsoles(ctx context.Context, seats []Seat, progress measure.Progress) (Consoles, error) {
 	all := make(Consoles, len(seats))
 	return all, measure.ForAll("connecting agents", len(all), progress, func(i int) error {
 		all[i] = &Console{Seat: seats[i]}
-		if err := all[i].open(ctx, d); err != nil {
+		if err := all[i].open(ctx, g); err != nil {
 			return fmt.Errorf("connect an agent: %w", err)
 		}
 		return nil
@@ -67,7 +67,9 @@ func (all Consoles) AwaitShown(ctx context.Context, what string) error {
 func (all Consoles) HelloBytes() float64 { return float64(all[0].helloBytes.Load()) }
 
 // LargestAgentPush changes an agent, and returns the most bytes that one of the walls has received for it after settle.
-func (all Consoles) LargestAgentPush(ctx context.Context, settle time.Duration, change func() error) (most float64, err error) {
+func (all Consoles) LargestAgentPush(
+	ctx context.Context, settle time.Duration, change func() error,
+) (most float64, err error) {
 	for _, c := range all {
 		c.agentBytes.Store(0)
 	}

@@ -58,106 +58,106 @@ type Customer struct {
 }
 
 // NewCustomer returns a customer who is not connected.
-func (d *Group) NewCustomer(h Habits) *Customer {
+func (g *Group) NewCustomer(h Habits) *Customer {
 	if h.Mix != nil {
 		h.Mix.chance = rand.New(rand.NewPCG(uint64(h.Number), 2))
 	}
-	return &Customer{Habits: h, group: d, seen: make(chan delivery, len(h.Watchers))}
+	return &Customer{Habits: h, group: g, seen: make(chan delivery, len(h.Watchers))}
 }
 
 // Connect makes one attempt to connect as somebody whom the centre does not know.
-func (t *Customer) Connect(ctx context.Context) error {
-	t.lines, t.assigned, t.closed = make(chan delivery, 64), make(chan string, 4), make(chan bool, 4)
-	hello := object{"role": "customer", "inbox": t.Inbox, "secret": client.NewSecret()}
+func (c *Customer) Connect(ctx context.Context) error {
+	c.lines, c.assigned, c.closed = make(chan delivery, 64), make(chan string, 4), make(chan bool, 4)
+	hello := object{"role": "customer", "inbox": c.Inbox, "secret": client.NewSecret()}
 	var ok struct {
 		Self actor `json:"self"`
 	}
-	o := t.group.options(t.group.customersAt(), hello, t.event)
-	o.Noted = t.noted
+	o := c.group.options(c.group.customersAt(), hello, c.event)
+	o.Noted = c.noted
 	conn, err := client.Open(ctx, o, &ok)
 	if err != nil {
 		return err
 	}
-	t.conn, t.contact = conn, ok.Self.ID
-	t.group.opened(conn, "customer")
+	c.conn, c.contact = conn, ok.Self.ID
+	c.group.opened(conn, "customer")
 	return nil
 }
 
 // Close ends the connection, if there is one.
-func (t *Customer) Close() {
-	if t != nil && t.conn != nil {
-		t.conn.Close()
+func (c *Customer) Close() {
+	if c != nil && c.conn != nil {
+		c.conn.Close()
 	}
 }
 
 // Reconnect connects to the same gateway again, like a page that is loaded again.
-func (t *Customer) Reconnect() { t.conn.Reconnect() }
+func (c *Customer) Reconnect() { c.conn.Reconnect() }
 
 // ResumedAt returns when the customer was back after the last gateway had been killed, or the zero of unix time.
-func (t *Customer) ResumedAt() time.Time { return time.UnixMilli(t.resumed.Load()) }
+func (c *Customer) ResumedAt() time.Time { return time.UnixMilli(c.resumed.Load()) }
 
 // noted records the return from the last gateway, which is the one that is killed. A customer of another gateway may
 // resume long after the kill, when the mix moves it to the killed one; that says nothing about the failover.
-func (t *Customer) noted(n client.Note) {
-	t.group.noted(n)
-	survivors := t.group.Gateways[:len(t.group.Gateways)-1]
-	if n.What == client.Resumed && t.served.Load() && !slices.Contains(survivors, n.From) {
-		t.resumed.Store(time.Now().UnixMilli())
+func (c *Customer) noted(n client.Note) {
+	c.group.noted(n)
+	survivors := c.group.Gateways[:len(c.group.Gateways)-1]
+	if n.What == client.Resumed && c.served.Load() && !slices.Contains(survivors, n.From) {
+		c.resumed.Store(time.Now().UnixMilli())
 	}
 }
 
-func (t *Customer) event(f client.Frame) {
+func (c *Customer) event(f client.Frame) {
 	now := time.Now()
-	if f.Seq == 0 || !t.fresh(f, now) {
+	if f.Seq == 0 || !c.fresh(f, now) {
 		return
 	}
 	switch f.Ev {
 	case "message":
-		if key := TextOf(f.Body, "key"); key != "" { // automatic messages have none
-			t.lines <- delivery{key: key, seq: f.Seq, at: now}
+		if key := StringField(f.Body, "key"); key != "" { // automatic messages have none
+			c.lines <- delivery{key: key, seq: f.Seq, at: now}
 		}
 	case "assigned":
-		t.assigned <- TextOf(jsonscan.Member(f.Body, "agent"), "id")
+		c.assigned <- StringField(jsonscan.Member(f.Body, "agent"), "id")
 	case "closed":
-		t.closed <- string(jsonscan.Member(f.Body, "survey")) == "true"
+		c.closed <- string(jsonscan.Member(f.Body, "survey")) == "true"
 	}
 }
 
 // fresh reports whether an event of the present conversation is new.
-func (t *Customer) fresh(f client.Frame, now time.Time) bool {
-	t.mu.Lock()
-	defer t.mu.Unlock()
+func (c *Customer) fresh(f client.Frame, now time.Time) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	if f.Seq == 1 && f.Ev == "started" {
-		t.mu.track = &sequence{who: "customer", conv: f.Conv, all: t.group.Counters}
+		c.mu.track = &sequence{who: "customer", conv: f.Conv, all: c.group.Counters}
 	}
-	if t.mu.track == nil || t.mu.track.conv != f.Conv {
+	if c.mu.track == nil || c.mu.track.conv != f.Conv {
 		return false
 	}
-	t.mu.track.keepFrame(f, now)
-	return t.mu.track.record(f.Seq)
+	c.mu.track.keepFrame(f, now)
+	return c.mu.track.record(f.Seq)
 }
 
 // heard returns the last events.
-func (t *Customer) heard() string {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.mu.track.String()
+func (c *Customer) heard() string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.mu.track.String()
 }
 
 // received waits for a message, with the acknowledged number unless that is 0. One that does not come in time is late: only
 // the audit can tell whether it is lost.
-func (t *Customer) received(ctx context.Context, lines <-chan delivery, want delivery, what string) (delivery, error) {
-	got, err := measure.Await(ctx, lines, t.group.Patience)
-	for err == nil && got.by != "" && got.by != t.agent { // another agent sees it, to whom it was about to be offered
-		t.group.Counters.Overheard.Add(1)
-		got, err = measure.Await(ctx, lines, t.group.Patience)
+func (c *Customer) received(ctx context.Context, lines <-chan delivery, want delivery, what string) (delivery, error) {
+	got, err := measure.Await(ctx, lines, c.group.Patience)
+	for err == nil && got.by != "" && got.by != c.agent { // another agent sees it, to whom it was about to be offered
+		c.group.Counters.Overheard.Add(1)
+		got, err = measure.Await(ctx, lines, c.group.Patience)
 	}
 	switch {
 	case errors.Is(err, measure.ErrPatience):
-		t.group.Counters.Note(&t.group.Counters.Late, "%s did not come within %v (%s)", what, t.group.Patience, want.key)
+		c.group.Counters.Note(&c.group.Counters.Late, "%s did not come within %v (%s)", what, c.group.Patience, want.key)
 	case err == nil && (got.key != want.key || want.seq != 0 && got.seq != want.seq):
-		t.group.Counters.Note(&t.group.Counters.OutOfOrder, "%s: %s came as %d instead of %s as %d", what, got.key, got.seq, want.key, want.seq)
-		err = fmt.Errorf("%s: another line came; %s", what, t.heard())
+		c.group.Counters.Note(&c.group.Counters.OutOfOrder, "%s: %s came as %d instead of %s as %d", what, got.key, got.seq, want.key, want.seq)
+		err = fmt.Errorf("%s: another line came; %s", what, c.heard())
 	}
 	return got, err
 }

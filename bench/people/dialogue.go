@@ -14,20 +14,20 @@ import (
 
 // Play replays dialogues until talking ends, in an order that differs for each customer but not between runs. After a
 // failed dialogue the customer stops, because the next message is unknown.
-func (t *Customer) Play(ctx, talking context.Context, corpus []Dialogue) error {
-	order := rand.New(rand.NewPCG(uint64(t.Number), 1))
+func (c *Customer) Play(ctx, talking context.Context, corpus []Dialogue) error {
+	order := rand.New(rand.NewPCG(uint64(c.Number), 1))
 	for talking.Err() == nil {
-		if t.Mix != nil {
-			if arrived, err := t.arrive(ctx, talking); !arrived || err != nil {
+		if c.Mix != nil {
+			if arrived, err := c.arrive(ctx, talking); !arrived || err != nil {
 				return err
 			}
 		}
 		d := corpus[order.IntN(len(corpus))]
-		if t.Mix != nil && t.Mix.Midway {
+		if c.Mix != nil && c.Mix.Midway {
 			d.Turns = d.Turns[:1+order.IntN(len(d.Turns))]
-			t.Mix.Midway = false
+			c.Mix.Midway = false
 		}
-		if err := t.replay(ctx, talking, d); err != nil {
+		if err := c.replay(ctx, talking, d); err != nil {
 			return err
 		}
 	}
@@ -35,46 +35,46 @@ func (t *Customer) Play(ctx, talking context.Context, corpus []Dialogue) error {
 }
 
 // replay plays one dialogue from the first message to the end. No further message begins after talking has ended.
-func (t *Customer) replay(ctx, talking context.Context, d Dialogue) error {
-	t.StartDue = t.StartDue.Add(t.StartEvery)
-	late := t.StartEvery > 0 && time.Until(t.StartDue) <= 0
-	if t.StartEvery > 0 && !late && !measure.Pause(talking, time.Until(t.StartDue)) {
+func (c *Customer) replay(ctx, talking context.Context, d Dialogue) error {
+	c.StartDue = c.StartDue.Add(c.StartEvery)
+	late := c.StartEvery > 0 && time.Until(c.StartDue) <= 0
+	if c.StartEvery > 0 && !late && !measure.Pause(talking, time.Until(c.StartDue)) {
 		return nil
 	}
-	first, sent, err := t.start(ctx, d.Turns[0].Text)
+	first, sent, err := c.start(ctx, d.Turns[0].Text)
 	if err != nil {
 		return err
 	}
 	if late {
-		sent = t.StartDue
+		sent = c.StartDue
 	}
-	if t.Every == 0 { // the starts are not part of the schedule, and come all at once
-		t.group.Ack.Add(time.Since(sent))
+	if c.Every == 0 { // the starts are not part of the schedule, and come all at once
+		c.group.Ack.Add(time.Since(sent))
 	}
-	conv := t.record.conv
-	slot := t.group.slot(conv)
-	defer t.group.forget(conv)
-	defer t.Record()
-	if _, err := t.received(ctx, t.lines, first, "own first line"); err != nil {
+	conv := c.record.conv
+	slot := c.group.slot(conv)
+	defer c.group.forget(conv)
+	defer c.Record()
+	if _, err := c.received(ctx, c.lines, first, "own first line"); err != nil {
 		return err
 	}
-	s, err := t.awaitAgent(ctx, talking, slot, sent)
+	s, err := c.awaitAgent(ctx, talking, slot, sent)
 	if s == nil {
 		return err
 	}
-	t.served.Store(true)
-	defer t.served.Store(false)
-	t.group.Served.Add(1)
-	defer t.group.Served.Add(-1)
-	if err := t.converse(ctx, talking, s, slot, d.Turns[1:]); err != nil {
+	c.served.Store(true)
+	defer c.served.Store(false)
+	c.group.Served.Add(1)
+	defer c.group.Served.Add(-1)
+	if err := c.converse(ctx, talking, s, slot, d.Turns[1:]); err != nil {
 		return err
 	}
-	if err := t.end(ctx, s, conv); err != nil {
+	if err := c.end(ctx, s, conv); err != nil {
 		return err
 	}
 	s.console.ended(talking, conv)
-	t.conn.Forget(conv)
-	t.group.Finished.Add(1)
+	c.conn.Forget(conv)
+	c.group.Finished.Add(1)
 	return nil
 }
 
@@ -89,33 +89,33 @@ type startAnswer struct {
 const stillOpen = 200 * time.Millisecond
 
 // start starts a conversation, and returns its first message and the time of the successful attempt.
-func (t *Customer) start(ctx context.Context, text string) (delivery, time.Time, error) {
+func (c *Customer) start(ctx context.Context, text string) (delivery, time.Time, error) {
 	body := object{"text": text}
-	if t.Topic != "" {
-		body["topic"] = t.Topic
+	if c.Topic != "" {
+		body["topic"] = c.Topic
 	}
-	for late := time.Now().Add(t.group.Patience); ; {
+	for late := time.Now().Add(c.group.Patience); ; {
 		var started startAnswer
-		key, sent := t.conn.Key(), time.Now()
-		_, err := t.group.do(ctx, t.conn, "start", key, body, &started)
+		key, sent := c.conn.Key(), time.Now()
+		_, err := c.group.do(ctx, c.conn, "start", key, body, &started)
 		if fixture.CodeOf(err) != "conversation_open" || sent.After(late) || !measure.Pause(ctx, stillOpen) {
-			t.record = entry{conv: started.Conv, keys: []string{key}}
+			c.record = entry{conv: started.Conv, keys: []string{key}}
 			return delivery{key: key, seq: started.Seq}, sent, err
 		}
 	}
 }
 
 // awaitAgent returns the agent who has accepted the conversation. It is nil after an error, and if the customer has left.
-func (t *Customer) awaitAgent(ctx, talking context.Context, slot *agentSide, sent time.Time) (*agent, error) {
-	conv, group := t.record.conv, t.group
+func (c *Customer) awaitAgent(ctx, talking context.Context, slot *agentSide, sent time.Time) (*agent, error) {
+	conv, group := c.record.conv, c.group
 	waiting, patience := ctx, group.Patience
-	if t.arrival != nil {
-		waiting, patience = talking, time.Until(t.arrival.Due.Add(t.arrival.Patience))
+	if c.arrival != nil {
+		waiting, patience = talking, time.Until(c.arrival.Due.Add(c.arrival.Patience))
 	}
 	offer, err := measure.Await(waiting, slot.offers, patience)
 	switch {
-	case err != nil && t.arrival != nil:
-		return nil, t.leave(ctx, talking, sent)
+	case err != nil && c.arrival != nil:
+		return nil, c.leave(ctx, talking, sent)
 	case err != nil:
 		return nil, fmt.Errorf("offer of %s: %w", conv, err)
 	case sent.Before(group.BurstUntil):
@@ -123,56 +123,56 @@ func (t *Customer) awaitAgent(ctx, talking context.Context, slot *agentSide, sen
 	default:
 		group.Offer.Add(offer.at.Sub(sent))
 	}
-	if t.arrival != nil { // the offer may lapse, and the next one come much later
-		patience = max(group.Patience, time.Until(t.arrival.Due.Add(t.arrival.Patience)))
+	if c.arrival != nil { // the offer may lapse, and the next one come much later
+		patience = max(group.Patience, time.Until(c.arrival.Due.Add(c.arrival.Patience)))
 	}
-	t.agent, err = measure.Await(waiting, t.assigned, patience)
-	if err != nil && t.arrival != nil {
-		return nil, t.leave(ctx, talking, sent)
+	c.agent, err = measure.Await(waiting, c.assigned, patience)
+	if err != nil && c.arrival != nil {
+		return nil, c.leave(ctx, talking, sent)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("assignment of %s: %w", conv, err)
 	}
-	if t.arrival != nil {
-		t.answered(sent, offer)
+	if c.arrival != nil {
+		c.answered(sent, offer)
 	}
-	s := group.agent(t.agent)
+	s := group.agent(c.agent)
 	if s == nil {
-		return nil, fmt.Errorf("%s went to %s, who is not ours", conv, t.agent)
+		return nil, fmt.Errorf("%s went to %s, who is not ours", conv, c.agent)
 	}
 	if group.AuditByAgents {
-		t.record.reader = s.token
+		c.record.reader = s.token
 	}
 	return s, nil
 }
 
 // converse lets the agent and the watchers open the conversation, and plays the turns after the first.
-func (t *Customer) converse(ctx, talking context.Context, s *agent, slot *agentSide, turns []Turn) error {
-	conv := t.record.conv
-	if t.Mix != nil {
-		if err := t.group.Command(ctx, s.conn, "history", object{"conv": conv}); err != nil {
+func (c *Customer) converse(ctx, talking context.Context, s *agent, slot *agentSide, turns []Turn) error {
+	conv := c.record.conv
+	if c.Mix != nil {
+		if err := c.group.Command(ctx, s.conn, "history", object{"conv": conv}); err != nil {
 			return err
 		}
 	}
-	s.console.accepted(talking, conv, t.contact)
-	for _, w := range t.Watchers {
-		if err := w.open(ctx, conv, s, t.seen); err != nil {
+	s.console.accepted(talking, conv, c.contact)
+	for _, w := range c.Watchers {
+		if err := w.open(ctx, conv, s, c.seen); err != nil {
 			return fmt.Errorf("watch %s: %w", conv, err)
 		}
 	}
-	t.due = time.Now().Add(-rand.N(t.Every + 1))
+	c.due = time.Now().Add(-rand.N(c.Every + 1))
 	for _, turn := range turns {
-		if t.rest(talking); talking.Err() != nil {
+		if c.rest(talking); talking.Err() != nil {
 			break
 		}
 		if turn.By == "agent" {
-			s.console.show(talking, conv, t.contact)
+			s.console.show(talking, conv, c.contact)
 		}
-		if err := t.say(ctx, s, slot, conv, turn); err != nil {
-			return fmt.Errorf("%s: %w; %s", conv, err, t.group.heard(conv))
+		if err := c.say(ctx, s, slot, conv, turn); err != nil {
+			return fmt.Errorf("%s: %w; %s", conv, err, c.group.heard(conv))
 		}
 	}
-	for _, w := range t.Watchers {
+	for _, w := range c.Watchers {
 		if err := w.close(ctx, conv); err != nil {
 			return fmt.Errorf("stop watching %s: %w", conv, err)
 		}
@@ -181,137 +181,147 @@ func (t *Customer) converse(ctx, talking context.Context, s *agent, slot *agentS
 }
 
 // end ends a conversation, and waits until the customer knows.
-func (t *Customer) end(ctx context.Context, s *agent, conv string) error {
+func (c *Customer) end(ctx context.Context, s *agent, conv string) error {
 	by, cmd := s.conn, "resolve"
-	if t.Mix.oneOf(endEvery) {
-		by, cmd = t.conn, "end"
+	if c.Mix.oneOf(endEvery) {
+		by, cmd = c.conn, "end"
 	}
 	now := time.Now()
 	s.freed.Store(&now)
-	if t.arrival != nil {
-		s.release(conv, now.Add(t.arrival.WrapUp))
+	if c.arrival != nil {
+		s.release(conv, now.Add(c.arrival.WrapUp))
 	}
-	if err := t.group.Command(ctx, by, cmd, map[string]any{"conv": conv}); err != nil {
+	if err := c.group.Command(ctx, by, cmd, map[string]any{"conv": conv}); err != nil {
 		return err
 	}
-	survey, err := measure.Await(ctx, t.closed, t.group.Patience)
+	survey, err := measure.Await(ctx, c.closed, c.group.Patience)
 	if err != nil {
 		return fmt.Errorf("end of %s: %w", conv, err)
 	}
-	if survey && t.Mix.oneOf(rateEvery) {
-		return t.group.Command(ctx, t.conn, "rate", map[string]any{"conv": conv, "score": "good"})
+	if survey && c.Mix.oneOf(rateEvery) {
+		return c.group.Command(ctx, c.conn, "rate", map[string]any{"conv": conv, "score": "good"})
 	}
 	return nil
 }
 
 // rest waits between two messages, until the next one is due or from half to one and a half of the pace. A kill ends the wait, so that the
 // time to the next acknowledgement is the cluster's and not the schedule's.
-func (t *Customer) rest(talking context.Context) {
-	t.due = t.due.Add(t.Every)
-	wait := time.Until(t.due)
-	t.late = t.Every > 0 && wait <= 0
-	if t.Every == 0 && t.Pace > 0 {
-		wait = t.Pace/2 + rand.N(t.Pace)
+func (c *Customer) rest(talking context.Context) {
+	c.due = c.due.Add(c.Every)
+	wait := time.Until(c.due)
+	c.late = c.Every > 0 && wait <= 0
+	if c.Every == 0 && c.Pace > 0 {
+		wait = c.Pace/2 + rand.N(c.Pace)
 	}
 	if wait <= 0 {
 		return
 	}
 	var killed <-chan struct{}
-	if t.Kill != nil {
-		killed = t.Kill.done
+	if c.Kill != nil {
+		killed = c.Kill.done
 	}
 	_, _ = measure.Await(talking, killed, wait)
 }
 
 // say sends one message and waits until it is acknowledged, seen by its sender and delivered to the other side.
-func (t *Customer) say(ctx context.Context, s *agent, slot *agentSide, conv string, turn Turn) error {
-	from, to, own, other := t.conn, s.conn, t.lines, slot.lines
+func (c *Customer) say(ctx context.Context, s *agent, slot *agentSide, conv string, turn Turn) error {
+	from, to, own, other := c.conn, s.conn, c.lines, slot.lines
 	if turn.By == "agent" {
-		from, to, own, other = s.conn, t.conn, slot.lines, t.lines
+		from, to, own, other = s.conn, c.conn, slot.lines, c.lines
 	}
-	if t.Mix != nil {
-		if err := t.compose(ctx, from, conv); err != nil {
+	if c.Mix != nil {
+		if err := c.compose(ctx, from, conv); err != nil {
 			return err
 		}
 	}
 	var ok sendAnswer
-	afterKill := t.Kill.happened()
-	line := Message{Talk: t.Number, Conv: conv, Key: from.Key(), By: turn.By, From: from.Gateway(), To: to.Gateway(), Sent: time.Now()}
-	if t.late {
-		line.Sent = t.due
+	afterKill := c.Kill.happened()
+	line := Message{
+		Talk: c.Number,
+		Conv: conv,
+		Key:  from.Key(),
+		By:   turn.By,
+		From: from.Gateway(),
+		To:   to.Gateway(),
+		Sent: time.Now(),
 	}
-	via, err := t.post(ctx, from, "send", line.Key, &protocol.Send{Conv: conv, Text: turn.Text}, &ok)
+	if c.late {
+		line.Sent = c.due
+	}
+	via, err := c.post(ctx, from, "send", line.Key, &protocol.Send{Conv: conv, Text: turn.Text}, &ok)
 	if err != nil {
 		return err
 	}
 	line.Acked, line.AckedBy = time.Now(), via
-	t.group.Ack.Add(line.Acked.Sub(line.Sent))
-	t.group.MessageAck.Add(line.Acked.Sub(line.Sent))
+	c.group.Ack.Add(line.Acked.Sub(line.Sent))
+	c.group.MessageAck.Add(line.Acked.Sub(line.Sent))
 	if afterKill {
-		t.group.Recovered.Add(line.Acked.Sub(t.Kill.at))
-		t.Kill = nil
+		c.group.Recovered.Add(line.Acked.Sub(c.Kill.at))
+		c.Kill = nil
 	}
-	got, err := t.received(ctx, other, delivery{key: line.Key}, "line at the other side")
+	got, err := c.received(ctx, other, delivery{key: line.Key}, "line at the other side")
 	if err != nil {
 		return err
 	}
 	line.Delivered = got.at
-	t.group.Deliver.Add(line.Delivered.Sub(line.Sent))
-	if _, err := t.received(ctx, own, delivery{key: line.Key, seq: ok.Seq}, "own line"); err != nil {
+	c.group.Deliver.Add(line.Delivered.Sub(line.Sent))
+	if _, err := c.received(ctx, own, delivery{key: line.Key, seq: ok.Seq}, "own line"); err != nil {
 		return err
 	}
-	for range t.Watchers {
-		if _, err := t.received(ctx, t.seen, delivery{key: line.Key}, "line at a watcher"); err != nil {
+	for range c.Watchers {
+		if _, err := c.received(ctx, c.seen, delivery{key: line.Key}, "line at a watcher"); err != nil {
 			return err
 		}
 	}
-	if len(t.Watchers) > 0 {
-		t.group.Watched.Add(time.Since(line.Sent))
+	if len(c.Watchers) > 0 {
+		c.group.Watched.Add(time.Since(line.Sent))
 	}
-	t.group.Messages.Add(1)
-	if t.group.Watch != nil {
-		t.group.Watch(line)
+	c.group.Messages.Add(1)
+	if c.group.Watch != nil {
+		c.group.Watch(line)
 	}
-	if t.Mix != nil {
-		return t.follow(ctx, to, s, slot, conv, got.seq)
+	if c.Mix != nil {
+		return c.follow(ctx, to, s, slot, conv, got.seq)
 	}
 	return nil
 }
 
 // post sends a message or a note, and records it for the audit.
-func (t *Customer) post(ctx context.Context, by *client.Session, cmd, key string, body, ok any) (via string, err error) {
-	via, err = t.group.do(ctx, by, cmd, key, body, ok)
+func (c *Customer) post(
+	ctx context.Context, by *client.Session, cmd, key string, body, ok any,
+) (via string, err error) {
+	via, err = c.group.do(ctx, by, cmd, key, body, ok)
 	if err == nil {
-		t.record.keys = append(t.record.keys, key)
+		c.record.keys = append(c.record.keys, key)
 	} else {
-		t.record.unanswered = key
+		c.record.unanswered = key
 	}
 	return via, err
 }
 
 // Record adds the present conversation to those of the audit.
-func (t *Customer) Record() {
-	if t.group.Audit {
-		t.group.ledger.add(t.record)
+func (c *Customer) Record() {
+	if c.group.Audit {
+		c.group.ledger.add(c.record)
 	}
 }
 
 // Start starts a conversation without waiting for an agent.
-func (t *Customer) Start(ctx context.Context) error {
-	first, _, err := t.start(ctx, "Hello")
+func (c *Customer) Start(ctx context.Context) error {
+	first, _, err := c.start(ctx, "Hello")
 	if err == nil {
-		_, err = t.received(ctx, t.lines, first, "own first line")
+		_, err = c.received(ctx, c.lines, first, "own first line")
 	}
 	return err
 }
 
 // Echo sends a message after Start, and waits until it comes back with its acknowledged number.
-func (t *Customer) Echo(ctx context.Context) error {
+func (c *Customer) Echo(ctx context.Context) error {
 	var ok sendAnswer
-	key := t.conn.Key()
-	_, err := t.post(ctx, t.conn, "send", key, object{"conv": t.record.conv, "text": "Still here"}, &ok)
+	key := c.conn.Key()
+	_, err := c.post(ctx, c.conn, "send", key, object{"conv": c.record.conv, "text": "Still here"}, &ok)
 	if err == nil {
-		_, err = t.received(ctx, t.lines, delivery{key: key, seq: ok.Seq}, "own line")
+		_, err = c.received(ctx, c.lines, delivery{key: key, seq: ok.Seq}, "own line")
 	}
 	return err
 }

@@ -107,36 +107,36 @@ func NewGroup(o Options) *Group {
 }
 
 // DiscardFigures ends a warm-up.
-func (d *Group) DiscardFigures() {
-	for _, l := range []*measure.Latencies{d.Ack, d.Deliver, d.Offer, d.MessageAck, d.Queries} {
+func (g *Group) DiscardFigures() {
+	for _, l := range []*measure.Latencies{g.Ack, g.Deliver, g.Offer, g.MessageAck, g.Queries} {
 		l.Reset()
 	}
-	d.Messages.Store(0)
-	d.Finished.Store(0)
+	g.Messages.Store(0)
+	g.Finished.Store(0)
 }
 
-func (d *Group) noted(n client.Note) {
-	d.Counters.Count(n)
-	if d.Noted != nil {
-		d.Noted(n)
+func (g *Group) noted(n client.Note) {
+	g.Counters.Count(n)
+	if g.Noted != nil {
+		g.Noted(n)
 	}
 }
 
-func (d *Group) opened(s *client.Session, who string) {
-	if d.Opened != nil {
-		d.Opened(s, who)
+func (g *Group) opened(s *client.Session, who string) {
+	if g.Opened != nil {
+		g.Opened(s, who)
 	}
 }
 
 // Fail counts a conversation or a command that has failed.
-func (d *Group) Fail(format string, args ...any) {
-	d.Counters.Note(&d.Counters.Failed, format, args...)
+func (g *Group) Fail(format string, args ...any) {
+	g.Counters.Note(&g.Counters.Failed, format, args...)
 }
 
 // OpenAdministrator opens a session that ignores all events.
-func (d *Group) OpenAdministrator(ctx context.Context, token string) (*client.Session, error) {
+func (g *Group) OpenAdministrator(ctx context.Context, token string) (*client.Session, error) {
 	hello := object{"role": "agent", "token": token, "short": true}
-	return client.Open(ctx, d.options(d.Gateways, hello, func(client.Frame) {}), nil)
+	return client.Open(ctx, g.options(g.Gateways, hello, func(client.Frame) {}), nil)
 }
 
 // rotation returns a function that lists the gateways for a new client, beginning at the index first. If balanced, each call begins at the next one.
@@ -153,56 +153,56 @@ func rotation(gateways []string, first int, balanced bool) func() []string {
 }
 
 // options returns the options of a session.
-func (d *Group) options(at []string, hello map[string]any, events func(client.Frame)) client.SessionOptions {
+func (g *Group) options(at []string, hello map[string]any, events func(client.Frame)) client.SessionOptions {
 	return client.SessionOptions{
-		Gateways: at, Hello: hello, Events: events, Answer: d.Answer, Silence: d.Silence, Noted: d.noted,
+		Gateways: at, Hello: hello, Events: events, Answer: g.Answer, Silence: g.Silence, Noted: g.noted,
 		DialContext: dialSpread,
 	}
 }
 
 // do repeats a command until it succeeds, and gives up after the patience. via is the gateway that answered.
-func (d *Group) do(ctx context.Context, by *client.Session, cmd, key string, body, ok any) (via string, err error) {
-	due, cancel := context.WithTimeout(ctx, d.Patience)
+func (g *Group) do(ctx context.Context, by *client.Session, cmd, key string, body, ok any) (via string, err error) {
+	due, cancel := context.WithTimeout(ctx, g.Patience)
 	defer cancel()
 	via, err = by.DoVia(due, cmd, key, body, ok)
 	if err != nil && ctx.Err() == nil && due.Err() != nil {
-		err = fmt.Errorf("%s was not taken in %v: %w", cmd, d.Patience, err)
+		err = fmt.Errorf("%s was not taken in %v: %w", cmd, g.Patience, err)
 	}
 	return via, err
 }
 
 // Command is do with a new key, for a command whose answer is not needed.
-func (d *Group) Command(ctx context.Context, by *client.Session, cmd string, body any) error {
-	_, err := d.do(ctx, by, cmd, by.Key(), body, nil)
+func (g *Group) Command(ctx context.Context, by *client.Session, cmd string, body any) error {
+	_, err := g.do(ctx, by, cmd, by.Key(), body, nil)
 	return err
 }
 
-func (d *Group) slot(conv string) *agentSide {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	s := d.mu.slots[conv]
+func (g *Group) slot(conv string) *agentSide {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	s := g.mu.slots[conv]
 	if s == nil {
 		s = &agentSide{offers: make(chan offered, 1), lines: make(chan delivery, 64), over: make(chan struct{})}
-		d.mu.slots[conv] = s
+		g.mu.slots[conv] = s
 	}
 	return s
 }
 
-func (d *Group) forget(conv string) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if s := d.mu.slots[conv]; s != nil && s != nobody {
+func (g *Group) forget(conv string) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if s := g.mu.slots[conv]; s != nil && s != nobody {
 		close(s.over)
 	}
-	d.mu.slots[conv] = nobody
+	g.mu.slots[conv] = nobody
 }
 
 // heard returns the last events of a conversation for each agent.
-func (d *Group) heard(conv string) string {
-	d.mu.Lock()
-	defer d.mu.Unlock()
+func (g *Group) heard(conv string) string {
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	var all []string
-	for _, s := range d.mu.seats {
+	for _, s := range g.mu.seats {
 		s.mu.Lock()
 		if t := s.mu.tracks[conv]; t != nil {
 			all = append(all, t.String())
@@ -212,17 +212,17 @@ func (d *Group) heard(conv string) string {
 	return strings.Join(all, "; ")
 }
 
-func (d *Group) agent(agent string) *agent {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	return d.mu.seats[agent]
+func (g *Group) agent(agent string) *agent {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.mu.seats[agent]
 }
 
 // CloseAgents ends the sessions of all agents.
-func (d *Group) CloseAgents() {
-	d.mu.Lock()
-	all := slices.Collect(maps.Values(d.mu.seats))
-	d.mu.Unlock() // their events need the lock
+func (g *Group) CloseAgents() {
+	g.mu.Lock()
+	all := slices.Collect(maps.Values(g.mu.seats))
+	g.mu.Unlock() // their events need the lock
 	for _, s := range all {
 		s.conn.Close()
 	}

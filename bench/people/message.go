@@ -26,8 +26,8 @@ type delivery struct {
 	at  time.Time // when customer or agent got it
 }
 
-// TextOf returns the string that an object has under a name; empty if there is none.
-func TextOf(object []byte, name string) string {
+// StringField returns the string that an object has under a name; empty if there is none.
+func StringField(object []byte, name string) string {
 	s, _ := jsonscan.String(jsonscan.Member(object, name))
 	return s
 }

@@ -41,61 +41,61 @@ type Mix struct {
 func (m *Mix) oneOf(n int) bool { return m != nil && m.chance.IntN(n) == 0 }
 
 // arrive waits for the next customer, who has a new connection and is unknown to the centre. It returns false if the time is over.
-func (t *Customer) arrive(ctx, talking context.Context) (bool, error) {
-	if !measure.Pause(talking, time.Duration(t.Mix.chance.Int64N(int64(t.Mix.Within)+1))) {
+func (c *Customer) arrive(ctx, talking context.Context) (bool, error) {
+	if !measure.Pause(talking, time.Duration(c.Mix.chance.Int64N(int64(c.Mix.Within)+1))) {
 		return false, nil
 	}
-	t.Mix.Within = 2 * MixedGap * t.Every
-	if t.Mix.NoGap {
-		t.Mix.Within = 0
+	c.Mix.Within = 2 * MixedGap * c.Every
+	if c.Mix.NoGap {
+		c.Mix.Within = 0
 	}
-	t.conn.Close()
+	c.conn.Close()
 	for failures := 0; ; { // the time for which a busy server has the customer wait does not use up the patience
-		err := t.Connect(ctx)
-		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == protocol.Busy && t.Mix.Outage {
-			t.group.Counters.TurnedAway.Add(1)
+		err := c.Connect(ctx)
+		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == protocol.Busy && c.Mix.Outage {
+			c.group.Counters.TurnedAway.Add(1)
 			if !measure.Pause(talking, max(time.Second, time.Duration(refusal.RetryAfterMS)*time.Millisecond)) {
 				return false, nil
 			}
-		} else if failures++; err == nil || !t.Mix.Outage || time.Duration(failures)*time.Second > t.group.Patience || !measure.Pause(ctx, time.Second) {
+		} else if failures++; err == nil || !c.Mix.Outage || time.Duration(failures)*time.Second > c.group.Patience || !measure.Pause(ctx, time.Second) {
 			return true, err
 		}
 	}
 }
 
 // compose is what precedes a message.
-func (t *Customer) compose(ctx context.Context, from *client.Session, conv string) error {
-	if t.Mix.oneOf(reconnectEvery) {
-		t.changePage()
+func (c *Customer) compose(ctx context.Context, from *client.Session, conv string) error {
+	if c.Mix.oneOf(reconnectEvery) {
+		c.changePage()
 	}
-	return t.group.Command(ctx, from, "typing", &protocol.Typing{Conv: conv, On: true})
+	return c.group.Command(ctx, from, "typing", &protocol.Typing{Conv: conv, On: true})
 }
 
 // follow is what follows a message, which its reader got as seq.
-func (t *Customer) follow(ctx context.Context, reader *client.Session, s *agent, slot *agentSide, conv string, seq uint64) error {
-	if err := t.group.Command(ctx, reader, "marks", &protocol.Marks{Conv: conv, Delivered: seq, Seen: seq}); err != nil {
+func (c *Customer) follow(ctx context.Context, reader *client.Session, s *agent, slot *agentSide, conv string, seq uint64) error {
+	if err := c.group.Command(ctx, reader, "marks", &protocol.Marks{Conv: conv, Delivered: seq, Seen: seq}); err != nil {
 		return err
 	}
-	if reader == s.conn || !t.Mix.oneOf(noteEvery) {
+	if reader == s.conn || !c.Mix.oneOf(noteEvery) {
 		return nil
 	}
 	var ok sendAnswer
 	key := s.conn.Key()
-	if _, err := t.post(ctx, s.conn, "note", key, map[string]any{"conv": conv, "text": "Checked the order and the address."}, &ok); err != nil {
+	if _, err := c.post(ctx, s.conn, "note", key, map[string]any{"conv": conv, "text": "Checked the order and the address."}, &ok); err != nil {
 		return err
 	}
-	_, err := t.received(ctx, slot.lines, delivery{key: key, seq: ok.Seq}, "own note")
+	_, err := c.received(ctx, slot.lines, delivery{key: key, seq: ok.Seq}, "own note")
 	return err
 }
 
 // changePage connects again: at the next gateway, or for an arrival at the same one, because the next may be dead.
-func (t *Customer) changePage() {
-	gateways := t.group.Gateways
-	if len(gateways) == 1 || t.arrival != nil {
-		t.conn.Reconnect()
+func (c *Customer) changePage() {
+	gateways := c.group.Gateways
+	if len(gateways) == 1 || c.arrival != nil {
+		c.conn.Reconnect()
 		return
 	}
-	t.conn.Move(gateways[(slices.Index(gateways, t.conn.Gateway())+1)%len(gateways)])
+	c.conn.Move(gateways[(slices.Index(gateways, c.conn.Gateway())+1)%len(gateways)])
 }
 
 // Supervise reads a list, a search and a report in turn, one at each interval, until talking ends.

@@ -33,38 +33,38 @@ type heard struct {
 const maxHeard = 24
 
 // keepFrame keeps a frame for the description of a fault.
-func (t *sequence) keepFrame(f client.Frame, now time.Time) {
-	if h := (heard{f.Ev, f.Seq, f.At, now.UnixMilli()}); len(t.heard) < maxHeard {
-		t.heard = append(t.heard, h)
+func (s *sequence) keepFrame(f client.Frame, now time.Time) {
+	if h := (heard{f.Ev, f.Seq, f.At, now.UnixMilli()}); len(s.heard) < maxHeard {
+		s.heard = append(s.heard, h)
 	} else {
-		t.heard[t.oldest], t.oldest = h, (t.oldest+1)%maxHeard
+		s.heard[s.oldest], s.oldest = h, (s.oldest+1)%maxHeard
 	}
 }
 
 // String describes the last frames.
-func (t *sequence) String() string {
-	if t == nil {
+func (s *sequence) String() string {
+	if s == nil {
 		return "nobody"
 	}
 	var all []string
-	for _, h := range slices.Concat(t.heard[t.oldest:], t.heard[:t.oldest]) {
+	for _, h := range slices.Concat(s.heard[s.oldest:], s.heard[:s.oldest]) {
 		all = append(all, fmt.Sprintf("%d %s of %s at %s", h.seq, h.ev, time.UnixMilli(h.at).Format("05.000"), time.UnixMilli(h.arrived).Format("05.000")))
 	}
-	return t.who + " heard " + strings.Join(all, ", ")
+	return s.who + " heard " + strings.Join(all, ", ")
 }
 
 // record records the next number and reports whether it is new.
-func (t *sequence) record(seq uint64) bool {
+func (s *sequence) record(seq uint64) bool {
 	switch {
-	case seq <= t.last:
-		t.all.Note(&t.all.Duplicated, "%s of %s got %d again, was at %d", t.who, t.conv, seq, t.last)
+	case seq <= s.last:
+		s.all.Note(&s.all.Duplicated, "%s of %s got %d again, was at %d", s.who, s.conv, seq, s.last)
 		return false
-	case t.last != 0 && seq != t.last+1 && seq > t.gap+1:
-		t.all.Note(&t.all.OutOfOrder, "%s of %s got %d after %d", t.who, t.conv, seq, t.last)
+	case s.last != 0 && seq != s.last+1 && seq > s.gap+1:
+		s.all.Note(&s.all.OutOfOrder, "%s of %s got %d after %d", s.who, s.conv, seq, s.last)
 	}
-	t.last, t.left = seq, t.left && seq != t.gap+1
+	s.last, s.left = seq, s.left && seq != s.gap+1
 	return true
 }
 
 // resume records a row of a conversation that the reader had lost; seq is its last number. Several rows can come before the next event.
-func (t *sequence) resume(seq uint64) { t.gap = seq }
+func (s *sequence) resume(seq uint64) { s.gap = seq }

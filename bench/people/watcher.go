@@ -34,20 +34,20 @@ type followed struct {
 }
 
 // StartWatcher signs a watcher in. A supervisor also subscribes to the figures of queues and agents.
-func (d *Group) StartWatcher(ctx context.Context, token string, invited bool) (w *Watcher, err error) {
-	w = &Watcher{group: d, invited: invited}
+func (g *Group) StartWatcher(ctx context.Context, token string, invited bool) (w *Watcher, err error) {
+	w = &Watcher{group: g, invited: invited}
 	w.mu.followed = map[string]*followed{}
 	var hello struct {
 		Self actor `json:"self"`
 	}
-	if w.conn, err = client.Open(ctx, d.options(d.agentsAt(), map[string]any{"role": "agent", "token": token}, w.event), &hello); err != nil {
+	if w.conn, err = client.Open(ctx, g.options(g.agentsAt(), map[string]any{"role": "agent", "token": token}, w.event), &hello); err != nil {
 		return nil, err
 	}
 	w.id = hello.Self.ID
 	if invited {
-		err = d.Command(ctx, w.conn, "presence", map[string]any{"state": "not_accepting"})
-	} else if err = d.Command(ctx, w.conn, "watch", map[string]any{"view": "queues"}); err == nil {
-		err = d.Command(ctx, w.conn, "watch", map[string]any{"view": "agents"})
+		err = g.Command(ctx, w.conn, "presence", map[string]any{"state": "not_accepting"})
+	} else if err = g.Command(ctx, w.conn, "watch", map[string]any{"view": "queues"}); err == nil {
+		err = g.Command(ctx, w.conn, "watch", map[string]any{"view": "agents"})
 	}
 	if err != nil {
 		w.conn.Close()
@@ -97,7 +97,7 @@ func (w *Watcher) event(f client.Frame) {
 	if c == nil || f.Seq == 0 || !c.track.record(f.Seq) || f.Ev != "message" {
 		return
 	}
-	c.lines <- delivery{key: TextOf(f.Body, "key"), seq: f.Seq}
+	c.lines <- delivery{key: StringField(f.Body, "key"), seq: f.Seq}
 }
 
 // row passes on the invitation in a row.

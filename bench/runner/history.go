@@ -34,9 +34,9 @@ type HistoryOptions struct {
 }
 
 // History writes past conversations, and measures queries about them and the starts of their node. It has one round.
-func (r Runner) History(ctx context.Context, run history.History, h HistoryOptions) (report HistoryReport, err error) {
+func (r Runner) History(ctx context.Context, run history.Scenario, h HistoryOptions) (report HistoryReport, err error) {
 	var admins []string
-	if _, err := h.serve(ctx, h.Dir, !h.Again, run, func(n *node.Node, served history.History) (err error) {
+	if _, err := h.serve(ctx, h.Dir, !h.Again, run, func(n *node.Node, served history.Scenario) (err error) {
 		if report, err = r.measureHistory(ctx, n, served, h); err != nil {
 			return err
 		}
@@ -52,13 +52,13 @@ func (r Runner) History(ctx context.Context, run history.History, h HistoryOptio
 	if report.IndexBytes, err = indexBytes(h.Dir); err != nil {
 		return report, err
 	}
-	if report.StartFilled, err = h.serve(ctx, h.Dir, false, run, func(_ *node.Node, served history.History) error {
+	if report.StartFilled, err = h.serve(ctx, h.Dir, false, run, func(_ *node.Node, served history.Scenario) error {
 		run.Token = served.Token
 		return served.AwaitList(ctx)
 	}); err != nil {
 		return report, err
 	}
-	if err := r.measureReports(ctx, h.Dir, run, report.HistoryReport); err != nil {
+	if err := r.measureReports(ctx, h.Dir, run, report.Report); err != nil {
 		return report, err
 	}
 	if h.DuckDB != "" && run.Scope.HasReason {
@@ -85,8 +85,8 @@ func (r Runner) History(ctx context.Context, run history.History, h HistoryOptio
 
 // Fill writes past conversations to a new folder, and waits until list and search have them. It returns a token of
 // the supervisor.
-func (h HistoryOptions) Fill(ctx context.Context, dir string, run history.History) (token string, err error) {
-	_, err = h.serve(ctx, dir, true, run, func(n *node.Node, served history.History) error {
+func (h HistoryOptions) Fill(ctx context.Context, dir string, run history.Scenario) (token string, err error) {
+	_, err = h.serve(ctx, dir, true, run, func(n *node.Node, served history.Scenario) error {
 		token = served.Token
 		if err := h.writePast(ctx, n, pastOf(n, served), served.Progress); err != nil {
 			return err
@@ -97,7 +97,7 @@ func (h HistoryOptions) Fill(ctx context.Context, dir string, run history.Histor
 }
 
 // newFootprint fills a temporary folder, and measures it as footprint does.
-func (r Runner) newFootprint(ctx context.Context, run history.History, h HistoryOptions) (f history.Footprint, err error) {
+func (r Runner) newFootprint(ctx context.Context, run history.Scenario, h HistoryOptions) (f history.Footprint, err error) {
 	dir, remove, err := datadir.Temporary()
 	if err != nil {
 		return f, err
@@ -111,8 +111,8 @@ func (r Runner) newFootprint(ctx context.Context, run history.History, h History
 }
 
 // footprint serves a folder in another process, and measures its memory and its lists. run has a token.
-func (r Runner) footprint(ctx context.Context, dir string, run history.History) (f history.Footprint, err error) {
-	err = r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run history.History) (err error) {
+func (r Runner) footprint(ctx context.Context, dir string, run history.Scenario) (f history.Footprint, err error) {
+	err = r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run history.Scenario) (err error) {
 		f, err = run.Footprint(ctx, server.Child, server.OpsURL)
 		return err
 	})
@@ -126,19 +126,19 @@ func (r Runner) serveFolder(dir string) (*child, error) {
 
 // HistoryReport adds the profile to the report.
 type HistoryReport struct {
-	*history.HistoryReport
+	*history.Report
 	measure.Profile
 }
 
 // Write prints the report for people.
 func (r HistoryReport) Write(w io.Writer) {
-	r.HistoryReport.Write(w)
+	r.Report.Write(w)
 	r.Profile.Write(w)
 }
 
 // measureHistory asks for the conversations. Unless the folder has them, it writes them first.
 func (r Runner) measureHistory(
-	ctx context.Context, n *node.Node, run history.History, h HistoryOptions,
+	ctx context.Context, n *node.Node, run history.Scenario, h HistoryOptions,
 ) (report HistoryReport, err error) {
 	past, began := pastOf(n, run), time.Now()
 	if !h.Again {
@@ -148,7 +148,7 @@ func (r Runner) measureHistory(
 	}
 	filled := time.Since(began)
 	ask := func() (err error) {
-		report.HistoryReport, err = run.Run(ctx)
+		report.Report, err = run.Run(ctx)
 		return err
 	}
 	if r.Profile == "" {
@@ -172,7 +172,7 @@ func (r Runner) measureHistory(
 
 // killedStart serves a folder in another process, kills that after a note for every tenth conversation and at most 10,000, and measures the next
 // start. run has a token.
-func (r Runner) killedStart(ctx context.Context, dir string, run history.History) (start history.HistoryStart, err error) {
+func (r Runner) killedStart(ctx context.Context, dir string, run history.Scenario) (start history.Start, err error) {
 	serve := func(use func(context.Context, *child) error) error {
 		began := time.Now()
 		server, err := r.serveFolder(dir)
@@ -196,22 +196,22 @@ func (r Runner) killedStart(ctx context.Context, dir string, run history.History
 }
 
 // emptyStart measures the second start of a node without conversations. The first one creates the shards.
-func (h HistoryOptions) emptyStart(ctx context.Context) (start history.HistoryStart, err error) {
+func (h HistoryOptions) emptyStart(ctx context.Context) (start history.Start, err error) {
 	dir, remove, err := datadir.Temporary()
 	if err != nil {
 		return start, err
 	}
-	run := history.History{Progress: func(string, int, int) {}}
+	run := history.Scenario{Progress: func(string, int, int) {}}
 	for _, seed := range []bool{true, false} {
 		if err == nil {
-			start, err = h.serve(ctx, dir, seed, run, func(_ *node.Node, run history.History) error { return run.AwaitList(ctx) })
+			start, err = h.serve(ctx, dir, seed, run, func(_ *node.Node, run history.Scenario) error { return run.AwaitList(ctx) })
 		}
 	}
 	return start, errors.Join(err, remove())
 }
 
 // serve serves a folder until use returns; with seed it configures the centre first. use gets run with the node's address and a token.
-func (h HistoryOptions) serve(ctx context.Context, dir string, seed bool, run history.History, use func(*node.Node, history.History) error) (start history.HistoryStart, err error) {
+func (h HistoryOptions) serve(ctx context.Context, dir string, seed bool, run history.Scenario, use func(*node.Node, history.Scenario) error) (start history.Start, err error) {
 	conf := config.Default()
 	conf.Log.Level, conf.Data = "error", dir
 	o, err := h.NodeOptions(conf)

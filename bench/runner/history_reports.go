@@ -47,9 +47,9 @@ func signInAll(ctx context.Context, n *node.Node, role centre.Role) (tokens []st
 }
 
 // measureReports measures each load after a start of its own, and then the rush. run has its supervisors and scope.
-func (r Runner) measureReports(ctx context.Context, dir string, run history.History, report *history.HistoryReport) error {
+func (r Runner) measureReports(ctx context.Context, dir string, run history.Scenario, report *history.Report) error {
 	for _, load := range history.ReportLoads {
-		if err := r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run history.History) error {
+		if err := r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run history.Scenario) error {
 			times, err := run.MeasureLoad(ctx, server.Child, load)
 			report.Loads = append(report.Loads, times)
 			return err
@@ -57,17 +57,17 @@ func (r Runner) measureReports(ctx context.Context, dir string, run history.Hist
 			return err
 		}
 	}
-	return r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run history.History) (err error) {
+	return r.whileServing(ctx, dir, run, func(ctx context.Context, server *child, run history.Scenario) (err error) {
 		report.Rush, err = run.MeasureRush(ctx, server.Child)
 		return err
 	})
 }
 
 // serverUse uses a server in another process. run has the address of that server.
-type serverUse func(ctx context.Context, server *child, run history.History) error
+type serverUse func(ctx context.Context, server *child, run history.Scenario) error
 
 // whileServing serves a folder in another process until use returns.
-func (r Runner) whileServing(ctx context.Context, dir string, run history.History, use serverUse) error {
+func (r Runner) whileServing(ctx context.Context, dir string, run history.Scenario, use serverUse) error {
 	server, err := r.serveFolder(dir)
 	if err != nil {
 		return err
@@ -80,7 +80,7 @@ func (r Runner) whileServing(ctx context.Context, dir string, run history.Histor
 // measureDuckDB writes the tables to a temporary folder with an administrator's token,
 // and queries them after the server has stopped.
 func (r Runner) measureDuckDB(
-	ctx context.Context, h HistoryOptions, run history.History, admin string,
+	ctx context.Context, h HistoryOptions, run history.Scenario, admin string,
 ) (_ *history.DuckDBReport, err error) {
 	tables, remove, err := datadir.Temporary()
 	if err != nil {
@@ -93,7 +93,7 @@ func (r Runner) measureDuckDB(
 	}
 	run.Progress("writing the tables", 0, 0)
 	var took time.Duration
-	if err := r.whileServing(ctx, h.Dir, run, func(ctx context.Context, server *child, _ history.History) error {
+	if err := r.whileServing(ctx, h.Dir, run, func(ctx context.Context, server *child, _ history.Scenario) error {
 		p := exec.CommandContext(ctx, self, "tables", "--url", server.URL, "--to", tables)
 		p.Stderr, p.Env = r.Stderr, append(os.Environ(), "PARLEY_TOKEN="+admin)
 		began := time.Now()

@@ -16,10 +16,10 @@ import (
 	"parley/node"
 )
 
-// progressFunc is the type of history.History.Progress.
+// progressFunc is the type of history.Scenario.Progress.
 type progressFunc = func(stage string, done, of int)
 
-func pastOf(n *node.Node, run history.History) *history.Past {
+func pastOf(n *node.Node, run history.Scenario) *history.Past {
 	return &history.Past{
 		Config: n.Core().Actors.Config(), Shards: n.Replicas().Shards(), Corpus: run.Corpus,
 		Until: run.Until, Span: run.Span, Count: run.Conversations,

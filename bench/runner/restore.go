@@ -58,7 +58,7 @@ func (r RestoreReport) Write(w io.Writer) {
 
 // Restore writes past conversations to a node with a continuous backup, removes its data folder, and measures the restore and the first
 // start. It works in h.Dir.
-func (r Runner) Restore(ctx context.Context, run history.History, h HistoryOptions) (report RestoreReport, err error) {
+func (r Runner) Restore(ctx context.Context, run history.Scenario, h HistoryOptions) (report RestoreReport, err error) {
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		return report, err
@@ -80,7 +80,7 @@ func (r Runner) Restore(ctx context.Context, run history.History, h HistoryOptio
 			return errors.New(made.Warnings[0])
 		}
 		report.Restored, report.BackupBytes, report.Segments = elapsed(), made.Manifest.Size(), made.Segments
-		_, err = h.clustered(func(*config.Backup) {}).serve(ctx, dir, false, run, func(_ *node.Node, run history.History) error {
+		_, err = h.clustered(func(*config.Backup) {}).serve(ctx, dir, false, run, func(_ *node.Node, run history.Scenario) error {
 			report.Ready = elapsed()
 			if err := run.AwaitList(ctx); err != nil {
 				return err
@@ -101,17 +101,17 @@ func (r Runner) Restore(ctx context.Context, run history.History, h HistoryOptio
 }
 
 // backUpPast leaves the conversations in a backup, and the newest of them in its log.
-func (h HistoryOptions) backUpPast(ctx context.Context, run history.History, logged int, to backup.Folder, recipient string) error {
+func (h HistoryOptions) backUpPast(ctx context.Context, run history.Scenario, logged int, to backup.Folder, recipient string) error {
 	dir := filepath.Join(h.Dir, "original")
 	var past *history.Past
-	if _, err := h.clustered(func(*config.Backup) {}).serve(ctx, dir, true, run, func(n *node.Node, run history.History) error {
+	if _, err := h.clustered(func(*config.Backup) {}).serve(ctx, dir, true, run, func(n *node.Node, run history.Scenario) error {
 		past = pastOf(n, run)
 		return writeConversations(ctx, n, past, past.Count-logged, run.Progress)
 	}); err != nil {
 		return err
 	}
 	continuous := h.clustered(func(b *config.Backup) { b.To, b.Recipients, b.Continuous = to.Dir, recipient, true })
-	if _, err := continuous.serve(ctx, dir, false, run, func(n *node.Node, run history.History) error {
+	if _, err := continuous.serve(ctx, dir, false, run, func(n *node.Node, run history.Scenario) error {
 		run.Progress("making the backup", 0, 0)
 		if err := awaitBackup(ctx, to); err != nil {
 			return err

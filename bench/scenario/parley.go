@@ -59,7 +59,7 @@ func (p *parley) event(at Side, f client.Frame) {
 	var o offer
 	switch f.Ev {
 	case "offered":
-		o = offer{f.Conv, people.TextOf(f.Body, "offer"), people.TextOf(jsonscan.Member(f.Body, "agent"), "id")}
+		o = offer{f.Conv, people.StringField(f.Body, "offer"), people.StringField(jsonscan.Member(f.Body, "agent"), "id")}
 	case "row":
 		if r := people.DecodeRow(jsonscan.Member(f.Body, "row")); r.OfferedTo != "" {
 			o = offer{r.Conv, r.Offer, r.OfferedTo}
@@ -71,7 +71,7 @@ func (p *parley) event(at Side, f client.Frame) {
 		default:
 		}
 	} else if got, open := p.readers.Load(f.Conv); open && f.Ev == "message" {
-		got.(func(Side, string))(at, people.TextOf(f.Body, "text"))
+		got.(func(Side, string))(at, people.StringField(f.Body, "text"))
 	}
 }
 

@@ -67,7 +67,7 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	large := history.LargeCentreFor(c.Conversations)
-	run := history.History{
+	run := history.Scenario{
 		Conversations: c.Conversations, Corpus: corpus, Queries: c.Queries, Commit: benchCommit(),
 		Until: wallClock().Add(-history.PastMargin), Span: large.Span(c.Conversations),
 		Settings: reporting.Settings{Corpus: c.Corpus, Profile: c.Profile}, Progress: measure.ProgressOn(s.Err),
@@ -92,7 +92,7 @@ func (c *benchHistoryCmd) Run(ctx context.Context, s streams) (err error) {
 		return err
 	}
 	if !report.OK() {
-		return fmt.Errorf("bench history: a target was missed. That of a page is %.0f ms at the 99th percentile, and that of a report %.0f ms; the others stand beside their figures", history.HistoryTarget, history.ReportTarget)
+		return fmt.Errorf("bench history: a target was missed. That of a page is %.0f ms at the 99th percentile, and that of a report %.0f ms; the others stand beside their figures", history.Target, history.ReportTarget)
 	}
 	return nil
 }

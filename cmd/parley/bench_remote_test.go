@@ -50,8 +50,12 @@ func (c *borrowedCentre) inUse() (description string, accounts int) {
 	} {
 		do(c.t, c.api.Do(c.t.Context(), cmd, body, &all))
 	}
-	objects := slices.Concat(all.Pools, all.Queues, all.Inboxes, all.Agents, all.Teams, all.Labels, all.Rules, all.Webhooks)
-	objects = slices.DeleteFunc(objects, func(o map[string]any) bool { return o["archived"] == true || o["deactivated"] == true })
+	objects := slices.Concat(
+		all.Pools, all.Queues, all.Inboxes, all.Agents, all.Teams, all.Labels, all.Rules, all.Webhooks,
+	)
+	objects = slices.DeleteFunc(
+		objects, func(o map[string]any) bool { return o["archived"] == true || o["deactivated"] == true },
+	)
 	text, err := json.Marshal([]any{all.Rows, objects, all.Settings})
 	do(c.t, err)
 	return string(text), len(all.Agents)
@@ -110,7 +114,9 @@ func TestScenariosLeaveACentreAsItWas(t *testing.T) {
 func TestLoadTestCleansUpAfterAnInterruptAndACrash(t *testing.T) {
 	t.Parallel()
 	c := startBorrowedCentre(t)
-	scenario := configFile(t, "agents: 2\nsupervisors: 1\nstages: [{hold: 1h, rate: 20/s}]\n"+untimed) // most customers wait
+	scenario := configFile(
+		t, "agents: 2\nsupervisors: 1\nstages: [{hold: 1h, rate: 20/s}]\n"+untimed,
+	) // most customers wait
 	process, wait := c.begin(scenario)
 	do(t, process.Signal(os.Interrupt))
 	if code := wait(); code != 3 {

@@ -48,7 +48,7 @@ func (c *benchRestoreCmd) Run(ctx context.Context, s streams) (err error) {
 	if err := enoughSpace(probe.FreeBytes, dir, 2*uint64(c.Conversations)*pastBytes); err != nil { // a data folder and the backup
 		return err
 	}
-	run := history.History{Conversations: c.Conversations, Corpus: corpus, Until: wallClock(), Span: pastSpan, Commit: benchCommit(), Progress: measure.ProgressOn(s.Err)}
+	run := history.Scenario{Conversations: c.Conversations, Corpus: corpus, Until: wallClock(), Span: pastSpan, Commit: benchCommit(), Progress: measure.ProgressOn(s.Err)}
 	report, err := runner.Runner{Profile: c.Profile, Stderr: s.Err}.Restore(ctx, run, runner.HistoryOptions{
 		Dir: dir, Supervisor: demo.People[2].ID,
 		Seed:        func(ctx context.Context, n *node.Node) error { return demo.Seed(ctx, n.Core().Actors) },

@@ -82,7 +82,13 @@ func (c *benchRunCmd) Run(ctx context.Context, s streams) error {
 	if err = cmp.Or(err, c.prepare()); err != nil {
 		return err
 	}
-	o := loadgen.Options{Part: c.Part, WaitForParts: c.Wait, Commit: benchCommit(), Progress: measure.ProgressOn(s.Err), Lines: s.Err}
+	o := loadgen.Options{
+		Part:         c.Part,
+		WaitForParts: c.Wait,
+		Commit:       benchCommit(),
+		Progress:     measure.ProgressOn(s.Err),
+		Lines:        s.Err,
+	}
 	if o.API, err = c.connect(ctx, "run", r); err != nil {
 		return err
 	}
@@ -102,7 +108,9 @@ func (c *benchRunCmd) Run(ctx context.Context, s streams) error {
 	return cmp.Or(err, c.tell(s, result))
 }
 
-func (c *benchRunCmd) play(ctx context.Context, r runner.Runner, s *loadgen.Scenario, o loadgen.Options) (*loadgen.Result, error) {
+func (c *benchRunCmd) play(
+	ctx context.Context, r runner.Runner, s *loadgen.Scenario, o loadgen.Options,
+) (*loadgen.Result, error) {
 	if o.API == nil {
 		if err := enoughSpace(probe.FreeBytes, os.TempDir(), 0); err != nil {
 			return nil, err
@@ -165,7 +173,10 @@ func (c *benchCleanCmd) Run(ctx context.Context, s streams) error {
 	case changed == 0:
 		fmt.Fprintln(s.Out, "No load test has left anything open.")
 	default:
-		fmt.Fprintf(s.Out, "Closed or archived %d conversations, inboxes, agents, queues and other objects of load tests.\n", changed)
+		fmt.Fprintf(
+			s.Out, "Closed or archived %d conversations, inboxes, agents, queues and other objects of load tests.\n",
+			changed,
+		)
 	}
 	return nil
 }
