@@ -20,15 +20,26 @@ import (
 // without a leader are left out, and so are nodes that fail or do not answer in time. This node works on the query until ctx ends. The
 // others are not told of that, and stop when the time for their answer is over. Query blocks, so it must not be called from Done or a Sink.
 //
-// If a shard is missing because its leader has just changed, the query is repeated.
+// If a shard is missing, the query is repeated when the shard gets another leader, and twice in any case. Its leader may
+// not have been ready, or the request may have followed another of that node's shards to its new leader.
 func (n *Node) Query(ctx context.Context, q actors.Query) []event.Message {
 	end := n.options.Now().Add(transferWithin)
-	for ctx.Err() == nil {
-		leaders := n.leaders(q.FirstShard)
+	for delay := firstRepeat; ctx.Err() == nil; delay *= 4 {
+		leaders, began := n.leaders(q.FirstShard), n.options.Now()
 		answers := n.queryLeaders(ctx, q, leaders)
-		if n.options.Calls == nil || !n.awaitNewLeader(ctx, n.uncovered(q, answers), leaders, end) {
+		missing, now := n.missingElsewhere(q, answers, leaders), n.options.Now()
+		if len(missing) == 0 {
 			return answers
 		}
+		repeats := now.Sub(began) < q.Within && now.Add(delay).Before(end) // a silent node is not asked again
+		until := end
+		if repeats {
+			until = now.Add(delay)
+		}
+		if !n.awaitNewLeader(ctx, missing, leaders, until) && (!repeats || ctx.Err() != nil) {
+			return answers
+		}
+		delay = min(delay, transferWithin)
 	}
 	return nil
 }
@@ -38,27 +49,29 @@ func (n *Node) Query(ctx context.Context, q actors.Query) []event.Message {
 // may have left before the new leader took over.
 const (
 	transferWithin = 2500 * time.Millisecond
+	firstRepeat    = 200 * time.Millisecond
 	leaderLook     = 20 * time.Millisecond
 )
 
-// uncovered returns the shards of a query that are in none of the answers.
-func (n *Node) uncovered(q actors.Query, answers []event.Message) (shards []uint32) {
+// missingElsewhere returns the shards of a query that are in none of the answers. It leaves out those that this node has
+// answered for and still leads, because its own index is incomplete then.
+func (n *Node) missingElsewhere(q actors.Query, answers []event.Message, asked map[id.ID][]uint32) (shards []uint32) {
+	if n.options.Calls == nil {
+		return nil
+	}
 	for shard := uint32(q.FirstShard); shard < uint32(n.Shards()); shard++ {
 		covers := func(a event.Message) bool { return slices.Contains(q.Covered(a), shard) }
-		if !slices.ContainsFunc(answers, covers) {
+		own := n.shards[shard].Load() != nil && slices.Contains(asked[id.ID{}], shard)
+		if !own && !slices.ContainsFunc(answers, covers) {
 			shards = append(shards, shard)
 		}
 	}
 	return shards
 }
 
-// awaitNewLeader reports whether one of the shards gets another leader than the one that was asked, before end. It
-// does not wait for shards that this node has answered for and still leads.
+// awaitNewLeader reports whether one of the shards gets another leader than the one that was asked, before end.
 func (n *Node) awaitNewLeader(ctx context.Context, shards []uint32, asked map[id.ID][]uint32, end time.Time) bool {
-	shards = slices.DeleteFunc(shards, func(shard uint32) bool {
-		return n.shards[shard].Load() != nil && slices.Contains(asked[id.ID{}], shard)
-	})
-	for left := end.Sub(n.options.Now()); len(shards) > 0 && left > 0 && ctx.Err() == nil; left -= leaderLook {
+	for left := end.Sub(n.options.Now()); left > 0 && ctx.Err() == nil; left -= leaderLook {
 		for node, led := range n.leaders(0) {
 			isNew := func(shard uint32) bool { return slices.Contains(led, shard) && !slices.Contains(asked[node], shard) }
 			if slices.ContainsFunc(shards, isNew) {

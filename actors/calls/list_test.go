@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -96,6 +97,29 @@ func TestAListIsCompleteWhileLeadersChange(t *testing.T) {
 				if partial || p.Total != id.DefaultShards-1 {
 					t.Fatalf("round %d: total %d, partial %v", round, p.Total, partial)
 				}
+			}
+		}
+	})
+}
+
+// A node that has just taken a shard over may answer without it, although everybody knows it as the leader.
+func TestAListAsksALeaderAgainThatWasNotReady(t *testing.T) {
+	var notReady atomic.Int64
+	put := func(_ *threenodes.Node, o *actornode.Options) {
+		read := func(ctx context.Context, q *listing.Query) (*listing.Page, error) {
+			if slices.Contains(q.Shards, 5) && notReady.Add(-1) >= 0 {
+				return &listing.Page{}, nil
+			}
+			return (&fakeIndex{}).Query(ctx, q)
+		}
+		o.Queries = []actors.QueryHandler{index.List.Handler(read)}
+	}
+	threenodes.Run(t, threenodes.Options{Seed: 13, Before: put}, func(c *threenodes.Cluster) {
+		c.Lead(5, c.Nodes[1])
+		for failures, wantPartial := range []bool{false, false, false, true} {
+			notReady.Store(int64(failures))
+			if _, partial := index.List.Ask(context.Background(), c.Nodes[0].Actors, &listing.Query{Limit: 5}); partial != wantPartial {
+				t.Errorf("after %d answers without the shard, partial is %v", failures, partial)
 			}
 		}
 	})

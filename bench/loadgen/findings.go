@@ -174,7 +174,7 @@ func (r *Result) gaps() (all []string) {
 	for _, g := range gaps[:min(len(gaps), most)] {
 		text := fmt.Sprintf("Gap at %s:", clock(g.from))
 		if g.died != nil {
-			text += fmt.Sprintf(" the node %s died,", strings.Join(g.died, " and "))
+			text += fmt.Sprintf(" the node %s was gone,", strings.Join(g.died, " and "))
 		}
 		if g.Cut > 0 {
 			text += fmt.Sprintf(" %d clients were cut off for up to %s,", g.Cut, formatMS(g.Away))

@@ -34,7 +34,7 @@ func TestLoadTestOutlivesANode(t *testing.T) {
 			c.all[0].kill()
 		}
 	}
-	if err := run.Wait(); err != nil || !strings.Contains(report.String(), "the node a died") {
+	if err := run.Wait(); err != nil || !strings.Contains(report.String(), "the node a was gone") {
 		t.Fatalf("%v\n%s", err, &report)
 	}
 	result, err := loadgen.ReadResult(results)
