@@ -235,7 +235,7 @@ test('a supervisor is asked about an agent who takes nothing or has no room, and
   await item('Somebody else').click();
   await centre.put('agent', 'Marta Kowalczyk', { limit: 0 });
   await centre.agents.Marta.call('presence', { state: 'accepting' });
-  await item(/^Marta(?!.*Away)/).waitFor();
+  await item(/^Marta(?!.*Away).* of 0 slots/).waitFor(); // the limit may arrive after the presence
   await centre.agents.Marta.call('presence', { state: 'not_accepting' });
   await item(/^Marta.*Away/).click();
   await page.getByText('Marta Kowalczyk is away').waitFor();
