@@ -19,8 +19,9 @@ export function InboxesPage() {
   const fresh = [...edits.fresh.keys()]
     .filter((k) => k.startsWith('inbox '))
     .map((k) => edits.of(config!, k) as unknown as Inbox);
+  const stored = config?.inboxes.toSorted((a, b) => Number(a.archived === true) - Number(b.archived === true)) ?? [];
   const list = config
-    ? [...fresh, ...config.inboxes.map((i) => edits.of(config, keyOf('inbox', i.id)) as unknown as Inbox)]
+    ? [...fresh, ...stored.map((i) => edits.of(config, keyOf('inbox', i.id)) as unknown as Inbox)]
     : [];
   const none = config?.queues.length === 0;
   const add = () => {
