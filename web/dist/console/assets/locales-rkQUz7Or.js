@@ -1,1 +1,0 @@
-import{_ as e}from"./i18n-wO8BQlq0.js";var{t}=e();export{t};
