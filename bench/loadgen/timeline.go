@@ -40,7 +40,8 @@ type NodeLoad struct {
 
 // watchNodes reads the status of the cluster each second. That may take longer while a node does not answer.
 func (r *run) watchNodes(ctx context.Context) {
-	for next := time.Now(); r.Status != nil && ctx.Err() == nil; measure.Pause(ctx, time.Until(next)) {
+	var next time.Time
+	for ; r.Status != nil && ctx.Err() == nil; measure.Pause(ctx, time.Until(next)) {
 		next = time.Now().Add(time.Second)
 		status, err := r.Status(ctx)
 		if err != nil {

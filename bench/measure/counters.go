@@ -95,8 +95,8 @@ func (f Faults) OK() bool { return f.Wrong() == 0 }
 
 // WriteFaults prints a line. prefix and more are parts of it, and may be empty.
 func (f Faults) WriteFaults(w io.Writer, prefix, more string) {
-	fmt.Fprintf(w, "  %slost %d, duplicated %d, out of order %d%s, late %d; %d conversations read again\n",
-		prefix, f.Lost, f.Duplicated, f.OutOfOrder, more, f.Late, f.Audited)
+	fmt.Fprintf(w, "  %slost %d, duplicated %d, out of order %d%s; %d conversations read again; late %d\n",
+		prefix, f.Lost, f.Duplicated, f.OutOfOrder, more, f.Audited, f.Late)
 	if f.FirstFault != "" {
 		fmt.Fprintf(w, "  first fault: %s\n", f.FirstFault)
 	}
