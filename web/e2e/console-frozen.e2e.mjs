@@ -12,6 +12,9 @@ after(() => place.close());
 
 test('a server that stood still for 13 s: who was there is there, and gets the next customer', async () => {
   const { anna, marta } = await place.conversation();
+  // A page whose request gets no answer connects again after 7 s, so it must have finished opening the conversation.
+  const lastAnswer = () => marta.arrivals.findLast(({ frame }) => frame.re).at;
+  await until(() => Date.now() - lastAnswer() > 2_000, 'the console has no more requests');
   const known = marta.heard('me').length;
   await place.demo.freeze(13_000);
   // Longer than the silence and its repair together.
