@@ -103,7 +103,7 @@ test('only a supervisor is offered to assign beyond the limit', async () => {
   });
   const { page } = one;
   await page.getByRole('button', { name: 'Assign', exact: true }).click();
-  await page.getByRole('menuitem', { name: /^Jonas Berger/ }).click();
+  await page.getByRole('menuitem', { name: /^Jonas Berger.* of 0 slots/ }).click();
   await page
     .locator('.toast')
     .getByRole('button', { name: /^Give it back/ })
