@@ -74,13 +74,9 @@ func write(w io.Writer, figures []figure, pairs []pair) error {
 			}
 		}
 		if len(ratios) == len(pairs) {
-			fmt.Fprintf(table, "%s\t%.1f\t%.1f\t%.3f\t%.3f to %.3f\n", f.name, median(before), median(after), median(ratios), slices.Min(ratios), slices.Max(ratios))
+			fmt.Fprintf(table, "%s\t%.1f\t%.1f\t%.3f\t%.3f to %.3f\n", f.name, measure.MedianOf(before),
+				measure.MedianOf(after), measure.MedianOf(ratios), slices.Min(ratios), slices.Max(ratios))
 		}
 	}
 	return table.Flush()
-}
-
-func median(values []float64) float64 {
-	sorted := slices.Sorted(slices.Values(values))
-	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
 }

@@ -95,7 +95,7 @@ func (r *run) report(ctx context.Context) (*report, error) {
 	}
 	<-r.waits
 	var report report
-	if err := json.Unmarshal(r.stdout, &report); err != nil || !report.OK() || report.Failed > 0 {
+	if err := json.Unmarshal(r.stdout, &report); err != nil || report.Err() != nil {
 		return nil, r.failure()
 	}
 	return &report, nil

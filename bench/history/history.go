@@ -31,7 +31,7 @@ type Scenario struct {
 	Queries       int // of each kind
 	Commit        string
 	Settings      reporting.Settings // for the report
-	Progress      func(stage string, done, of int)
+	Progress      measure.Progress
 
 	// MeasureLoad and MeasureRush need these two as well.
 	Supervisors []string // tokens

@@ -33,19 +33,22 @@ func copyShape(ctx context.Context, api *fixture.API, s *Scenario, progress meas
 	if err := api.Do(ctx, "config", protocol.ReadConfig{}, &c.config); err != nil {
 		return shape{}, err
 	}
-	c.queues = slices.DeleteFunc(c.config.Queues, func(q protocol.Queue) bool {
-		return valueOf(q.Archived) || fixture.IsOfLoadTest(q.ID)
+	c.Queues = slices.DeleteFunc(c.config.Queues, func(q protocol.Queue) bool {
+		return fixture.ValueOf(q.Archived) || fixture.IsOfLoadTest(q.ID)
 	})
-	c.agents = slices.DeleteFunc(c.config.Agents, func(a protocol.AgentConfig) bool {
+	c.Agents = slices.DeleteFunc(c.config.Agents, func(a protocol.AgentConfig) bool {
 		return a.Deactivated || len(a.Queues) == 0 || a.Limit != nil && *a.Limit == 0 || fixture.IsOfLoadTest(a.ID)
 	})
-	if len(c.agents) == 0 {
+	if len(c.Agents) == 0 {
 		return shape{}, errors.New("no agent of the centre serves a queue, so there is nothing to copy")
+	}
+	for i := range c.Agents {
+		c.Agents[i].Role, c.Agents[i].Access = "agent", nil
 	}
 	c.resize(s.Agents, s.Capacity)
 	if s.Copy.Day == "" {
-		for _, q := range c.queues {
-			c.demands = append(c.demands, demand{Topic: protocol.Topic{Queue: q.ID}, share: 1})
+		for _, q := range c.Queues {
+			c.Demands = append(c.Demands, fixture.Demand{Topic: protocol.Topic{Queue: q.ID}, Share: 1})
 		}
 	} else if err := c.readDay(ctx, s.Copy); err != nil {
 		return shape{}, err
@@ -57,21 +60,21 @@ func copyShape(ctx context.Context, api *fixture.API, s *Scenario, progress meas
 // resize leaves out or repeats agents evenly until there are so many, and gives them a capacity. 0 changes nothing.
 func (c *copier) resize(count, capacity int) {
 	c.sortAgents()
-	real := c.agents
-	c.agents = make([]protocol.AgentConfig, cmp.Or(count, len(real)))
-	for i := range c.agents {
-		c.agents[i] = real[i*len(real)/len(c.agents)]
+	real := c.Agents
+	c.Agents = make([]protocol.AgentConfig, cmp.Or(count, len(real)))
+	for i := range c.Agents {
+		c.Agents[i] = real[i*len(real)/len(c.Agents)]
 		if capacity > 0 {
-			c.agents[i].Limit = nil
+			c.Agents[i].Limit = nil
 		}
 	}
 }
 
 // dropUnserved leaves out the demands that no agent can take, and lets the shares of the others add up to 1.
 func (c *copier) dropUnserved() error {
-	c.demands = slices.DeleteFunc(c.demands, func(d demand) bool { return d.share <= 0 })
+	c.Demands = slices.DeleteFunc(c.Demands, func(d fixture.Demand) bool { return d.Share <= 0 })
 	all := c.share()
-	c.demands = slices.DeleteFunc(c.demands, func(d demand) bool { return len(c.servers(d)) == 0 })
+	c.Demands = slices.DeleteFunc(c.Demands, func(d fixture.Demand) bool { return len(c.servers(d)) == 0 })
 	served := c.share()
 	if served == 0 {
 		return errors.New("no agent serves the queues in which the chats of that day waited")
@@ -80,8 +83,8 @@ func (c *copier) dropUnserved() error {
 		const note = "%.0f %% of the chats waited for a queue or a skill without agents. They go to the other queues."
 		c.progress(fmt.Sprintf(note, 100-100*served/all), 0, 0)
 	}
-	for i := range c.demands {
-		c.demands[i].share /= served
+	for i := range c.Demands {
+		c.Demands[i].Share /= served
 	}
 	return nil
 }
@@ -93,8 +96,8 @@ func (c *copier) readDay(ctx context.Context, asked *Copy) error {
 		return err
 	}
 	date, chats := day.Format(time.DateOnly), 0.0
-	for i, q := range c.queues {
-		c.progress("reading the arrivals", i, len(c.queues))
+	for i, q := range c.Queues {
+		c.progress("reading the arrivals", i, len(c.Queues))
 		var past protocol.IntradayOK
 		if err := c.read(ctx, "intraday", protocol.Intraday{Date: date, Queue: q.ID}, &past, &past.Partial); err != nil {
 			return err
@@ -139,7 +142,7 @@ func (c *copier) read(ctx context.Context, cmd string, body, answer any, partial
 
 // findDay returns the midnight at which a day begins.
 func (c *copier) findDay(ctx context.Context, name string) (time.Time, error) {
-	now := time.Now().In(zone.OrUTC(valueOf(c.config.Settings.Zone)))
+	now := time.Now().In(zone.OrUTC(fixture.ValueOf(c.config.Settings.Zone)))
 	today := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, now.Location())
 	switch name {
 	case "today":
@@ -155,8 +158,8 @@ func (c *copier) findDay(ctx context.Context, name string) (time.Time, error) {
 // busiestDay leaves out today, on which two generators could disagree.
 func (c *copier) busiestDay(ctx context.Context, today time.Time) (time.Time, error) {
 	counts := map[int64]uint64{}
-	for i, q := range c.queues {
-		c.progress("looking for the busiest day", i, len(c.queues))
+	for i, q := range c.Queues {
+		c.progress("looking for the busiest day", i, len(c.Queues))
 		rows, err := c.volume(
 			ctx, protocol.Report{Queue: q.ID, Interval: "day"}, today.AddDate(0, 0, -busiestWithin), today,
 		)
@@ -190,7 +193,7 @@ func (c *copier) volume(ctx context.Context, r protocol.Report, since, until tim
 func (c *copier) addDemands(ctx context.Context, queue string, day time.Time, chats float64) error {
 	topics := map[string]protocol.Topic{}
 	for _, inbox := range c.config.Inboxes {
-		for _, t := range valueOf(inbox.Topics) {
+		for _, t := range fixture.ValueOf(inbox.Topics) {
 			if t.Queue == queue && (len(t.Skills) > 0 || t.Priority != "") {
 				topics[t.Name] = t
 			}
@@ -205,10 +208,10 @@ func (c *copier) addDemands(ctx context.Context, queue string, day time.Time, ch
 		for _, row := range rows {
 			if t, routes := topics[row.Key]; routes {
 				count := min(rest, float64(row.Count))
-				c.demands, rest = append(c.demands, demand{t, count}), rest-count
+				c.Demands, rest = append(c.Demands, fixture.Demand{Topic: t, Share: count}), rest-count
 			}
 		}
 	}
-	c.demands = append(c.demands, demand{protocol.Topic{Queue: queue}, rest})
+	c.Demands = append(c.Demands, fixture.Demand{Topic: protocol.Topic{Queue: queue}, Share: rest})
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/bench/fixture"
 	"parley/bench/measure"
 	"parley/bench/reporting"
 	"parley/gateway/protocol"
@@ -81,19 +82,19 @@ func TestArrivalsFollowTheStages(t *testing.T) {
 
 // Only one agent speaks Polish, so one part gets all who need that.
 func TestPartsShareAllArrivals(t *testing.T) {
-	whole := evenShape(&Scenario{Agents: 11, Queues: 4})
-	whole.agents[5].Skills = &[]protocol.Skill{{Name: "Polish", Level: 3}}
-	whole.demands[1].Skills = []protocol.Requirement{{Name: "polish", Level: 2}}
+	whole := shape{Shape: fixture.EvenShape(11, 4)}
+	whole.Agents[5].Skills = &[]protocol.Skill{{Name: "Polish", Level: 3}}
+	whole.Demands[1].Skills = []protocol.Requirement{{Name: "polish", Level: 2}}
 	for of := 1; of <= 5; of++ {
 		agents, shares := 0, map[string]float64{}
 		for number := 1; number <= of; number++ {
 			part := whole.of(Part{number, of})
-			agents += len(part.agents)
-			for _, d := range part.demands {
-				shares[d.Queue] += d.share
+			agents += len(part.Agents)
+			for _, d := range part.Demands {
+				shares[d.Queue] += d.Share
 			}
 		}
-		for _, d := range whole.demands {
+		for _, d := range whole.Demands {
 			if agents != 11 || math.Abs(shares[d.Queue]-0.25) > 1e-9 {
 				t.Errorf("%d parts have %d agents and the shares %v", of, agents, shares)
 			}

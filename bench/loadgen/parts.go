@@ -33,13 +33,6 @@ func (p Part) share(count int) int { return (count + p.Of - p.Number) / p.Of }
 // A generator that is ready has an open inbox with a tag in its name. So the generators need no connection to each other.
 var partTag = regexp.MustCompile(`part (\d+)/(\d+) of ([0-9a-f]+)$`)
 
-func (p Part) tag(digest string) string {
-	if p.Of == 1 {
-		return ""
-	}
-	return fmt.Sprintf("part %d/%d of %s", p.Number, p.Of, digest)
-}
-
 // lookEvery bounds the difference between the starts of the generators.
 const lookEvery = 250 * time.Millisecond
 
@@ -59,10 +52,17 @@ func errPartTaken(number int) error {
 	return fmt.Errorf("another generator plays the part %d; if it has crashed, run parley bench clean", number)
 }
 
-// awaitParts waits until the generators of all parts are ready.
+// awaitParts says that this generator is ready, and waits until the generators of all parts are ready.
 func (r *run) awaitParts(ctx context.Context) error {
+	if r.Part.Of == 1 {
+		return nil
+	}
+	tag := fmt.Sprintf("part %d/%d of %s", r.Part.Number, r.Part.Of, r.result.Digest)
+	if err := r.Fixture.PutInbox(ctx, 0, tag); err != nil {
+		return err
+	}
 	sawForeign := false
-	for late := time.Now().Add(r.WaitForParts); r.Part.Of > 1 && r.WaitForParts > 0; measure.Pause(ctx, lookEvery) {
+	for late := time.Now().Add(r.WaitForParts); r.WaitForParts > 0; measure.Pause(ctx, lookEvery) {
 		missing, foreign, err := r.missingParts(ctx)
 		if err != nil || len(missing) == 0 {
 			return err
@@ -86,11 +86,11 @@ func (r *run) awaitParts(ctx context.Context) error {
 
 // missingParts also reports whether a generator of another scenario is ready.
 func (r *run) missingParts(ctx context.Context) (missing []int, foreign bool, err error) {
-	config, err := r.API.ReadConfig(ctx)
+	config, err := r.API().ReadConfig(ctx)
 	var ready []int
 	for _, inbox := range config.Inboxes {
 		tag := partTag.FindStringSubmatch(inbox.Name)
-		if tag == nil || !fixture.IsOfLoadTest(inbox.ID) || valueOf(inbox.Archived) || valueOf(inbox.VerifiedOnly) {
+		if tag == nil || !fixture.IsOfLoadTest(inbox.ID) || fixture.ValueOf(inbox.Archived) || fixture.ValueOf(inbox.VerifiedOnly) {
 			continue
 		}
 		number, _ := strconv.Atoi(tag[1])

@@ -51,7 +51,6 @@ type Counts struct {
 	Abandoned int64 `json:"abandoned"` // customers whose patience has ended
 	Messages  int64 `json:"messages"`  // acknowledged and delivered, without those that start a conversation
 	Refused   int64 `json:"refused"`   // attempts that were told to try again
-	Failed    int64 `json:"failed"`    // conversations and commands
 	measure.Faults
 }
 
@@ -61,7 +60,6 @@ func (c *Counts) add(other Counts) {
 	c.Abandoned += other.Abandoned
 	c.Messages += other.Messages
 	c.Refused += other.Refused
-	c.Failed += other.Failed
 	c.Add(other.Faults)
 }
 

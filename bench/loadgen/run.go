@@ -21,8 +21,7 @@ import (
 
 // Options say where a scenario runs.
 type Options struct {
-	API          *fixture.API // of an administrator, with the gateways that everybody uses
-	Borrowed     bool         // as in fixture.Options
+	Target
 	Part         Part
 	WaitForParts time.Duration
 	Commit       string
@@ -36,32 +35,30 @@ type Options struct {
 // lateAfter is how long a command or a message may take before it counts as failed or late.
 const lateAfter = time.Minute
 
-// run is the state of one generator.
+// run is the state of a generator that plays a scenario.
 type run struct {
 	Options
 	*Scenario
+	*Generator
 	schedule schedule
-	group    *people.Group
-	lateness *measure.Latencies // of the arrivals
 	result   *Result
 
 	mu struct {
 		sync.Mutex
-		arrivals int64
-		refused  map[string]int64 // by code
-		cut      int64            // clients that have come back since the last sample, after they were away noticeably
-		away     time.Duration    // the longest of their absences
-		nodes    []NodeLoad       // by the last status; nil once a sample has them
+		refused map[string]int64 // by code
+		cut     int64            // clients that have come back since the last sample, after they were away noticeably
+		away    time.Duration    // the longest of their absences
+		nodes   []NodeLoad       // by the last status; nil once a sample has them
 	}
 }
 
 // Run plays a scenario. It returns a result if the arrivals have begun, also together with an error.
-func Run(ctx context.Context, s *Scenario, o Options) (result *Result, err error) {
-	r := &run{Options: o, Scenario: s, lateness: measure.NewLatencies()}
+func Run(ctx context.Context, s *Scenario, o Options) (*Result, error) {
+	r := &run{Options: o, Scenario: s}
 	r.mu.refused = map[string]int64{}
 	r.result = &Result{
-		Scenario: "run", Name: s.Name, Digest: s.digest(), Parts: []int{o.Part.Number}, Of: o.Part.Of, Commit: o.Commit,
-		Thresholds: s.Thresholds,
+		Scenario: "run", Name: s.Name, Digest: s.digest(), Commit: o.Commit, Thresholds: s.Thresholds,
+		Parts: []int{o.Part.Number}, Of: o.Part.Of,
 	}
 	sh, err := r.findShape(ctx)
 	if err != nil {
@@ -70,41 +67,53 @@ func Run(ctx context.Context, s *Scenario, o Options) (result *Result, err error
 	if err := r.checkPartIsFree(ctx); err != nil {
 		return nil, err
 	}
-	limit := s.Capacity
-	if limit == 0 && o.Borrowed {
-		limit = 1000 // the centre's own is lower
+	load := Load{
+		Limit:    cmp.Or(s.Capacity, people.MixedPerAgent),
+		Shape:    func(limit int) (fixture.Shape, error) { return r.complete(sh), r.check(sh, limit) },
+		Webhooks: s.Webhooks,
+		People:   people.Options{Patience: lateAfter, Noted: r.noted},
 	}
-	f, err := fixture.Begin(ctx, fixture.Options{
-		API: o.API, Borrowed: o.Borrowed, Webhooks: s.Webhooks, Limit: cmp.Or(limit, people.MixedPerAgent), Progress: o.Progress,
+	if s.Capacity == 0 && o.Borrowed {
+		load.Limit = 1000 // the centre's own is lower
+	}
+	err = Generate(ctx, o.Target, load, o.Progress, func(g *Generator) error {
+		r.Generator = g
+		return r.playIn(ctx, sh)
 	})
-	if err != nil {
+	if r.result.Started.IsZero() {
 		return nil, err
 	}
-	err = r.playIn(ctx, newSite(sh, f))
-	if !r.result.Started.IsZero() {
-		result = r.result
+	return r.result, err
+}
+
+// complete adds what does not depend on the copied centre.
+func (r *run) complete(sh shape) fixture.Shape {
+	sh.Rating = true
+	sh.AddSupervisors(r.Part.share(r.Supervisors))
+	for i := range sh.Queues {
+		sh.Queues[i].Misses = 100 // simulated agents do not come back from a break
 	}
-	return result, errors.Join(err, f.Remove(ctx))
+	return sh.Shape
 }
 
 // findShape returns the part of the centre that this generator simulates, and makes its schedule.
 func (r *run) findShape(ctx context.Context) (sh shape, err error) {
 	switch {
 	case r.Copy == nil:
-		sh = evenShape(r.Scenario)
+		sh.Shape = fixture.EvenShape(r.Agents, r.Queues)
 	case !r.Borrowed:
 		return sh, errors.New("the scenario copies a centre, so it needs --url")
 	default:
-		if sh, err = copyShape(ctx, r.API, r.Scenario, r.Progress); err != nil {
+		if sh, err = copyShape(ctx, r.API(), r.Scenario, r.Progress); err != nil {
 			return sh, fmt.Errorf("copy the centre: %w", err)
 		}
 	}
 	r.result.Target = "The cluster was a temporary one on the generator's machine."
 	if r.Borrowed {
-		r.result.Target = strings.TrimSpace("The cluster was " + strings.Join(r.API.Gateways, ", ") + ". " + sh.origin)
+		r.result.Target = strings.TrimSpace("The cluster was " + strings.Join(r.Target.Gateways, ", ") + ". " + sh.origin)
 	}
 	sh = sh.of(r.Part)
-	if len(sh.demands) == 0 {
+	if len(sh.Demands) == 0 {
 		return sh, fmt.Errorf(
 			"no agent with customers is left for the part %d of %d; use fewer parts", r.Part.Number, r.Part.Of,
 		)
@@ -114,67 +123,42 @@ func (r *run) findShape(ctx context.Context) (sh shape, err error) {
 }
 
 // check returns why the run cannot begin, and otherwise says what it will do.
-func (r *run) check(s site) error {
-	f := s.fixture
-	if r.Capacity > f.Limit {
-		return fmt.Errorf(
-			"capacity is %d, but the centre allows an agent only %d chats. Use more agents instead", r.Capacity,
-			f.Limit,
-		)
+func (r *run) check(s shape, limit int) error {
+	if r.Capacity > limit {
+		return fmt.Errorf("capacity is %d, but the centre allows an agent only %d chats. Use more agents instead",
+			r.Capacity, limit)
 	}
 	var places float64
-	for _, a := range s.agents {
-		places += float64(limitOf(a, f.Limit))
+	for _, a := range s.Agents {
+		places += float64(fixture.LimitOf(a, limit))
 	}
 	needed := r.schedule.most(r.talk())
 	customers := needed
-	if needed > places {
-		customers = min(r.schedule.most(r.talk()+r.Patience), places+r.schedule.most(r.Patience))
+	if patience := r.Scenario.Patience; needed > places {
+		customers = min(r.schedule.most(r.talk()+patience), places+r.schedule.most(patience))
 	}
-	connections := len(s.agents) + r.Supervisors + int(1.2*customers) // arrivals are random
+	connections := len(s.Agents) + r.Supervisors + int(1.2*customers) // arrivals are random
 	// A port stays in use for a minute after its connection has ended.
 	ports := connections + int(r.schedule.most(time.Minute))
-	if err := cmp.Or(measure.EnoughHandles(connections), people.EnoughPorts(ports, r.API.Gateways)); err != nil {
+	if err := cmp.Or(measure.EnoughHandles(connections), people.EnoughPorts(ports, r.Target.Gateways)); err != nil {
 		return fmt.Errorf("%w. With --part, several generators share the load", err)
 	}
 	whole := r.schedule.duration()
 	r.Progress(fmt.Sprintf("%s: about %.0f conversations in %s, up to %.0f at a time. %d agents have room for %.0f.",
-		r.Name, r.schedule.until(whole.Seconds()), formatDuration(whole), needed, len(s.agents), places), 0, 0)
-	if r.Borrowed {
-		r.Progress(f.Notice(), 0, 0)
-	}
+		r.Name, r.schedule.until(whole.Seconds()), formatDuration(whole), needed, len(s.Agents), places), 0, 0)
 	return nil
 }
 
-// playIn creates the site, plays the schedule, and reads all conversations again.
-func (r *run) playIn(ctx context.Context, s site) error {
-	if err := r.check(s); err != nil {
-		return err
-	}
-	if err := s.putQueues(ctx); err != nil {
-		return err
-	}
-	seats, err := s.enrol(ctx, r.Part.share(r.Supervisors))
-	if err != nil {
-		return err
-	}
-	r.group = people.NewGroup(people.Options{
-		Gateways: r.API.Gateways, Balanced: true, Counters: &measure.Counters{}, Patience: lateAfter, Noted: r.noted,
-		Audit: true, AuditByAgents: true,
-	})
-	defer r.group.CloseAgents()
+// playIn opens the consoles, plays the schedule, and reads all conversations again.
+func (r *run) playIn(ctx context.Context, sh shape) error {
 	// After an interrupt the sessions end last, or the customers would see their agents fail.
 	sessions, endSessions := context.WithCancel(context.WithoutCancel(ctx))
 	defer endSessions()
 	keepSessions := context.AfterFunc(ctx, endSessions)
-	consoles, err := r.group.ConnectConsoles(sessions, seats, r.Progress)
+	consoles, err := r.ConnectConsoles(sessions, r.Seats(), r.Progress)
 	if err == nil {
 		err = consoles.Load(sessions, r.Progress)
 	}
-	if err != nil {
-		return err
-	}
-	kinds, err := s.putInboxes(ctx, r.Part.tag(r.result.Digest), consoles)
 	if err == nil {
 		err = r.awaitParts(ctx)
 	}
@@ -182,12 +166,11 @@ func (r *run) playIn(ctx context.Context, s site) error {
 		return err
 	}
 	measure.Rest(ctx, time.Second, "starting", r.Progress) // until all nodes have the inboxes
-	r.result.Agents = len(s.agents)
+	r.result.Agents = len(sh.Agents)
 	keepSessions()
-	r.play(ctx, s.demands, kinds)
-	err = ctx.Err()
-	if err == nil {
-		err = r.group.AuditAll(ctx, r.API.Token, r.Progress)
+	r.play(ctx, sh.Demands, sh.arrivals(r.Generator, consoles))
+	if ctx.Err() == nil {
+		err = r.Audit(ctx)
 	}
 	if ctx.Err() != nil {
 		r.result.Unchecked = interrupted
@@ -195,54 +178,39 @@ func (r *run) playIn(ctx context.Context, s site) error {
 		r.result.Unchecked = err.Error()
 	}
 	endSessions()
-	r.group.CloseAgents()
+	r.CloseAgents()
 	r.result.Counts, r.result.RefusedBy, r.result.Histograms = r.counts(), r.mu.refused, r.latencies()
 	return nil
 }
 
 // play lets the customers arrive, and waits until all have left. kinds has the arrival of each demand.
-func (r *run) play(ctx context.Context, demands []demand, kinds []people.Arrival) {
+func (r *run) play(ctx context.Context, demands []fixture.Demand, kinds []people.Arrival) {
 	talking, stop := context.WithCancel(ctx)
-	var running sync.WaitGroup
-	defer running.Wait()
-	defer stop()
+	var recording, watching sync.WaitGroup
 	begin := time.Now()
 	r.result.Started = begin.UTC()
-	running.Go(func() { r.watchNodes(talking) })
-	sampled := make(chan struct{})
-	go func() {
-		defer close(sampled)
-		r.recordTimeline(ctx, begin)
-	}()
-	var shares []float64
-	for i := range demands {
-		shares = append(shares, shape{demands: demands[:i+1]}.share())
+	watching.Go(func() { r.watchNodes(talking) })
+	recording.Go(func() { r.recordTimeline(ctx, begin) })
+	var upTo []float64 // the shares of the demands so far
+	var all float64
+	for _, d := range demands {
+		all += d.Share
+		upTo = append(upTo, all)
 	}
-	chance, number := rand.New(rand.NewPCG(uint64(r.Part.Number), 3)), 0
-	for at := range r.schedule.arrivals(chance) {
-		kind, _ := slices.BinarySearch(shares, chance.Float64()*shares[len(shares)-1])
+	chance := rand.New(rand.NewPCG(uint64(r.Part.Number), 3))
+	r.Arrive(ctx, begin, r.schedule.arrivals(chance), func(number int, due time.Time) func() {
+		kind, _ := slices.BinarySearch(upTo, chance.Float64()*all)
 		a := kinds[kind]
 		a.Number, a.Pace, a.Mix = number, r.Pace, &people.Mix{}
-		a.Dialogue, a.Due, a.Patience = r.Dialogues[chance.IntN(len(r.Dialogues))], begin.Add(at), r.Patience
-		number++
-		if !measure.Pause(ctx, time.Until(a.Due)) {
-			break
-		}
-		running.Go(func() {
-			r.arrived(time.Since(a.Due))
-			r.group.Arrive(ctx, talking, a)
-		})
-	}
-	<-sampled
+		a.Dialogue, a.Due, a.Patience = r.Dialogues[chance.IntN(len(r.Dialogues))], due, r.Scenario.Patience
+		return func() { r.Visit(ctx, talking, a) }
+	})
+	recording.Wait()
 	r.result.Seconds = min(time.Since(begin), r.schedule.duration()).Seconds()
 	r.Progress("ending conversations", 0, 0)
-}
-
-func (r *run) arrived(late time.Duration) {
-	r.lateness.Add(late)
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.mu.arrivals++
+	stop()
+	r.Finish()
+	watching.Wait()
 }
 
 // noticeable is the absence from which a client counts as cut off. Moves between nodes are shorter.
@@ -261,21 +229,20 @@ func (r *run) noted(n client.Note) {
 }
 
 func (r *run) latencies() map[string]*measure.Latencies {
-	g := r.group
 	return map[string]*measure.Latencies{
-		acknowledgement: g.Ack, delivery: g.Deliver, routing: g.Routing, wait: g.Wait, generator: r.lateness,
+		acknowledgement: r.Ack, delivery: r.Deliver, routing: r.Routing, wait: r.Wait, generator: r.Lateness,
 	}
 }
 
 // counts returns the counts so far.
 func (r *run) counts() Counts {
-	g, c := r.group, r.group.Counters
+	counts := Counts{
+		Arrivals: r.Arrivals.Load(), Finished: r.Finished.Load(), Abandoned: r.Abandoned.Load(),
+		Messages: r.Messages.Load(), Faults: r.Counters.Faults(),
+	}
+	counts.Failed += r.Counters.Taken.Load()
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	counts := Counts{
-		Arrivals: r.mu.arrivals, Finished: g.Finished.Load(), Abandoned: g.Abandoned.Load(), Messages: g.Messages.Load(),
-		Failed: c.Failed.Load() + c.Taken.Load(), Faults: c.Faults(),
-	}
 	for _, n := range r.mu.refused {
 		counts.Refused += n
 	}

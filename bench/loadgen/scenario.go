@@ -1,5 +1,3 @@
-// Package loadgen runs a scenario in which customers arrive by a schedule, and judges the result by thresholds.
-// docs/operate/load-testing.md describes it for its users.
 package loadgen
 
 import (

@@ -78,7 +78,7 @@ func (r *run) recordTimeline(ctx context.Context, begin time.Time) {
 			Planned:  r.schedule.until(float64(second)) - r.schedule.until(float64(second-1)),
 			Arrivals: now.Arrivals - before.Arrivals, Messages: now.Messages - before.Messages,
 			Refused: now.Refused - before.Refused, Abandoned: now.Abandoned - before.Abandoned, Errors: now.errors() - before.errors(),
-			Open: r.group.Served.Load(), Waiting: r.group.Waiting.Load(), P99: map[string]float64{},
+			Open: r.Served.Load(), Waiting: r.Waiting.Load(), P99: map[string]float64{},
 			GeneratorCPU: math.Round(100 * (used - cpu).Seconds() / float64(runtime.GOMAXPROCS(0))),
 		}
 		before, cpu = now, used

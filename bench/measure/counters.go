@@ -66,13 +66,17 @@ type Faults struct {
 	Late       int64  `json:"late" bench:"sum"` // did not reach a reader within the patience
 	Duplicated int64  `json:"duplicated" bench:"sum"`
 	OutOfOrder int64  `json:"out_of_order" bench:"sum"`
+	Failed     int64  `json:"failed" bench:"sum"`  // commands that were refused for good, and broken conversations
 	Audited    int64  `json:"audited" bench:"sum"` // conversations that were read again at the end
 	FirstFault string `json:"first_fault,omitempty"`
 }
 
 // Faults returns the counts so far.
 func (c *Counters) Faults() Faults {
-	return Faults{c.Lost.Load(), c.Late.Load(), c.Duplicated.Load(), c.OutOfOrder.Load(), c.Audited.Load(), c.FirstFault()}
+	return Faults{
+		Lost: c.Lost.Load(), Late: c.Late.Load(), Duplicated: c.Duplicated.Load(), OutOfOrder: c.OutOfOrder.Load(),
+		Failed: c.Failed.Load(), Audited: c.Audited.Load(), FirstFault: c.FirstFault(),
+	}
 }
 
 // Add adds the counts of another run. The description of a wrong message replaces that of any other fault.
@@ -84,6 +88,7 @@ func (f *Faults) Add(other Faults) {
 	f.Late += other.Late
 	f.Duplicated += other.Duplicated
 	f.OutOfOrder += other.OutOfOrder
+	f.Failed += other.Failed
 	f.Audited += other.Audited
 }
 
@@ -92,6 +97,27 @@ func (f Faults) Wrong() int64 { return f.Lost + f.Late + f.Duplicated + f.OutOfO
 
 // OK reports whether no message was wrong.
 func (f Faults) OK() bool { return f.Wrong() == 0 }
+
+// Err returns why the figures of a run do not count, or nil.
+func (f Faults) Err() error {
+	switch {
+	case !f.OK():
+		return errors.New("messages were lost, too late, duplicated or out of order")
+	case f.Failed > 0:
+		return fmt.Errorf("%d conversations or commands have failed, so the figures do not count: %s",
+			f.Failed, f.FirstFault)
+	}
+	return nil
+}
+
+// WriteVerdict ends the report of a benchmark that has no thresholds for delays.
+func (f Faults) WriteVerdict(w io.Writer) {
+	if f.Err() == nil {
+		fmt.Fprintln(w, "PASSED: every message arrived once and in order")
+	} else {
+		fmt.Fprintln(w, "FAILED: the run had faults, so its figures do not count")
+	}
+}
 
 // WriteFaults prints a line. prefix and more are parts of it, and may be empty.
 func (f Faults) WriteFaults(w io.Writer, prefix, more string) {

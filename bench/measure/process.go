@@ -151,7 +151,7 @@ func (all Usages) Sum() (sum Usage) {
 func Microseconds(d time.Duration) float64 { return float64(d) / float64(time.Microsecond) }
 
 // IdleCPU waits, and returns the percentage of a core that each of some processes uses meanwhile, on average.
-func IdleCPU(ctx context.Context, pids []int, d time.Duration, stage string, progress func(stage string, done, of int)) float64 {
+func IdleCPU(ctx context.Context, pids []int, d time.Duration, stage string, progress Progress) float64 {
 	return 100 * Ratio(CPUOf(pids, func() { Rest(ctx, d, stage, progress) }).Seconds(), d.Seconds()*float64(len(pids)))
 }
 

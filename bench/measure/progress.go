@@ -35,7 +35,7 @@ func ProgressOn(w io.Writer) func(stage string, done, of int) {
 }
 
 // Rest waits for a duration, and reports each second of it.
-func Rest(ctx context.Context, d time.Duration, stage string, progress func(stage string, done, of int)) {
+func Rest(ctx context.Context, d time.Duration, stage string, progress Progress) {
 	end, seconds := time.Now().Add(d), int(d.Seconds())
 	for done := 0; time.Until(end) > 0 && ctx.Err() == nil; done++ {
 		progress(stage, done, seconds)

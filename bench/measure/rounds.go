@@ -56,7 +56,7 @@ func combine(into reflect.Value, rounds []reflect.Value, tag string) {
 			total += numbers[i]
 		}
 		if tag != "sum" {
-			total = median(numbers)
+			total = MedianOf(numbers)
 		}
 		into.Set(reflect.ValueOf(total).Convert(into.Type()))
 	case reflect.String:
@@ -66,7 +66,8 @@ func combine(into reflect.Value, rounds []reflect.Value, tag string) {
 	}
 }
 
-func median(numbers []float64) float64 {
+// MedianOf returns the median of at least one number.
+func MedianOf(numbers []float64) float64 {
 	sorted := slices.Sorted(slices.Values(numbers))
 	return (sorted[(len(sorted)-1)/2] + sorted[len(sorted)/2]) / 2
 }

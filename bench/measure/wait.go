@@ -48,7 +48,7 @@ func Pause(ctx context.Context, d time.Duration) bool {
 const AtOnce = 64
 
 // ForAll calls f for each number below n, for some at a time, until the first error.
-func ForAll(stage string, n int, progress func(stage string, done, of int), f func(i int) error) error {
+func ForAll(stage string, n int, progress Progress, f func(i int) error) error {
 	var done atomic.Int64
 	group, failed := errgroup.WithContext(context.Background())
 	group.SetLimit(AtOnce)

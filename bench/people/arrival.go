@@ -28,8 +28,8 @@ type Arrival struct {
 	HeldBackAt time.Duration // from this wait on, a setting of the queue may have delayed the offer on purpose; 0 = never
 }
 
-// Arrive plays the conversation of an arrival, and counts a failure. When talking ends, so does the conversation.
-func (g *Group) Arrive(ctx, talking context.Context, a Arrival) {
+// Visit plays the conversation of an arrival, and counts a failure. When talking ends, so does the conversation.
+func (g *Group) Visit(ctx, talking context.Context, a Arrival) {
 	g.hasArrivals.Store(true)
 	t := g.NewCustomer(a.Habits)
 	t.arrival = &a

@@ -300,11 +300,7 @@ func (c *Customer) post(
 }
 
 // Record adds the present conversation to those of the audit.
-func (c *Customer) Record() {
-	if c.group.Audit {
-		c.group.ledger.add(c.record)
-	}
-}
+func (c *Customer) Record() { c.group.ledger.add(c.record) }
 
 // Start starts a conversation without waiting for an agent.
 func (c *Customer) Start(ctx context.Context) error {

@@ -2,6 +2,7 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -25,7 +26,6 @@ type Options struct {
 	Patience        time.Duration // how long a command, a message, an offer or an end may take
 	Answer, Silence time.Duration // as in client.SessionOptions
 	Speed           float64       // how many times faster than real pages the consoles act; 0 = 1
-	Audit           bool          // conversations are recorded for Group.AuditAll
 	AuditByAgents   bool          // each agent reads its own, because a server limits the requests of one token
 
 	// These may be nil, and are called from many goroutines.
@@ -93,6 +93,7 @@ var nobody = func() *agentSide {
 
 // NewGroup returns a group without people.
 func NewGroup(o Options) *Group {
+	o.Counters = cmp.Or(o.Counters, &measure.Counters{})
 	d := &Group{Options: o}
 	for _, l := range []**measure.Latencies{
 		&d.Ack, &d.MessageAck, &d.Deliver, &d.Watched, &d.Offer, &d.BurstOffer, &d.Freed, &d.Routing, &d.Wait,

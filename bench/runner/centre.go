@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"time"
 
-	"parley/bench/fixture"
 	"parley/bench/measure"
 	"parley/bench/scenario"
 )
@@ -37,16 +36,14 @@ func (r Runner) Centre(ctx context.Context, run scenario.Centre, tenth bool) (_ 
 // after it are in the folder "return".
 func (r Runner) measureCentre(ctx context.Context, run scenario.Centre) (size scenario.CentreSize, err error) {
 	run.Progress(fmt.Sprintf("the centre of %d agents:", run.Agents), 0, 0)
-	if run.Borrowed {
-		return onRemote(ctx, run.Chats, run.Run)
-	}
 	if r.Profile != "" {
 		r.Profile = filepath.Join(r.Profile, strconv.Itoa(run.Agents))
 		if err := os.MkdirAll(r.Profile, 0o755); err != nil {
 			return size, err
 		}
 	}
-	err = r.onNodes(ctx, run.Connections(), run.Progress, func(nodes []*child) error {
+	room := need{connections: run.Connections(), mortal: 1}
+	return onCluster(ctx, r, &run.Preset, room, func(ctx context.Context, nodes []*child) (scenario.CentreSize, error) {
 		var restarted *child
 		defer func() {
 			if restarted != nil {
@@ -54,43 +51,34 @@ func (r Runner) measureCentre(ctx context.Context, run scenario.Centre) (size sc
 				restarted.stop()
 			}
 		}()
-		last := nodes[len(nodes)-1]
-		run.Chats = across(nodes, run.Chats)
 		var afterKill *measure.Profiles
-		profileReturn := func(nodes ...*child) {
-			if afterKill = r.profilesOf(nodes...); afterKill != nil {
+		run.KillGateway = func() (pid int, err error) {
+			last, left := nodes[len(nodes)-1], run.Ops[:len(nodes)-1]
+			last.Kill()
+			<-last.Exited()
+			if len(left) == 0 {
+				if restarted, err = r.restart(last); err != nil {
+					return 0, err
+				}
+				pid, left = restarted.PID(), []string{restarted.OpsURL}
+			}
+			if afterKill = r.profilesOf(left); afterKill != nil {
 				afterKill.Dir = filepath.Join(r.Profile, "return")
 				afterKill.Start(ctx, min(returnProfile, run.Duration/2))
 			}
+			return pid, nil
 		}
-		run.KillGateway = func() (pid int, err error) {
-			last.Kill()
-			if <-last.Exited(); len(nodes) > 1 {
-				profileReturn(nodes[:len(nodes)-1]...)
-				return 0, nil
-			}
-			if restarted, err = r.restart(last); err != nil {
-				return 0, err
-			}
-			profileReturn(restarted)
-			return restarted.PID(), nil
+		var profile measure.Profile
+		var unsaved error
+		profiles := r.profilesOf(run.Ops)
+		run.Begun = func() { profiles.Start(ctx, run.BeforeKill()) }
+		run.Ended = func() { profile, unsaved = profiles.Finish(ctx) }
+		size, err := run.Run(ctx)
+		if err != nil {
+			return size, err
 		}
-		return whileRunning(ctx, nodes[:len(nodes)-1], func(ctx context.Context) (err error) {
-			if run.Token, err = fixture.Administrator(ctx, nodes[0].URL, nodes[0].AdminURL); err != nil {
-				return err
-			}
-			var profile measure.Profile
-			var unsaved error
-			profiles := r.profilesOf(nodes...)
-			run.Begun = func() { profiles.Start(ctx, run.BeforeKill()) }
-			run.Ended = func() { profile, unsaved = profiles.Finish(ctx) }
-			if size, err = run.Run(ctx); err != nil {
-				return err
-			}
-			size.Profile = profile
-			_, err = afterKill.Finish(ctx)
-			return errors.Join(unsaved, err)
-		})
+		size.Profile = profile
+		_, err = afterKill.Finish(ctx)
+		return size, errors.Join(unsaved, err)
 	})
-	return size, err
 }

@@ -8,46 +8,90 @@ import (
 	"slices"
 	"time"
 
+	"parley/bench/fixture"
+	"parley/bench/loadgen"
 	"parley/bench/measure"
+	"parley/bench/scenario"
 	"parley/cluster/placement"
 	"parley/cluster/rebalancer"
 	"parley/node/admin"
 	"parley/node/keystore"
 )
 
-// onNodes is onCluster with Runner.Nodes, which may be a single server.
-func (r Runner) onNodes(ctx context.Context, connections int, progress func(stage string, done, of int), use func(nodes []*child) error) error {
-	if r.Nodes > 1 {
-		return r.onCluster(ctx, r.Nodes, connections, progress, use)
-	}
-	server, err := r.startServer(connections, "--join", "")
-	if err != nil {
-		return err
-	}
-	defer server.stop()
-	return use([]*child{server})
+// need is what a scenario asks of its cluster.
+type need struct {
+	connections int // for which each node has room
+	mortal      int // how many of the last nodes may die without ending the scenario
 }
 
-// onCluster starts so many nodes, each with room for so many connections, and calls use when they have shared their shards.
-func (r Runner) onCluster(ctx context.Context, count, connections int, progress func(stage string, done, of int), use func(nodes []*child) error) error {
+// onCluster calls use when p has a cluster: the borrowed one, or a new one of Runner.Nodes that have shared their shards.
+func onCluster[R any](
+	ctx context.Context, r Runner, p *scenario.Preset, n need, use func(context.Context, []*child) (R, error),
+) (report R, err error) {
 	var nodes []*child
+	run := func(ctx context.Context) (err error) {
+		report, err = use(ctx, nodes)
+		return err
+	}
+	if p.Borrowed {
+		err = scenario.WhileReachable(ctx, p.Gateways, run)
+		return report, err
+	}
+	count := max(1, r.Nodes)
+	p.Target = loadgen.Target{Balanced: true, Replicas: min(count, placement.Copies)}
 	for i := range count {
 		args := []string{"--name", measure.NodeName(i), "--join", ""}
 		if i > 0 {
 			args = append(args[:3], nodes[0].Gossip, "--keys", filepath.Join(nodes[0].Data, keystore.Folder))
 		}
-		n, err := r.startServer(connections, args...)
+		node, err := r.startServer(n.connections, args...)
 		if err != nil {
-			return err
+			return report, err
 		}
-		defer n.stop()
-		defer n.Kill() // its folder is removed, so it need not hand anything over
-		nodes = append(nodes, n)
+		defer node.stop()
+		if count > 1 {
+			defer node.Kill() // its folder is removed, so it need not hand anything over
+		}
+		nodes = append(nodes, node)
+		p.Gateways, p.Ops = append(p.Gateways, node.URL), append(p.Ops, node.OpsURL)
+		p.PIDs, p.Folders = append(p.PIDs, node.PID()), append(p.Folders, node.Data)
 	}
-	if err := whileRunning(ctx, nodes, func(ctx context.Context) error { return awaitBalance(ctx, nodes[0].OpsURL, count, progress) }); err != nil {
+	err = whileRunning(ctx, nodes, func(ctx context.Context) (err error) {
+		if count > 1 {
+			err = awaitBalance(ctx, p.Ops[0], count, p.Progress)
+		}
+		if err == nil {
+			p.Token, err = fixture.Administrator(ctx, p.Gateways[0], nodes[0].AdminURL)
+		}
 		return err
+	})
+	if err == nil {
+		err = whileRunning(ctx, nodes[:max(0, count-n.mortal)], run)
 	}
-	return use(nodes)
+	return report, err
+}
+
+// onRelay calls use when p has a new reference relay.
+func onRelay[R Report](
+	ctx context.Context, r Runner, p *scenario.Preset, use func(context.Context) (R, error),
+) (report R, err error) {
+	p.Progress("the reference relay:", 0, 0)
+	relay, err := r.startChild("the process", nil, []string{"bench", "floor"})
+	if err == nil {
+		defer relay.stop()
+		p.Target = loadgen.Target{Gateways: []string{relay.URL}, PIDs: []int{relay.PID()}, Relay: true}
+		err = relay.During(ctx, func(ctx context.Context) (err error) {
+			if report, err = use(ctx); err == nil && report.Err() != nil {
+				report.Write(r.Stderr)
+				return report.Err()
+			}
+			return err
+		})
+	}
+	if err != nil {
+		err = fmt.Errorf("the reference relay: %w", err)
+	}
+	return report, err
 }
 
 // whileRunning is measure.Child.During for several processes.
@@ -59,7 +103,7 @@ func whileRunning(ctx context.Context, all []*child, use func(context.Context) e
 }
 
 // awaitBalance waits until each shard has all its replicas, and no node leads much more than its share.
-func awaitBalance(ctx context.Context, ops string, nodes int, progress func(stage string, done, of int)) error {
+func awaitBalance(ctx context.Context, ops string, nodes int, progress measure.Progress) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
 	again := time.NewTicker(200 * time.Millisecond)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,6 +11,7 @@ import (
 
 	"parley/bench/fixture"
 	"parley/bench/history"
+	"parley/bench/measure"
 	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/id"
@@ -108,8 +108,8 @@ func (r Runner) measureDuckDB(
 		return nil, err
 	}
 	report.TablesSeconds = took.Seconds()
-	report.TablesBytes, err = folderBytes(tables)
-	return report, err
+	report.TablesBytes = int64(measure.FolderBytes(tables))
+	return report, nil
 }
 
 // indexBytes returns the size of each index of a stopped node.
@@ -118,23 +118,9 @@ func indexBytes(data string) (map[string]int64, error) {
 	indexes, err := os.ReadDir(dir)
 	sizes := map[string]int64{}
 	for _, index := range indexes {
-		if err == nil && index.IsDir() {
-			sizes[index.Name()], err = folderBytes(filepath.Join(dir, index.Name()))
+		if index.IsDir() {
+			sizes[index.Name()] = int64(measure.FolderBytes(filepath.Join(dir, index.Name())))
 		}
 	}
 	return sizes, err
-}
-
-func folderBytes(dir string) (sum int64, _ error) {
-	err := filepath.WalkDir(dir, func(_ string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
-		}
-		info, err := entry.Info()
-		if err == nil {
-			sum += info.Size()
-		}
-		return err
-	})
-	return sum, err
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"parley/bench/history"
+	"parley/bench/measure"
 	"parley/cluster/journal"
 	"parley/cluster/replica"
 	"parley/engine/agent"
@@ -16,9 +17,6 @@ import (
 	"parley/node"
 )
 
-// progressFunc is the type of history.Scenario.Progress.
-type progressFunc = func(stage string, done, of int)
-
 func pastOf(n *node.Node, run history.Scenario) *history.Past {
 	return &history.Past{
 		Config: n.Core().Actors.Config(), Shards: n.Replicas().Shards(), Corpus: run.Corpus,
@@ -27,7 +25,7 @@ func pastOf(n *node.Node, run history.Scenario) *history.Past {
 }
 
 // writePast writes all past conversations, and then the work of their agents, none of whom may have signed in.
-func (h HistoryOptions) writePast(ctx context.Context, n *node.Node, past *history.Past, progress progressFunc) error {
+func (h HistoryOptions) writePast(ctx context.Context, n *node.Node, past *history.Past, progress measure.Progress) error {
 	if err := writeConversations(ctx, n, past, past.Count, progress); err != nil {
 		return err
 	}
@@ -52,7 +50,7 @@ func (h HistoryOptions) writePast(ctx context.Context, n *node.Node, past *histo
 
 // writeConversations writes the next past conversations to the log, one entry each. Actors load them only on request,
 // so those that wait are not offered to agents.
-func writeConversations(ctx context.Context, n *node.Node, past *history.Past, count int, progress progressFunc) error {
+func writeConversations(ctx context.Context, n *node.Node, past *history.Past, count int, progress measure.Progress) error {
 	w, kind := newPastWriter(n), conversation.Type()
 	for done := range count {
 		c, err := past.Next()

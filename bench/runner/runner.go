@@ -22,29 +22,26 @@ type Runner struct {
 // Relay is the Runner.Server that stands for the reference relay.
 const Relay = "relay"
 
-// profilesOf returns nil without a folder for profiles.
-func (r Runner) profilesOf(nodes ...*child) *measure.Profiles {
+// profilesOf returns those of the nodes with these operations addresses, or nil without a folder for profiles.
+func (r Runner) profilesOf(ops []string) *measure.Profiles {
 	if r.Profile == "" {
 		return nil
 	}
-	p := &measure.Profiles{Dir: r.Profile}
-	for _, n := range nodes {
-		p.Ops = append(p.Ops, n.OpsURL)
-	}
-	return p
+	return &measure.Profiles{Dir: r.Profile, Ops: ops}
 }
 
-// announce returns a function that reports the beginning of the next round.
-func (r Runner) announce(progress func(stage string, done, of int)) func() {
-	round := 0
-	return func() {
-		round++
-		progress(fmt.Sprintf("the server, round %d of %d:", round, r.Rounds), 0, 0)
+// announce reports the beginning of each round of a measurement.
+func announce[R any](r Runner, progress measure.Progress, round func() (R, error)) func() (R, error) {
+	number := 0
+	return func() (R, error) {
+		number++
+		progress(fmt.Sprintf("the server, round %d of %d:", number, r.Rounds), 0, 0)
+		return round()
 	}
 }
 
 // Report is the result of a scenario.
 type Report interface {
 	Write(io.Writer)
-	OK() bool
+	Err() error // why its figures do not count
 }

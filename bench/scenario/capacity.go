@@ -51,7 +51,7 @@ func (c Capacity) scenario(load int) Chats {
 	run.Mixed, run.Conversations = true, int(math.Ceil(float64(load)/m.perPlace()))
 	run.Rate = float64(run.Conversations) * c.Speed / people.MixedPace.Seconds()
 	run.WarmUp = time.Duration(float64(m.cycle()) / c.Speed)
-	run.Patience = time.Minute // a step that overloads the server must not count as lost messages
+	run.People.Patience = time.Minute // a step that overloads the server must not count as lost messages
 	return run
 }
 
@@ -85,12 +85,13 @@ func (c Capacity) step(ctx context.Context, load int, runStep func(context.Conte
 	running, abort := context.WithCancelCause(ctx)
 	defer abort(nil)
 	run := c.scenario(load)
-	run.Fault = func(text string) {
+	fault := func(text string) {
 		if b := barrierOf(text); b != "" {
 			abort(b)
 		}
 	}
-	run.Noted = func(n client.Note) {
+	run.People.Counters = &measure.Counters{OnFault: fault}
+	run.People.Noted = func(n client.Note) {
 		if n.What == client.Refused && n.Code == protocol.RateLimited {
 			abort(rateLimits)
 		}
@@ -98,7 +99,7 @@ func (c Capacity) step(ctx context.Context, load int, runStep func(context.Conte
 	step := Step{Conversations: load, Connections: run.Connections()}
 	rep, err := runStep(running, run)
 	if err != nil {
-		run.Fault(err.Error())
+		fault(err.Error())
 	}
 	if b, met := errors.AsType[Resource](context.Cause(running)); met && !errors.Is(err, fixture.ErrNotRemoved) {
 		step.Resource = b
@@ -107,7 +108,7 @@ func (c Capacity) step(ctx context.Context, load int, runStep func(context.Conte
 	if err != nil {
 		return step, nil, err
 	}
-	if rep.OK() && rep.Failed == 0 && (rep.Ack.P99 == 0 || rep.Offer.P99 == 0) {
+	if rep.Err() == nil && (rep.Ack.P99 == 0 || rep.Offer.P99 == 0) {
 		return step, nil, fmt.Errorf("a step of %d conversations has measured no message or no offer: use a longer --duration", load)
 	}
 	step.judge(rep, thisMachine())

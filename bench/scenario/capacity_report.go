@@ -46,6 +46,7 @@ type CapacityReport struct {
 func (r *CapacityReport) add(s Step, run *Report) {
 	r.Steps, r.Profile, r.LoadAverage = append(r.Steps, s), run.Profile, measure.LoadAverage()
 	r.Add(run.Faults)
+	r.Failed = 0 // that is a result of the step
 }
 
 // conclude derives the figures from the steps.

@@ -109,7 +109,7 @@ func (s *Step) judge(r *Report, m machine) {
 	if s.OfferP99 >= measure.OfferLimit {
 		s.Missed = append(s.Missed, "offer_p99")
 	}
-	if !r.OK() || r.Failed > 0 {
+	if r.Err() != nil {
 		s.Missed = append(s.Missed, "faults")
 	}
 	ours := s.CPUPercent + s.ClientCPUPercent

@@ -19,8 +19,10 @@ import (
 
 // someCapacity has dialogues of 90 s, with 40 s between two customers.
 func someCapacity(first, steps int) Capacity {
-	return Capacity{Speed: 20, Steps: steps, Chats: Chats{Conversations: first, Corpus: []people.Dialogue{{Turns: make([]people.Turn, 6)}},
-		Settings: reporting.Settings{Speed: 20}, Progress: func(string, int, int) {}}}
+	return Capacity{Speed: 20, Steps: steps, Chats: Chats{
+		Preset:        Preset{Settings: reporting.Settings{Speed: 20}, Progress: measure.Quiet},
+		Conversations: first, Corpus: []people.Dialogue{{Turns: make([]people.Turn, 6)}},
+	}}
 }
 
 // loadOf returns the simultaneous conversations that a run of someCapacity stands for.
@@ -93,14 +95,14 @@ func TestWhatEndsTheSearch(t *testing.T) {
 		{"steps", 19_500, nil, 16_000, "the number of steps"},
 		{"open files", 500, nil, 5427, "ulimit -n"},
 		{"ports", 19_500, func(run Chats) (*Report, error) {
-			run.Fault("dial tcp 127.0.0.1:1: connect: cannot assign requested address")
+			run.People.Counters.OnFault("dial tcp 127.0.0.1:1: connect: cannot assign requested address")
 			return nil, context.Canceled
 		}, 4000, "the ports"},
 		{"connections", 19_500, func(Chats) (*Report, error) {
 			return nil, errors.New("connect customer 201: 429 Too Many Requests: websocket: bad handshake")
 		}, 4000, "limits.per_address"},
 		{"rates", 19_500, func(run Chats) (*Report, error) {
-			run.Noted(client.Note{What: client.Refused, Code: protocol.RateLimited})
+			run.People.Noted(client.Note{What: client.Refused, Code: protocol.RateLimited})
 			return nil, context.Canceled
 		}, 4000, "limits.starts_minute"},
 		{"a lost message", 19_500, func(Chats) (*Report, error) { return &Report{Faults: measure.Faults{Lost: 1}}, nil }, 4000, "lost 1"},

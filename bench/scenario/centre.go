@@ -4,16 +4,16 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"runtime"
 	"slices"
-	"sync"
 	"time"
 
 	"parley/bench/fixture"
+	"parley/bench/loadgen"
 	"parley/bench/measure"
 	"parley/bench/people"
 	"parley/engine/id"
+	"parley/gateway/protocol"
 )
 
 // The centre of the scenario. These are assumptions, not measurements of a real centre.
@@ -32,14 +32,13 @@ const wallsSettle = 2 * time.Second
 // Centre is the scenario of a whole centre. Every agent has a console, and conversations as in Chats.Mixed. Each queue has a
 // supervisor, whose team its members are. The settings change, and after half of the time a gateway is killed.
 type Centre struct {
-	// Chats has the addresses, Token, PIDs, Agents, Queues, Duration, Corpus and Progress. Begun and Ended are called before and after the time
-	// before the kill. Conversations are open at all times. If that is 0, there is a place for each agent, which is empty between two customers.
+	// Chats has Agents, Queues, Duration and Corpus. Begun and Ended are called before and after the time before the kill.
+	// Conversations are open at all times. If that is 0, each agent has a place, which is empty between two customers.
 	Chats
 	Speed  float64 // how many times faster than real people everybody acts
 	NoKill bool
 	// ShowTabs adds a last step, in which the hidden tabs of all agents are shown at the same moment.
 	ShowTabs bool
-	Record   io.Writer // gets each frame that a console sends as a line of JSON, from many goroutines; may be nil
 
 	// KillGateway kills the last node. It returns the id of the process that replaces it, or 0.
 	KillGateway func() (pid int, err error)
@@ -71,9 +70,7 @@ func (c Centre) BeforeKill() time.Duration {
 // centreRun is the state of one run.
 type centreRun struct {
 	Centre
-	fixture                               *fixture.Fixture
-	group                                 *people.Group
-	inboxes                               []string
+	g                                     *loadgen.Generator
 	everybody, agents, supervisors, walls people.Consoles
 	noGap                                 bool // as in people.Mix
 	killed                                time.Time
@@ -82,75 +79,47 @@ type centreRun struct {
 
 // Run measures one centre. Figures with faults are no error; an error means that nothing could be measured.
 func (c Centre) Run(ctx context.Context) (CentreSize, error) {
-	ctx, abort := context.WithCancelCause(ctx)
-	defer abort(nil)
 	pace, noGap := time.Duration(float64(people.MixedPace)/c.Speed), c.Conversations > 0
-	c.WarmUp, c.Patience = pace, time.Minute
+	c.WarmUp, c.People.Patience, c.People.Speed = pace, time.Minute, c.Speed
 	if noGap {
 		c.WarmUp *= fillPaces
 	} else {
 		c.Conversations = c.Agents
 	}
-	c.Rate, c.Mixed, c.Audit = float64(c.Conversations)/pace.Seconds(), true, true
-	r := &centreRun{Centre: c, noGap: noGap, group: c.newGroup(abort), report: CentreSize{Agents: c.Agents, Queues: c.Queues}}
-	r.group.Speed, r.group.Record = c.Speed, c.Record
-	err := c.withFixture(ctx, people.MixedPerAgent, func(f *fixture.Fixture) error {
-		r.fixture = f
-		defer r.group.CloseAgents()
-		if most := c.MaxConversations() / people.MixedPerAgent * f.Limit; c.Conversations > most {
-			return fmt.Errorf("the centre allows %d conversations for each agent, so these can hold only %d", f.Limit, most)
-		}
-		for _, step := range []func(context.Context) error{r.signIn, r.deactivate, r.work} {
+	c.Rate, c.Mixed = float64(c.Conversations)/pace.Seconds(), true
+	r := &centreRun{Centre: c, noGap: noGap, report: CentreSize{Agents: c.Agents, Queues: c.Queues}}
+	load := loadgen.Load{Limit: people.MixedPerAgent, Shape: c.shape}
+	err := c.generate(ctx, load, func(ctx context.Context, g *loadgen.Generator) error {
+		r.g = g
+		for _, step := range []func(context.Context) error{r.createTeams, r.signIn, r.deactivate, r.work, g.Audit} {
 			if err := step(ctx); err != nil {
 				return err
 			}
 		}
+		r.report.Faults, r.report.TurnedAway = g.Counters.Faults(), g.Counters.TurnedAway.Load()
 		return nil
 	})
-	r.report.tell(r.group.Counters)
-	return r.report, explain(ctx, err)
+	return r.report, err
 }
 
-// leaver returns the number of a further agent, who is deactivated. The agents, supervisors and walls come before it.
+// shape has the agents, a supervisor for each queue, the walls, and last an agent who is deactivated.
+func (c Centre) shape(limit int) (fixture.Shape, error) {
+	sh := fixture.EvenShape(c.Agents, c.Queues)
+	sh.Rating = true
+	sh.AddMembers(c.Queues, protocol.AgentConfig{Role: "supervisor", Access: new("own_queues")})
+	sh.AddSupervisors(centreWalls)
+	sh.AddMembers(1, protocol.AgentConfig{})
+	if most := c.MaxConversations() / people.MixedPerAgent * limit; c.Conversations > most {
+		return sh, fmt.Errorf("the centre allows %d conversations for each agent, so these can hold only %d", limit, most)
+	}
+	return sh, nil
+}
+
 func (r *centreRun) leaver() int { return r.Agents + r.Queues + centreWalls }
-
-// agentFields returns the settings of the person with a number.
-func (r *centreRun) agentFields(number int) object {
-	switch f := r.fixture; {
-	case number < r.Agents:
-		return f.AgentFields(number, nil, number%r.Queues)
-	case number < r.Agents+r.Queues:
-		return f.AgentFields(number, object{"role": "supervisor", "access": "own_queues"}, number-r.Agents)
-	case number < r.leaver():
-		return f.AgentFields(number, object{"role": "supervisor", "access": "all_queues"})
-	default:
-		return f.AgentFields(number, nil, 0)
-	}
-}
-
-// create creates the centre, and returns the seats of everybody.
-func (r *centreRun) create(ctx context.Context) (seats []people.Seat, err error) {
-	r.Progress("creating queues", 0, 0)
-	if r.inboxes, err = putQueues(ctx, r.fixture, r.Queues, true); err != nil {
-		return nil, err
-	}
-	tokens, err := r.fixture.Enrol(ctx, r.leaver()+1, r.agentFields)
-	if err != nil {
-		return nil, err
-	}
-	for i, token := range tokens[:r.leaver()] {
-		seat := people.Seat{Token: token, Supervises: i >= r.Agents}
-		if seat.Supervises && i < r.Agents+r.Queues {
-			seat.Team = r.fixture.ID(id.Team, i-r.Agents)
-		}
-		seats = append(seats, seat)
-	}
-	return seats, r.createTeams(ctx)
-}
 
 // createTeams gives each supervisor a team of the first members of their queue.
 func (r *centreRun) createTeams(ctx context.Context) error {
-	f := r.fixture
+	f := r.g.Fixture
 	return measure.ForAll("creating teams", r.Queues, r.Progress, func(q int) error {
 		members := []string{}
 		if q == 0 {
@@ -166,14 +135,14 @@ func (r *centreRun) createTeams(ctx context.Context) error {
 	})
 }
 
-// signIn creates the centre, and measures how its consoles sign in. All say hello first, so that its CPU time can be told apart.
-func (r *centreRun) signIn(ctx context.Context) error {
-	seats, err := r.create(ctx)
-	if err != nil {
-		return err
+// signIn measures how the consoles sign in. All say hello first, so that its CPU time can be told apart.
+func (r *centreRun) signIn(ctx context.Context) (err error) {
+	seats := r.g.Seats()[:r.leaver()]
+	for q := range r.Queues {
+		seats[r.Agents+q].Team = r.g.Fixture.ID(id.Team, q)
 	}
 	before := r.cpu()
-	if r.everybody, err = r.group.ConnectConsoles(ctx, seats, r.Progress); err != nil {
+	if r.everybody, err = r.g.ConnectConsoles(ctx, seats, r.Progress); err != nil {
 		return err
 	}
 	r.agents, r.supervisors, r.walls = r.everybody[:r.Agents], r.everybody[r.Agents:][:r.Queues], r.everybody[r.Agents+r.Queues:]
@@ -188,35 +157,29 @@ func (r *centreRun) signIn(ctx context.Context) error {
 // deactivate measures the most that one watcher receives when an agent is deactivated. The wall of the first team shows that agent.
 func (r *centreRun) deactivate(ctx context.Context) (err error) {
 	measure.Rest(ctx, wallsSettle, "deactivating an agent", r.Progress)
-	body := r.agentFields(r.leaver())
+	body := r.g.Fixture.AgentFields(r.leaver())
 	body["deactivated"] = true
 	r.report.DeactivationBytes, err = slices.Concat(r.walls, r.supervisors[:1]).LargestAgentPush(ctx, wallsSettle, func() error {
-		return r.fixture.API.Do(ctx, "put_agent", body, nil)
+		return r.g.Fixture.API.Do(ctx, "put_agent", body, nil)
 	})
 	return err
 }
 
-// work lets everybody work, measures them after a warm-up, and reads the conversations again.
+// work lets everybody work, and measures them after a warm-up.
 func (r *centreRun) work(ctx context.Context) error {
-	talks, err := r.connect(ctx, r.group, r.inboxes, nil, nil)
-	defer closeCustomers(talks)
-	if err != nil {
+	if err := r.connect(ctx, r.g, nil, nil); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	working, stop := context.WithCancel(ctx)
-	var wg sync.WaitGroup
-	defer func() {
-		stop()
-		cancel()
-		wg.Wait()
-	}()
-	for _, t := range talks {
+	defer r.g.Finish()
+	defer cancel()
+	defer stop()
+	for _, t := range r.g.Customers {
 		t.Mix.Midway, t.Mix.Outage, t.Mix.NoGap = true, true, r.noGap
 	}
-	finished := r.talk(ctx, working, r.group, talks, nil)
-	wg.Go(func() { <-finished })
-	wg.Go(func() { r.changeSettings(ctx, working) })
+	r.g.Talk(ctx, working, r.Corpus)
+	r.g.Try(ctx, func() error { return r.changeSettings(ctx, working) })
 	measure.Rest(ctx, r.WarmUp, "warming up", r.Progress)
 	if err := r.measure(ctx); err != nil {
 		return err
@@ -228,39 +191,40 @@ func (r *centreRun) work(ctx context.Context) error {
 	}
 	r.Progress("ending conversations", 0, 0)
 	stop()
-	wg.Wait()
+	r.g.Finish()
 	if !r.NoKill {
-		for _, t := range talks {
+		for _, t := range r.g.Customers {
 			r.report.CustomerResumeSeconds = max(r.report.CustomerResumeSeconds, t.ResumedAt().Sub(r.killed).Seconds())
 		}
 	}
-	return r.group.AuditAll(ctx, r.Token, r.Progress)
+	return nil
 }
 
 // changeSettings changes an agent, a membership, a queue and a label in turn, until working ends.
-func (r *centreRun) changeSettings(ctx, working context.Context) {
-	admin, err := r.group.OpenAdministrator(ctx, r.Token)
+func (r *centreRun) changeSettings(ctx, working context.Context) error {
+	admin, err := r.g.OpenAdministrator(ctx, r.Token)
 	if err == nil {
 		defer admin.Close()
 	}
-	f := r.fixture
+	f := r.g.Fixture
 	for n := 0; err == nil && measure.Pause(working, time.Duration(float64(changeEvery)/r.Speed)); n++ {
 		i, name := n%r.Agents, fmt.Sprintf("%s, change %d", f.Name, n)
-		cmd, body := "put_agent", r.agentFields(i)
+		cmd, body := "put_agent", f.AgentFields(i)
 		body["name"] = name
 		switch n % 4 {
 		case 1:
-			cmd, body = "put_member", object{"queue": f.ID(id.Queue, i%r.Queues), "agent": f.ID(id.Agent, i), "rank": 2}
+			cmd, body = "put_member", object{"queue": f.QueueID(i % r.Queues), "agent": f.ID(id.Agent, i), "rank": 2}
 		case 2:
-			cmd, body = "put_queue", object{"id": f.ID(id.Queue, 0), "name": name}
+			cmd, body = "put_queue", object{"id": f.QueueID(0), "name": name}
 		case 3:
 			cmd, body = "put_label", object{"id": f.ID(id.Label, 0), "name": name}
 		}
-		err = r.group.Command(ctx, admin, cmd, body)
+		err = r.g.Command(ctx, admin, cmd, body)
 	}
-	if err != nil && ctx.Err() == nil {
-		r.group.Fail("change of the settings: %v", err)
+	if err != nil {
+		return fmt.Errorf("change of the settings: %w", err)
 	}
+	return nil
 }
 
 // hiddenFor is how long tabs stay paused, before the time is compressed.
@@ -273,10 +237,10 @@ func (r *centreRun) showTabs(ctx context.Context) error {
 	}
 	measure.Rest(ctx, time.Duration(float64(hiddenFor)/r.Speed), "working", r.Progress)
 	r.Progress("showing tabs", 0, 0)
-	r.group.DiscardFigures()
+	r.g.DiscardFigures()
 	began := time.Now()
 	err := r.agents.Show(ctx)
-	r.report.ShowSeconds, r.report.ShowAck = time.Since(began).Seconds(), r.group.Ack.Quantiles()
+	r.report.ShowSeconds, r.report.ShowAck = time.Since(began).Seconds(), r.g.Ack.Quantiles()
 	return err
 }
 
@@ -286,7 +250,7 @@ func (r *centreRun) cpu() time.Duration { return measure.ReadUsages(r.PIDs).Sum(
 // kill kills the last node, and measures the time until its consoles are back.
 func (r *centreRun) kill(ctx context.Context) error {
 	last, rep := len(r.PIDs)-1, &r.report
-	lost := r.everybody.ExpectLoss(r.Gateways()[last])
+	lost := r.everybody.ExpectLoss(r.Gateways[last])
 	r.Progress("killing a gateway", 0, 0)
 	r.killed = time.Now()
 	others, own := measure.ReadUsages(r.PIDs[:last]).Sum().CPU, measure.OwnCPU()
@@ -310,7 +274,7 @@ func (r *centreRun) kill(ctx context.Context) error {
 
 // measure measures the first half of the duration, kills a gateway, and measures the second half, or until its consoles are back.
 func (r *centreRun) measure(ctx context.Context) error {
-	t := r.group
+	t := r.g
 	runtime.GC() // a collection of the clients' heap would count as a delay of the server
 	if r.Begun != nil {
 		r.Begun()

@@ -68,14 +68,9 @@ type CentreSize struct {
 	ShowAck     measure.Quantiles `json:"show_ack_ms,omitzero"`
 
 	measure.Faults
-	Failed     int64 `json:"failed"`
 	TurnedAway int64 `json:"turned_away"` // as in counters
 
 	measure.Profile
-}
-
-func (s *CentreSize) tell(t *measure.Counters) {
-	s.Faults, s.Failed, s.TurnedAway = t.Faults(), t.Failed.Load(), t.TurnedAway.Load()
 }
 
 // Compare returns the report of c and its tenth.
@@ -84,8 +79,14 @@ func (c Centre) Compare(started time.Time, small, large CentreSize) *CentreRepor
 		CPUOfSmall: measure.Ratio(large.CPU, small.CPU), BytesOfSmall: measure.Ratio(large.Bytes, small.Bytes)}
 }
 
-// OK reports whether no message was lost, late, duplicated or out of order.
-func (r *CentreReport) OK() bool { return r.Small.OK() && r.Large.OK() }
+// Err returns why the figures do not count, or nil.
+func (r *CentreReport) Err() error { return r.faults().Err() }
+
+func (r *CentreReport) faults() measure.Faults {
+	all := r.Small.Faults
+	all.Add(r.Large.Faults)
+	return all
+}
 
 // Write prints the report for people.
 func (r *CentreReport) Write(w io.Writer) {
@@ -144,5 +145,5 @@ func (r *CentreReport) Write(w io.Writer) {
 		size.WriteFaults(w, fmt.Sprint(size.Agents, " agents: "), fmt.Sprint(", failed ", size.Failed))
 		size.Profile.Write(w)
 	}
-	writeVerdict(w, r.OK() && s.Failed+l.Failed == 0)
+	r.faults().WriteVerdict(w)
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // Enqueue starts a conversation for each of so many new customers, who wait without a connection. It uses the gateways in turn.
-func Enqueue(ctx context.Context, gateways []string, inbox string, count int, progress func(stage string, done, of int)) error {
+func Enqueue(ctx context.Context, gateways []string, inbox string, count int, progress measure.Progress) error {
 	return measure.ForAll("opening conversations", count, progress, func(i int) error {
 		visitor := fixture.API{Gateways: gateways[i%len(gateways):], Token: client.Visitor(inbox, client.NewSecret())}
 		err := visitor.Do(ctx, "start", object{"text": "Is anybody there?"}, nil)
@@ -25,12 +25,12 @@ func Enqueue(ctx context.Context, gateways []string, inbox string, count int, pr
 // open starts the further conversations, in a queue without agents. It waits for the indexes, whose work would count for the dialogues
 // otherwise.
 func (c Chats) open(ctx context.Context, rep *Report) error {
-	stage, err := fixture.Prepare(ctx, c.URL, c.Token, 0, 1)
+	stage, err := fixture.Prepare(ctx, c.Gateways[0], c.Token, 0, 1)
 	if err != nil {
 		return err
 	}
 	rep.PerOpen, err = measure.MemoryOfEach(ctx, c.Ops, c.Open, func() error {
-		err := Enqueue(ctx, c.Gateways(), stage.Inbox, c.Open, c.Progress)
+		err := Enqueue(ctx, c.Gateways, stage.Inbox, c.Open, c.Progress)
 		for late := time.Now().Add(time.Minute); err == nil && time.Now().Before(late); measure.Pause(ctx, 200*time.Millisecond) {
 			var m map[string]float64
 			if m, err = measure.ReadMetrics(ctx, c.Ops); m["parley_effects"]+m["parley_feed_lag_entries"] == 0 {
@@ -59,7 +59,7 @@ const (
 
 // awaitIdle waits until a server is idle after it got new conversations, but at least for the given time. It returns at once if they are
 // few, or if its processes are unknown.
-func awaitIdle(ctx context.Context, pids []int, conversations int, least time.Duration, progress func(stage string, done, of int)) error {
+func awaitIdle(ctx context.Context, pids []int, conversations int, least time.Duration, progress measure.Progress) error {
 	if len(pids) == 0 || conversations < manyConversations {
 		return nil
 	}

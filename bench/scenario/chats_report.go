@@ -25,7 +25,6 @@ type Report struct {
 	Deliver       measure.Quantiles  `json:"deliver_ms"`
 	Offer         measure.Quantiles  `json:"offer_ms"` // start sent to offer frame at the agent, without BurstOffer
 	measure.Faults
-	Failed          int64             `json:"failed" bench:"sum"`    // commands that were refused permanently, and interrupted conversations; not part of lost
 	Taken           int64             `json:"taken" bench:"sum"`     // conversations that were taken from an agent who had not left
 	Refused         int64             `json:"refused" bench:"sum"`   // commands that were refused for now, and repeated
 	Repeated        int64             `json:"repeated" bench:"sum"`  // commands that were repeated after a lost connection or without an answer
@@ -115,7 +114,7 @@ func (r *Report) Compare(f *Report) {
 func (r *Report) Keep(rounds []*Report) { r.Rounds = rounds }
 
 func (r *Report) tell(t *measure.Counters) {
-	r.Faults, r.Failed, r.Taken, r.Overheard = t.Faults(), t.Failed.Load(), t.Taken.Load(), t.Overheard.Load()
+	r.Faults, r.Taken, r.Overheard = t.Faults(), t.Taken.Load(), t.Overheard.Load()
 	r.Refused, r.Repeated, r.Resumed = t.Refused.Load(), t.Repeated.Load(), t.Resumed.Load()
 }
 
@@ -178,14 +177,5 @@ func (r *Report) Write(w io.Writer) {
 	}
 	r.Trend.write(w)
 	r.Profile.Write(w)
-	writeVerdict(w, r.OK() && r.Failed == 0)
-}
-
-// writeVerdict ends a report. These scenarios have no thresholds for delays.
-func writeVerdict(w io.Writer, passed bool) {
-	if passed {
-		fmt.Fprintln(w, "PASSED: every message arrived once and in order")
-	} else {
-		fmt.Fprintln(w, "FAILED: the run had faults, so its figures do not count")
-	}
+	r.WriteVerdict(w)
 }

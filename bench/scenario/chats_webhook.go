@@ -78,11 +78,11 @@ func (c Chats) subscribe(ctx context.Context, name string) (finish func(*Report)
 		ID string `json:"id"`
 	}
 	put := map[string]any{"name": name, "url": "http://" + l.Addr().String(), "events": []string{"message.created"}}
-	if err := client.REST(ctx, c.URL, c.Token, "put_webhook", put, &hook); err != nil {
+	if err := client.REST(ctx, c.Gateways[0], c.Token, "put_webhook", put, &hook); err != nil {
 		return nil, nil, errors.Join(fmt.Errorf("create the webhook: %w", err), server.Close())
 	}
 	stop = func() error {
-		return errors.Join(client.REST(context.WithoutCancel(ctx), c.URL, c.Token, "delete_integration", hook, nil), server.Close())
+		return errors.Join(client.REST(context.WithoutCancel(ctx), c.Gateways[0], c.Token, "delete_integration", hook, nil), server.Close())
 	}
 	finish = func(rep *Report) error {
 		for began, state := time.Now(), (struct{ Waiting int }{1}); state.Waiting > 0; measure.Pause(ctx, 200*time.Millisecond) {
@@ -90,7 +90,7 @@ func (c Chats) subscribe(ctx context.Context, name string) (finish func(*Report)
 				return fmt.Errorf("%d deliveries to the webhook still wait after %v", state.Waiting, webhookDrainsWithin)
 			}
 			c.Progress("waiting for the webhook", 0, 0)
-			if err := client.REST(ctx, c.URL, c.Token, "attempts", hook, &state); err != nil {
+			if err := client.REST(ctx, c.Gateways[0], c.Token, "attempts", hook, &state); err != nil {
 				return err
 			}
 		}

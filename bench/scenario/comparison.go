@@ -67,7 +67,7 @@ func (r *Result) of(other *Result) Ratios {
 }
 
 // Compare measures each server once in each round. The order is shuffled, so that none always follows the same one, and is the same in every run.
-func Compare(ctx context.Context, rounds int, progress func(stage string, done, of int), engine, floor Contender, others ...Contender) (c *Comparison, err error) {
+func Compare(ctx context.Context, rounds int, progress measure.Progress, engine, floor Contender, others ...Contender) (c *Comparison, err error) {
 	c = &Comparison{Scenario: "peers", Rounds: rounds}
 	if c.Fdatasync, err = measure.ProbeDisk(os.TempDir()); err != nil {
 		return nil, err

@@ -6,26 +6,21 @@ import (
 	"io"
 	"time"
 
+	"parley/bench/loadgen"
 	"parley/bench/measure"
 	"parley/bench/people"
 	"parley/bench/reporting"
 	"parley/client"
 )
 
-// Crowd is the scenario of many customers who are connected and write nothing. Each has a conversation that waits in the queue.
+// Crowd is the scenario of many customers who are connected and write nothing. Each has a conversation that waits in the queue,
+// except at the relay.
 type Crowd struct {
-	URL         string
-	Ops         []string          // address of the server's operations port; none: memory is not measured
-	Inbox       string            // empty: the customers begin no conversation, for the reference relay
-	Token       string            // of an administrator, to read the conversations again
-	Profiles    *measure.Profiles // of the rest, or of the storm; may be nil
-	PID         int
+	Preset
 	Connections int
-	Rest        time.Duration // for which the CPU time of the idle server is measured
-	Storm       bool          // afterwards all connections end at once, and the customers resume
-	Commit      string
-	Settings    reporting.Settings               // for the report
-	Progress    func(stage string, done, of int) // may be nil
+	Rest        time.Duration     // for which the CPU time of the idle server is measured
+	Storm       bool              // afterwards all connections end at once, and the customers resume
+	Profiles    *measure.Profiles // of the rest, or of the storm; may be nil
 }
 
 // CrowdReport is the result of Crowd, as --json writes it.
@@ -58,19 +53,10 @@ type CrowdReport struct {
 
 // Run runs the scenario. A report with faults is no error; an error means that nothing could be measured.
 func (c Crowd) Run(ctx context.Context) (*CrowdReport, error) {
-	if c.Progress == nil {
-		c.Progress = measure.Quiet
-	}
-	ctx, abort := context.WithCancelCause(ctx)
-	defer abort(nil)
-	rep, err := c.run(ctx, &measure.Counters{Abort: abort})
-	return rep, explain(ctx, err)
-}
-
-func (c Crowd) run(ctx context.Context, all *measure.Counters) (*CrowdReport, error) {
 	rep := &CrowdReport{Scenario: "idle", Connections: c.Connections, Commit: c.Commit, Settings: c.Settings}
 	resumed, away := make(chan struct{}, c.Connections), measure.NewLatencies()
-	noted := func(n client.Note) {
+	c.People = idlePeople
+	c.People.Noted = func(n client.Note) {
 		if n.What == client.Moved || n.What == client.Resumed {
 			away.Add(n.Away)
 			select {
@@ -79,66 +65,64 @@ func (c Crowd) run(ctx context.Context, all *measure.Counters) (*CrowdReport, er
 			}
 		}
 	}
-	group := people.NewGroup(people.Options{
-		Gateways: []string{c.URL}, Counters: all, Patience: time.Minute, Answer: time.Minute, Silence: 10 * time.Minute,
-		Audit: true, Noted: noted,
-	})
-	talks := make([]*people.Customer, c.Connections)
-	defer closeCustomers(talks)
-	var err error
-	rep.Connected, err = c.grow(ctx, "connecting customers", func(i int) error {
-		talks[i] = group.NewCustomer(people.Habits{Inbox: c.Inbox})
-		if err := talks[i].Connect(ctx); err != nil {
-			return fmt.Errorf("connect customer %d: %w", i+1, err)
+	err := c.generate(ctx, withoutAgents, func(ctx context.Context, g *loadgen.Generator) error {
+		err := c.measure(ctx, rep, g, resumed)
+		rep.Faults, rep.LoadAverage = g.Counters.Faults(), measure.LoadAverage()
+		if !rep.OK() {
+			return nil
 		}
-		return nil
+		return err
 	})
-	if err == nil && c.Inbox != "" {
-		rep.Conversation, err = c.grow(ctx, "beginning conversations", func(i int) error { return talks[i].Start(ctx) })
+	rep.Resume = away.IfAny()
+	return rep, err
+}
+
+// idlePeople do not ask whether their connections are alive.
+var idlePeople = people.Options{Patience: time.Minute, Answer: time.Minute, Silence: 10 * time.Minute}
+
+func (c Crowd) measure(ctx context.Context, rep *CrowdReport, g *loadgen.Generator, resumed chan struct{}) (err error) {
+	rep.Connected, err = measure.MemoryOfEach(ctx, c.Ops, c.Connections, func() error {
+		return g.Connect(ctx, c.Connections, func(int) people.Habits { return g.Habits(0) })
+	})
+	if err == nil && !c.Relay {
+		rep.Conversation, err = measure.MemoryOfEach(ctx, c.Ops, c.Connections, func() error {
+			start := func(i int) error { return g.Customers[i].Start(ctx) }
+			return measure.ForAll("beginning conversations", c.Connections, c.Progress, start)
+		})
 	}
-	if err == nil && c.Inbox != "" && c.Storm { // the storm is short, so it ends before the search index begins
-		err = awaitIdle(ctx, []int{c.PID}, c.Connections, 0, c.Progress)
+	if err == nil && !c.Relay && c.Storm { // the storm is short, so it ends before the search index begins
+		err = awaitIdle(ctx, c.PIDs, c.Connections, 0, c.Progress)
 	}
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if c.Storm {
-		c.Profiles.Start(ctx, time.Second+time.Duration(c.Connections)*time.Millisecond) // its length must be known beforehand
-		err = c.storm(ctx, rep, talks, resumed)
-		rep.Resume = new(away.Quantiles())
+		c.Profiles.Start(ctx, time.Second+time.Duration(c.Connections)*time.Millisecond) // it cannot be ended early
+		err = c.storm(ctx, rep, g.Customers, resumed)
 	} else {
 		c.Profiles.Start(ctx, c.Rest)
-		rep.IdleCPU = measure.IdleCPU(ctx, []int{c.PID}, c.Rest, "resting", c.Progress)
+		rep.IdleCPU = measure.IdleCPU(ctx, c.PIDs, c.Rest, "resting", c.Progress)
 	}
 	if err == nil {
 		rep.Profile, err = c.Profiles.Finish(ctx)
 	}
-	if err == nil && c.Inbox != "" {
-		err = c.check(ctx, group, talks)
+	if err != nil || c.Relay {
+		return err
 	}
-	rep.Faults = all.Faults()
-	rep.LoadAverage = measure.LoadAverage()
-	if err != nil && rep.OK() {
-		return nil, err
-	}
-	return rep, ctx.Err()
-}
-
-// check has each customer send another message, which must have the next number on the same session, and reads all conversations again.
-func (c Crowd) check(ctx context.Context, group *people.Group, talks []*people.Customer) error {
-	if err := measure.ForAll("writing again", len(talks), c.Progress, func(i int) error {
-		defer talks[i].Record()
-		return talks[i].Echo(ctx)
+	// Another message must have the next number on the same session.
+	if err := measure.ForAll("writing again", c.Connections, c.Progress, func(i int) error {
+		defer g.Customers[i].Record()
+		return g.Customers[i].Echo(ctx)
 	}); err != nil {
 		return err
 	}
-	return group.AuditAll(ctx, c.Token, c.Progress)
+	return g.Audit(ctx)
 }
 
 // storm ends all connections, and waits until each has resumed.
 func (c Crowd) storm(ctx context.Context, rep *CrowdReport, talks []*people.Customer, resumed <-chan struct{}) (err error) {
 	began := time.Now()
-	cpu := measure.CPUOf([]int{c.PID}, func() {
+	cpu := measure.CPUOf(c.PIDs, func() {
 		for _, t := range talks {
 			t.Reconnect()
 		}
@@ -151,11 +135,6 @@ func (c Crowd) storm(ctx context.Context, rep *CrowdReport, talks []*people.Cust
 	})
 	rep.Scenario, rep.StormSeconds, rep.ResumeCPU = "storm", time.Since(began).Seconds(), float64(cpu.Microseconds())/float64(len(talks))
 	return err
-}
-
-// grow is ForAll, and returns the server's memory for each call. It is nil without an operations port.
-func (c Crowd) grow(ctx context.Context, stage string, f func(i int) error) (*measure.Memory, error) {
-	return measure.MemoryOfEach(ctx, c.Ops, c.Connections, func() error { return measure.ForAll(stage, c.Connections, c.Progress, f) })
 }
 
 // Compare adds the figures of the reference relay, which only upgrades the connection and answers hello.
@@ -175,7 +154,7 @@ func (r *CrowdReport) Write(w io.Writer) {
 	if r.EmptyCPU > 0 {
 		fmt.Fprintf(w, "  without clients %.2f %% of a core\n", r.EmptyCPU)
 	}
-	if r.Resume == nil {
+	if r.Scenario == "idle" {
 		fmt.Fprintf(w, "  idle server     %.2f %% of a core\n", r.IdleCPU)
 	} else {
 		r.Resume.Write(w, "cut to resumed")
@@ -191,5 +170,5 @@ func (r *CrowdReport) Write(w io.Writer) {
 		fmt.Fprintf(w, "  medians of %d rounds\n", len(r.Rounds))
 	}
 	r.Profile.Write(w)
-	writeVerdict(w, r.OK())
+	r.WriteVerdict(w)
 }

@@ -48,7 +48,7 @@ type Pairs struct {
 	Rate          float64       // as Chats.Rate
 	Patience      time.Duration // after which a message counts as late
 	Corpus        []people.Dialogue
-	Progress      func(stage string, done, of int)
+	Progress      measure.Progress
 }
 
 // A slow server needs seconds for one message of each conversation. It is not steady before the second, because all begin at once.

@@ -5,8 +5,7 @@ import (
 	"fmt"
 	"sync"
 
-	"parley/bench/fixture"
-	"parley/bench/measure"
+	"parley/bench/loadgen"
 	"parley/bench/people"
 	"parley/client"
 	"parley/internal/jsonscan"
@@ -25,12 +24,10 @@ type offer struct{ conv, id, agent string }
 
 // Parley connects the agents for so many conversations at a server. Without the token of an administrator, the server is a reference relay.
 func Parley(ctx context.Context, url, token string, conversations int) (p Protocol, err error) {
-	c := Chats{URL: url, Token: token, Relay: token == "", Conversations: conversations, Progress: measure.Quiet}
-	err = c.withFixture(ctx, fixture.PerAgent, func(f *fixture.Fixture) error {
-		tokens, inboxes, err := c.prepare(ctx, f)
-		if err == nil {
-			p, err = connectParley(ctx, url, inboxes[0], tokens)
-		}
+	c := Chats{Conversations: conversations}
+	target := loadgen.Target{Gateways: []string{url}, Token: token, Relay: token == ""}
+	err = loadgen.Generate(ctx, target, c.load(), nil, func(g *loadgen.Generator) error {
+		p, err = connectParley(ctx, url, g.Fixture.Inboxes[0], g.Fixture.Tokens)
 		return err
 	})
 	return p, err

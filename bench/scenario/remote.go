@@ -10,11 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"parley/bench/fixture"
 	"parley/bench/measure"
 	"parley/bench/people"
-	"parley/client"
-	"parley/gateway/protocol"
 )
 
 // A cluster counts as stopped after so many rounds of connections in a row have failed, one each second.
@@ -50,24 +47,4 @@ func WhileReachable(ctx context.Context, gateways []string, run func(context.Con
 func accepts(ctx context.Context, gateway string) bool {
 	conn, err := (&net.Dialer{Timeout: 5 * time.Second}).DialContext(ctx, "tcp", people.HostPort(gateway))
 	return err == nil && conn.Close() == nil
-}
-
-// instead returns the cause of err in its place. An err that says how to clean up is kept.
-func instead(cause, err error) error {
-	if errors.Is(err, fixture.ErrNotRemoved) {
-		return errors.Join(cause, err)
-	}
-	return cause
-}
-
-// explain returns why a run has ended with err.
-func explain(ctx context.Context, err error) error {
-	var refusal *client.Error
-	if errors.Is(context.Cause(ctx), measure.ErrDiskFull) || errors.As(err, &refusal) && refusal.Code == protocol.DiskFull {
-		return instead(measure.ErrDiskFull, err)
-	}
-	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
-		return fmt.Errorf("the server does not answer in time, so there are no figures. Check that it is not suspended, or use fewer conversations: %w", err)
-	}
-	return err
 }

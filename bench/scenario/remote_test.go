@@ -13,6 +13,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"parley/bench/fixture"
+	"parley/bench/loadgen"
 	"parley/bench/measure"
 	"parley/bench/people"
 	"parley/gateway/protocol"
@@ -28,7 +29,13 @@ func wantError(t *testing.T, err error, text string) {
 
 func someChats(t *testing.T, url string) Chats {
 	t.Helper()
-	return Chats{URL: url, Relay: true, Conversations: 1, Duration: time.Hour, Patience: time.Hour, Pace: time.Second, Corpus: somePairs(t, 0).Corpus, Dir: t.TempDir()}
+	return Chats{
+		Preset: Preset{
+			Target: loadgen.Target{Gateways: []string{url}, Relay: true}, Progress: measure.Quiet,
+			People: people.Options{Patience: time.Hour},
+		},
+		Conversations: 1, Duration: time.Hour, Pace: time.Second, Corpus: somePairs(t, 0).Corpus,
+	}
 }
 
 func TestARemoteServerThatStopsEndsTheRun(t *testing.T) {
@@ -54,7 +61,7 @@ func TestChatsCountFromWhenAMessageWasDue(t *testing.T) {
 	var longest, whole time.Duration
 	stop := make(chan struct{})
 	left := 150
-	run.Stop, run.Watch = stop, func(m people.Message) {
+	run.Stop, run.People.Watch = stop, func(m people.Message) {
 		if left == 150 {
 			first = m
 		}
@@ -99,7 +106,8 @@ func TestAFullDiskEndsTheRun(t *testing.T) {
 		_, err := run.Run(t.Context())
 		wantError(t, err, "the disk of the server is full")
 	}
-	_, err := Crowd{URL: run.URL, Inbox: "inb", Connections: 1}.Run(t.Context())
+	run.Relay = false
+	_, err := Crowd{Preset: run.Preset, Connections: 1}.Run(t.Context())
 	wantError(t, err, "the disk of the server is full")
 }
 
@@ -113,7 +121,7 @@ func TestReportWithFaultsIsNotOK(t *testing.T) {
 			t.Errorf("%+v is OK", r)
 		}
 	}
-	if r := (Report{Failed: 1}); !r.OK() {
-		t.Error("a refused command is not a lost message")
+	if r := (measure.Faults{Failed: 1}); !r.OK() || r.Err() == nil {
+		t.Error("a refused command is not a lost message, but spoils the figures")
 	}
 }

@@ -36,11 +36,7 @@ type population struct {
 
 // newPopulation prepares the server for so many customers of a kind.
 func (s Surge) newPopulation(ctx context.Context, f *fixture.Fixture, kind CustomerKind, size int) (*population, error) {
-	inboxes, err := putQueues(ctx, f, 1, false)
-	if err != nil {
-		return nil, err
-	}
-	p := &population{kind: kind, gateways: s.Gateways(), inbox: inboxes[0]}
+	p := &population{kind: kind, gateways: s.Gateways, inbox: f.Inboxes[0]}
 	switch kind {
 	case SignedIn:
 		p.identityKey = client.NewSecret()
@@ -52,7 +48,7 @@ func (s Surge) newPopulation(ctx context.Context, f *fixture.Fixture, kind Custo
 			p.secrets[i] = client.NewSecret()
 			first := p.customer(i)
 			first.ends = true
-			for late := time.Now().Add(s.Patience); ctx.Err() == nil; measure.Pause(ctx, fixture.LeastAgain) {
+			for late := time.Now().Add(s.People.Patience); ctx.Err() == nil; measure.Pause(ctx, fixture.LeastAgain) {
 				_, err := first.start()
 				if !temporary(err) || time.Now().After(late) {
 					return err

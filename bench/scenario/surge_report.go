@@ -55,12 +55,14 @@ const maxLatenessMS = 50
 // report must be called after all clients have ended.
 func (r *surgeRun) report(crowd *arrivals) *SurgeReport {
 	rep := &SurgeReport{
-		Scenario: "surge", Settings: r.Settings, Commit: r.Commit, Conversations: r.Conversations, Seconds: r.Duration.Seconds(), Capacity: r.Capacity, Load: r.Load,
-		QuietAck: r.quiet.Quantiles(), RushAck: r.loaded.Quantiles(), Slowest: r.mu.slowest, Refused: r.Refused.Load(),
+		Scenario: "surge", Settings: r.Settings, Commit: r.Commit, Conversations: r.Conversations,
+		Seconds: r.Duration.Seconds(), Capacity: r.Capacity, Load: r.Load, Refused: r.g.Counters.Refused.Load(),
+		QuietAck: r.quiet.Quantiles(), RushAck: r.loaded.Quantiles(), Slowest: r.mu.slowest,
 		NormalAfter: max(0, r.mu.lastSlow.Sub(r.calm)).Seconds(), Recovered: r.end.Sub(r.mu.lastSlow) >= surgeMessageEvery,
 		Reload: r.reloads.Quantiles(), FailedReloads: r.failedReloads.Load(),
-		Arrived: crowd.arrived.Load(), Result: crowd.result.Quantiles(), Accepted: crowd.accepted.Load(),
-		ToldToWait: crowd.toldToWait.Load(), Unanswered: crowd.unanswered.Load(), Lateness: crowd.lateness.Quantiles(), Skipped: crowd.skipped.Load(),
+		Arrived: r.g.Arrivals.Load(), Result: crowd.result.Quantiles(), Accepted: crowd.accepted.Load(),
+		ToldToWait: crowd.toldToWait.Load(), Unanswered: crowd.unanswered.Load(),
+		Lateness: r.g.Lateness.Quantiles(), Skipped: crowd.skipped.Load(),
 	}
 	rep.OfCapacity = measure.Ratio(float64(rep.Accepted), rep.Seconds*rep.Capacity)
 	rep.KeptUp = rep.Skipped == 0 && rep.Lateness.P99 <= maxLatenessMS
@@ -93,5 +95,5 @@ func (r *SurgeReport) Write(w io.Writer) {
 	}
 	r.WriteFaults(w, "", "")
 	r.Profile.Write(w)
-	writeVerdict(w, r.OK())
+	r.WriteVerdict(w)
 }

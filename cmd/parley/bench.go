@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"os"
@@ -109,6 +110,20 @@ func (c *reportFlags) prepare(temporary bool) error {
 	return enoughSpace(probe.FreeBytes, os.TempDir(), 0)
 }
 
+// preset returns what all benchmarks have. settings has the flags of the benchmark itself.
+func (c *reportFlags) preset(s streams, settings reporting.Settings) scenario.Preset {
+	settings.Profile = c.Profile
+	return scenario.Preset{Commit: benchCommit(), Settings: settings, Progress: measure.ProgressOn(s.Err)}
+}
+
+// ready checks that this machine can hold the connections, the reports and a temporary server.
+func (c *reportFlags) ready(connections int, temporary bool) error {
+	if err := measure.EnoughHandles(connections); err != nil {
+		return err
+	}
+	return c.prepare(temporary)
+}
+
 // roundFlags are the flags of the scenarios that can be repeated.
 type roundFlags struct {
 	Rounds int    `default:"1" help:"Measure so many times, each with a new server, and report the medians."`
@@ -146,17 +161,14 @@ func (c *reportFlags) tell(s streams, report runner.Report) error {
 	if err := c.write(s, report); err != nil {
 		return err
 	}
-	if !report.OK() {
-		return errors.New("bench: messages were lost, too late, duplicated or out of order")
-	}
-	if r, talked := report.(*scenario.Report); talked && r.Failed > 0 {
-		return fmt.Errorf("bench: %d conversations or commands have failed, so the figures do not count: %s", r.Failed, r.FirstFault)
+	if err := report.Err(); err != nil {
+		return fmt.Errorf("bench: %w", err)
 	}
 	return nil
 }
 
 // write prints a report for people, and writes the files that are named.
-func (c *reportFlags) write(s streams, report runner.Report) error {
+func (c *reportFlags) write(s streams, report interface{ Write(io.Writer) }) error {
 	if err := c.files().Write(s.Out, s.Err, report); err != nil {
 		return fmt.Errorf("bench: %w", err)
 	}

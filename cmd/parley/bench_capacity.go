@@ -4,10 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"time"
 
-	"parley/bench/measure"
 	"parley/bench/people"
 	"parley/bench/reporting"
 	"parley/bench/runner"
@@ -20,8 +18,7 @@ type benchCapacityCmd struct {
 	Steps         int           `default:"10" help:"The most steps. The search ends earlier when it knows the limit within a tenth."`
 	Speed         float64       `default:"20" help:"How many times faster than real people everybody acts. Each connection then stands for so many."`
 	Corpus        string        `help:"Dialogues to replay, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
-	nodesFlag
-	remoteFlags
+	clusterFlags
 	reportFlags
 }
 
@@ -55,28 +52,18 @@ func (c *benchCapacityCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	search := scenario.Capacity{Speed: c.Speed, Steps: c.Steps, Chats: scenario.Chats{
-		Conversations: c.Conversations, Duration: c.Duration, Corpus: corpus, Dir: os.TempDir(), Commit: benchCommit(), Audit: true,
-		Settings: reporting.Settings{Speed: c.Speed, Corpus: c.Corpus, Profile: c.Profile}, Progress: measure.ProgressOn(s.Err),
+		Preset:        c.preset(s, reporting.Settings{Speed: c.Speed, Corpus: c.Corpus}),
+		Conversations: c.Conversations, Duration: c.Duration, Corpus: corpus,
 	}}
-	r, err := c.cluster(runner.Runner{Profile: c.Profile, Stderr: s.Err}, "capacity", &search.Settings)
-	if err != nil {
+	r := runner.Runner{Profile: c.Profile, Stderr: s.Err}
+	if err := c.choose(ctx, "capacity", &r, &search.Preset); err != nil {
 		return err
 	}
-	if err := measure.EnoughHandles(search.FirstConnections()); err != nil {
+	if err := c.ready(search.FirstConnections(), !search.Borrowed); err != nil {
 		return err
-	}
-	if err := c.prepare(len(c.URL) == 0); err != nil {
-		return err
-	}
-	if err := c.borrow(ctx, &search.Chats, "capacity", r); err != nil {
-		return err
-	}
-	find := r.Capacity
-	if search.Borrowed {
-		find = runner.RemoteCapacity
 	}
 	tuneHeap()
-	report, err := find(ctx, search)
+	report, err := r.Capacity(ctx, search)
 	if err != nil {
 		return err
 	}

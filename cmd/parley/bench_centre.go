@@ -1,14 +1,12 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"time"
 
-	"parley/bench/measure"
 	"parley/bench/people"
 	"parley/bench/reporting"
 	"parley/bench/runner"
@@ -27,8 +25,7 @@ type benchCentreCmd struct {
 	NoKill        bool   `help:"Kill no gateway. With --url, none is killed."`
 	ShowTabs      bool   `help:"At the end, hide the tabs of all agents, and show them at the same moment."`
 	Record        string `hidden:"" help:"Write what the consoles send to this file, for the test that compares them with the real one."`
-	nodesFlag
-	remoteFlags
+	clusterFlags
 	reportFlags
 }
 
@@ -59,8 +56,7 @@ func (c *benchCentreCmd) check() error {
 
 func (c *benchCentreCmd) scenario() scenario.Centre {
 	return scenario.Centre{Speed: c.Speed, NoKill: c.NoKill, ShowTabs: c.ShowTabs, Chats: scenario.Chats{
-		Agents: c.Agents, Queues: c.Queues, Conversations: c.Conversations, Duration: c.Duration, Commit: benchCommit(),
-		Settings: reporting.Settings{Speed: c.Speed, Corpus: c.Corpus, Profile: c.Profile},
+		Agents: c.Agents, Queues: c.Queues, Conversations: c.Conversations, Duration: c.Duration,
 	}}
 }
 
@@ -78,39 +74,27 @@ func (c *benchCentreCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	run := c.scenario()
-	run.Corpus, run.Progress = corpus, measure.ProgressOn(s.Err)
+	run.Corpus, run.Preset = corpus, c.preset(s, reporting.Settings{Speed: c.Speed, Corpus: c.Corpus})
 	if c.Record != "" {
 		file, err := os.Create(c.Record)
 		if err != nil {
 			return err
 		}
 		defer file.Close()
-		run.Record = file
+		run.People.Record = file
 	}
-	r, err := c.cluster(runner.Runner{Profile: c.Profile, Stderr: s.Err}, "centre", &run.Settings)
-	if err != nil {
+	r := runner.Runner{Profile: c.Profile, Stderr: s.Err}
+	if err := c.choose(ctx, "centre", &r, &run.Preset); err != nil {
 		return err
 	}
-	if err := measure.EnoughHandles(run.Connections()); err != nil {
-		return err
-	}
-	if err := c.borrow(ctx, &run.Chats, "centre", r); err != nil {
+	if err := c.ready(run.Connections(), !run.Borrowed); err != nil {
 		return err
 	}
 	run.NoKill = run.NoKill || run.Borrowed
-	if err := c.prepare(!run.Borrowed); err != nil {
-		return err
-	}
 	tuneHeap()
 	report, err := r.Centre(ctx, run, !c.NoSmall)
 	if err != nil {
 		return err
 	}
-	if err := c.tell(s, report); err != nil {
-		return err
-	}
-	if failed := report.Small.Failed + report.Large.Failed; failed > 0 {
-		return fmt.Errorf("bench: %d conversations or commands have failed, so the figures do not count: %s", failed, cmp.Or(report.Small.FirstFault, report.Large.FirstFault))
-	}
-	return nil
+	return c.tell(s, report)
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"time"
 
-	"parley/bench/measure"
 	"parley/bench/reporting"
 	"parley/bench/runner"
 	"parley/bench/scenario"
@@ -31,27 +30,9 @@ func (c *benchIdleCmd) Run(ctx context.Context, s streams) error {
 		return usageError{errors.New("bench idle: --nodes and --rest must be greater than 0")}
 	}
 	if c.Quick {
-		c.Connections, c.Rest = min(c.Connections, quickConnections), min(c.Rest, 2*time.Second)
+		c.Rest = min(c.Rest, 2*time.Second)
 	}
-	if c.Nodes == 1 {
-		return c.run(ctx, s, scenario.Crowd{Rest: c.Rest})
-	}
-	if c.Connections < 0 {
-		return usageError{errors.New("bench idle: --connections must be 0 or more")}
-	}
-	if err := measure.EnoughHandles(runner.Share(c.Connections, c.Nodes, 0)); err != nil {
-		return err
-	}
-	if err := c.prepare(true); err != nil {
-		return err
-	}
-	run := scenario.Spread{Connections: c.Connections, Rest: c.Rest, Commit: benchCommit(), Settings: reporting.Settings{Nodes: c.Nodes, Profile: c.Profile},
-		Progress: measure.ProgressOn(s.Err)}
-	report, err := c.runner(s).Spread(ctx, run, c.Nodes)
-	if err != nil {
-		return err
-	}
-	return c.tell(s, report)
+	return c.run(ctx, s, scenario.Crowd{Rest: c.Rest}, c.Nodes)
 }
 
 // benchHoldCmd keeps customers connected in a process of its own, which has its own limit of open files.
@@ -73,31 +54,34 @@ func (c *benchHoldCmd) Run(ctx context.Context, s streams) error {
 }
 
 func (c *benchStormCmd) Run(ctx context.Context, s streams) error {
-	return c.run(ctx, s, scenario.Crowd{Storm: true})
+	return c.run(ctx, s, scenario.Crowd{Storm: true}, 1)
 }
 
 // quickConnections is the most that --quick connects.
 const quickConnections = 1000
 
-func (c *crowdFlags) run(ctx context.Context, s streams, run scenario.Crowd) error {
-	if c.Connections < 1 {
+func (c *crowdFlags) run(ctx context.Context, s streams, run scenario.Crowd, nodes int) error {
+	switch {
+	case nodes == 1 && c.Connections < 1:
 		return usageError{errors.New("bench: --connections must be greater than 0")}
-	}
-	if c.Quick {
+	case c.Connections < 0:
+		return usageError{errors.New("bench idle: --connections must be 0 or more")}
+	case c.Quick:
 		c.Connections = min(c.Connections, quickConnections)
 	}
-	run.Connections, run.Commit, run.Settings, run.Progress = c.Connections, benchCommit(), reporting.Settings{Profile: c.Profile}, measure.ProgressOn(s.Err)
-	handles := run.Connections
+	r := c.runner(s)
+	run.Connections, run.Preset = c.Connections, c.preset(s, reporting.Settings{})
+	if nodes > 1 {
+		r.Nodes, run.Settings.Nodes = nodes, nodes
+	}
+	handles := runner.Share(run.Connections, nodes, 0)
 	if run.Storm { // the server may accept a new connection before it has seen the end of the old one
 		handles += handles / 2
 	}
-	if err := measure.EnoughHandles(handles); err != nil {
+	if err := c.ready(handles, true); err != nil {
 		return err
 	}
-	if err := c.prepare(true); err != nil {
-		return err
-	}
-	report, err := c.runner(s).Crowd(ctx, run)
+	report, err := r.Crowd(ctx, run)
 	if err != nil {
 		return err
 	}

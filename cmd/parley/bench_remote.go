@@ -7,7 +7,7 @@ import (
 	"net/url"
 	"strings"
 
-	"parley/bench/fixture"
+	"parley/bench/loadgen"
 	"parley/bench/runner"
 	"parley/bench/scenario"
 )
@@ -37,32 +37,44 @@ func (f remoteFlags) check(r runner.Runner) error {
 	return nil
 }
 
-// connect returns the API of the cluster after it has checked that the cluster can be measured, or nil without --url.
+// connect returns the cluster after it has checked that it can be measured, or an empty target without --url.
 // name is that of the command, and r has its other flags.
-func (f remoteFlags) connect(ctx context.Context, name string, r runner.Runner) (*fixture.API, error) {
+func (f remoteFlags) connect(ctx context.Context, name string, r runner.Runner) (t loadgen.Target, err error) {
 	if len(f.URL) == 0 {
-		return nil, nil
+		return t, nil
 	}
 	if err := f.check(r); err != nil {
-		return nil, usageError{fmt.Errorf("bench %s: %w", name, err)}
+		return t, usageError{fmt.Errorf("bench %s: %w", name, err)}
 	}
-	api := &fixture.API{Token: f.Token}
+	t = loadgen.Target{Token: f.Token, Balanced: true, Borrowed: true}
 	for _, address := range f.URL {
-		api.Gateways = append(api.Gateways, strings.TrimSuffix(address, "/"))
+		t.Gateways = append(t.Gateways, strings.TrimSuffix(address, "/"))
 	}
-	if err := api.Check(ctx); err != nil {
-		return nil, fmt.Errorf("bench %s: %w", name, err)
+	if err := t.API().Check(ctx); err != nil {
+		return t, fmt.Errorf("bench %s: %w", name, err)
 	}
-	return api, nil
+	return t, nil
 }
 
-// borrow directs a scenario at the cluster of --url, if there is one.
-func (f remoteFlags) borrow(ctx context.Context, run *scenario.Chats, name string, r runner.Runner) error {
-	api, err := f.connect(ctx, name, r)
-	if api != nil {
-		run.URL, run.Others, run.Token = api.Gateways[0], api.Gateways[1:], api.Token
-		run.Balanced, run.Borrowed = true, true
-		run.Settings.URL = strings.Join(api.Gateways, ",")
+// clusterFlags are the flags of the scenarios that can measure a running cluster, or several new nodes.
+type clusterFlags struct {
+	Nodes int `default:"1" help:"Nodes to start on this machine. Customers and agents are spread over their gateways."`
+	remoteFlags
+}
+
+// maxNodes is the largest cluster that a benchmark starts.
+const maxNodes = 20
+
+// choose gives a preset the cluster of --url, or the runner the number of nodes. name is that of the command.
+func (f clusterFlags) choose(ctx context.Context, name string, r *runner.Runner, p *scenario.Preset) (err error) {
+	if f.Nodes < 1 || f.Nodes > maxNodes {
+		return usageError{fmt.Errorf("bench %s: --nodes must be from 1 to %d", name, maxNodes)}
 	}
+	r.Nodes = f.Nodes
+	if f.Nodes > 1 {
+		p.Settings.Nodes = f.Nodes
+	}
+	p.Target, err = f.connect(ctx, name, *r)
+	p.Settings.URL = strings.Join(p.Gateways, ",")
 	return err
 }

@@ -15,9 +15,8 @@ import (
 	"parley/bench/fixture"
 	"parley/bench/loadgen"
 	"parley/bench/measure"
-	"parley/bench/reporting"
 	"parley/bench/runner"
-	"parley/node/admin"
+	"parley/bench/scenario"
 	"parley/node/ops/probe"
 )
 
@@ -61,8 +60,7 @@ func (f *verdictFlags) tell(s streams, result *loadgen.Result) error {
 // benchRunCmd is `parley bench run`.
 type benchRunCmd struct {
 	File string `arg:"" help:"Scenario, in YAML. parley bench init prints one."`
-	remoteFlags
-	nodesFlag
+	clusterFlags
 	Ops     []string      `help:"Operations addresses of that cluster, for the CPU and memory of its nodes. One is enough while it lives. PARLEY_OPS_TOKEN has their token." placeholder:"HOST:PORT"`
 	Part    loadgen.Part  `default:"1/1" help:"Play one of several equal parts of the scenario, such as 2/4. parley bench report merges them."`
 	Wait    time.Duration `default:"2m" help:"How long to wait until the other parts are ready. With 0, a part begins at once."`
@@ -74,23 +72,17 @@ func (c *benchRunCmd) Run(ctx context.Context, s streams) error {
 	if len(c.URL) == 0 && (c.Part.Of > 1 || len(c.Ops) > 0) {
 		return usageError{errors.New("bench run: --part and --ops need --url")}
 	}
-	r, err := c.cluster(runner.Runner{Stderr: s.Err}, "run", &reporting.Settings{})
-	if err != nil {
-		return err
-	}
-	scenario, err := loadgen.Read(c.File)
+	test, err := loadgen.Read(c.File)
 	if err = cmp.Or(err, c.prepare()); err != nil {
 		return err
 	}
-	o := loadgen.Options{
-		Part:         c.Part,
-		WaitForParts: c.Wait,
-		Commit:       benchCommit(),
-		Progress:     measure.ProgressOn(s.Err),
-		Lines:        s.Err,
-	}
-	if o.API, err = c.connect(ctx, "run", r); err != nil {
+	r, p := runner.Runner{Stderr: s.Err}, scenario.Preset{}
+	if err := c.choose(ctx, "run", &r, &p); err != nil {
 		return err
+	}
+	o := loadgen.Options{
+		Target: p.Target, Part: c.Part, WaitForParts: c.Wait, Commit: benchCommit(),
+		Progress: measure.ProgressOn(s.Err), Lines: s.Err,
 	}
 	if c.Metrics != "" {
 		o.Metrics = loadgen.NewMetrics()
@@ -101,7 +93,7 @@ func (c *benchRunCmd) Run(ctx context.Context, s streams) error {
 		defer stop()
 	}
 	tuneHeap()
-	result, err := c.play(ctx, r, scenario, o)
+	result, err := c.play(ctx, r, test, o)
 	if result == nil {
 		return fmt.Errorf("bench run: %w", err)
 	}
@@ -111,19 +103,14 @@ func (c *benchRunCmd) Run(ctx context.Context, s streams) error {
 func (c *benchRunCmd) play(
 	ctx context.Context, r runner.Runner, s *loadgen.Scenario, o loadgen.Options,
 ) (*loadgen.Result, error) {
-	if o.API == nil {
+	if !o.Borrowed {
 		if err := enoughSpace(probe.FreeBytes, os.TempDir(), 0); err != nil {
 			return nil, err
 		}
 		return r.LoadTest(ctx, s, o)
 	}
-	o.Borrowed = true
-	var nodes []admin.Client
-	for _, address := range c.Ops {
-		nodes = append(nodes, admin.Client{Addr: address, Token: strings.TrimSpace(environ()["PARLEY_OPS_TOKEN"])})
-	}
-	if nodes != nil {
-		o.Status = runner.StatusFrom(nodes)
+	if len(c.Ops) > 0 {
+		o.Status = runner.StatusFrom(c.Ops, strings.TrimSpace(environ()["PARLEY_OPS_TOKEN"]))
 		if _, err := o.Status(ctx); err != nil {
 			return nil, fmt.Errorf("--ops: %w", err)
 		}
@@ -162,11 +149,11 @@ type benchCleanCmd struct {
 }
 
 func (c *benchCleanCmd) Run(ctx context.Context, s streams) error {
-	api, err := remoteFlags{c.URL, c.Token}.connect(ctx, "clean", runner.Runner{})
+	target, err := remoteFlags{c.URL, c.Token}.connect(ctx, "clean", runner.Runner{})
 	if err != nil {
 		return err
 	}
-	changed, err := fixture.Clean(ctx, api, measure.ProgressOn(s.Err))
+	changed, err := fixture.Clean(ctx, target.API(), measure.ProgressOn(s.Err))
 	switch {
 	case err != nil:
 		return fmt.Errorf("bench clean: %w", err)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"time"
 
-	"parley/bench/measure"
 	"parley/bench/reporting"
 	"parley/bench/runner"
 	"parley/bench/scenario"
@@ -19,8 +18,7 @@ type benchSurgeCmd struct {
 	Duration      time.Duration         `default:"20s" help:"How long the rush lasts."`
 	Customers     scenario.CustomerKind `default:"announced" enum:"announced,unannounced,signed-in,former" help:"Who arrives: ${enum}."`
 	Server        string                `hidden:"" help:"Measure the server of another build."`
-	nodesFlag
-	remoteFlags
+	clusterFlags
 	reportFlags
 }
 
@@ -46,23 +44,17 @@ func (c *benchSurgeCmd) Run(ctx context.Context, s streams) error {
 		c.Duration = min(c.Duration, quickDuration)
 	}
 	run := scenario.Surge{Load: c.Load, Capacity: c.Capacity, Chats: scenario.Chats{
-		Conversations: c.Conversations, Duration: c.Duration, Patience: time.Minute, Commit: benchCommit(),
-		Settings: reporting.Settings{Profile: c.Profile}, Progress: measure.ProgressOn(s.Err),
+		Preset: c.preset(s, reporting.Settings{}), Conversations: c.Conversations, Duration: c.Duration,
 	}}
+	run.People.Patience = time.Minute
 	if c.Customers != scenario.Announced {
 		run.Settings.Customers = string(c.Customers)
 	}
-	r, err := c.cluster(runner.Runner{Server: c.Server, Profile: c.Profile, Stderr: s.Err}, "surge", &run.Settings)
-	if err != nil {
+	r := runner.Runner{Server: c.Server, Profile: c.Profile, Stderr: s.Err}
+	if err := c.choose(ctx, "surge", &r, &run.Preset); err != nil {
 		return err
 	}
-	if err := measure.EnoughHandles(2 * c.Conversations); err != nil {
-		return err
-	}
-	if err := c.borrow(ctx, &run.Chats, "surge", r); err != nil {
-		return err
-	}
-	if err := c.prepare(!run.Borrowed); err != nil {
+	if err := c.ready(2*c.Conversations, !run.Borrowed); err != nil {
 		return err
 	}
 	tuneHeap()

@@ -4,13 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"time"
 
-	"parley/bench/measure"
 	"parley/bench/people"
 	"parley/bench/reporting"
-	"parley/bench/runner"
 	"parley/bench/scenario"
 )
 
@@ -35,11 +32,6 @@ func (f floorFlag) floor(otherwise bool) bool {
 	return *f.Floor
 }
 
-// nodesFlag is the flag of the scenarios that can measure a cluster.
-type nodesFlag struct {
-	Nodes int `default:"1" help:"Nodes to start on this machine. Customers and agents are spread over their gateways."`
-}
-
 // routingFlags are the flags of the scenarios that can have skills, rules and a webhook.
 type routingFlags struct {
 	Skills  int  `help:"Skills that are divided among the agents. Each conversation requires one. Default: none." placeholder:"N"`
@@ -61,20 +53,6 @@ func (f routingFlags) require(run *scenario.Chats) error {
 	return nil
 }
 
-// maxNodes is the largest cluster that a benchmark starts.
-const maxNodes = 20
-
-// cluster returns a runner that starts the nodes, and records their number in the settings of the scenario with that name.
-func (f nodesFlag) cluster(r runner.Runner, name string, settings *reporting.Settings) (runner.Runner, error) {
-	if f.Nodes < 1 || f.Nodes > maxNodes {
-		return r, usageError{fmt.Errorf("bench %s: --nodes must be from 1 to %d", name, maxNodes)}
-	}
-	if r.Nodes = f.Nodes; f.Nodes > 1 {
-		settings.Nodes = f.Nodes
-	}
-	return r, nil
-}
-
 // The most that --quick measures.
 const (
 	quickConversations = 100
@@ -94,9 +72,8 @@ func (c *talkFlags) scenario(name string, s streams, settings reporting.Settings
 			return run, usageError{fmt.Errorf("bench %s: %w", name, err)}
 		}
 	}
-	settings.Corpus, settings.Profile = c.Corpus, c.Profile
-	run = scenario.Chats{Scenario: name, Conversations: c.Conversations, Duration: c.Duration, Dir: os.TempDir(), Commit: benchCommit(),
-		Settings: settings, Progress: measure.ProgressOn(s.Err), Audit: true}
+	settings.Corpus = c.Corpus
+	run = scenario.Chats{Preset: c.preset(s, settings), Scenario: name, Conversations: c.Conversations, Duration: c.Duration}
 	if c.Quick {
 		run.Conversations, run.Duration = min(run.Conversations, quickConversations), min(run.Duration, quickDuration)
 	}
@@ -112,42 +89,37 @@ func (c *talkFlags) scenario(name string, s streams, settings reporting.Settings
 	return run, nil
 }
 
-// run checks the machine, measures a scenario and writes the report. With floor, the reference relay is measured too.
-func (c *talkFlags) run(ctx context.Context, s streams, run scenario.Chats, floor bool, play func(context.Context, scenario.Chats, bool) (*scenario.Report, error)) error {
-	if err := measure.EnoughHandles(run.Connections()); err != nil {
-		return err
+// run measures a scenario on a cluster and writes the report. With floor, the reference relay is measured too.
+func (c *talkFlags) run(ctx context.Context, s streams, run scenario.Chats, on clusterFlags, floor bool) error {
+	r := c.runner(s)
+	err := on.choose(ctx, run.Scenario, &r, &run.Preset)
+	if err == nil {
+		err = c.ready(run.Connections(), !run.Borrowed || floor)
 	}
-	if err := c.prepare(run.URL == "" || floor); err != nil {
+	if err != nil {
 		return err
 	}
 	tuneHeap()
-	report, err := play(ctx, run, floor)
+	var report *scenario.Report
+	if run.Scenario == "failover" {
+		report, err = r.Failover(ctx, run)
+	} else {
+		report, err = r.Chats(ctx, run, floor)
+	}
 	if err != nil {
 		return err
 	}
 	return c.tell(s, report)
 }
 
-// runOn is run on the cluster of --url, or without one on the nodes of the runner.
-func (c *talkFlags) runOn(ctx context.Context, s streams, run scenario.Chats, r runner.Runner, at remoteFlags, floor bool) error {
-	if err := at.borrow(ctx, &run, run.Scenario, r); err != nil {
-		return err
-	}
-	if run.Borrowed {
-		return c.run(ctx, s, run, floor, r.Remote)
-	}
-	return c.run(ctx, s, run, floor, r.Chats)
-}
-
 type benchChatsCmd struct {
 	talkFlags
 	floorFlag
-	nodesFlag
+	clusterFlags
 	routingFlags
 	Lines int     `help:"Messages of each dialogue. Default: as many as it has." placeholder:"N"`
 	Rate  float64 `help:"Messages a second of all conversations together, by a schedule. Default: each is sent when the last one has arrived." placeholder:"N"`
 	Open  int     `help:"Further conversations that are open meanwhile. They wait in a queue without agents." placeholder:"N"`
-	remoteFlags
 }
 
 func (c *benchChatsCmd) check() error {
@@ -176,20 +148,15 @@ func (c *benchChatsCmd) Run(ctx context.Context, s streams) error {
 	if err := c.require(&run); err != nil {
 		return err
 	}
-	r, err := c.cluster(c.runner(s), "chats", &run.Settings)
-	if err != nil {
-		return err
-	}
 	run.Rate, run.Open = c.Rate, c.Open
-	return c.runOn(ctx, s, run, r, c.remoteFlags, c.floor(len(c.URL) == 0))
+	return c.run(ctx, s, run, c.clusterFlags, c.floor(len(c.URL) == 0))
 }
 
 type benchRoutingCmd struct {
 	talkFlags
 	floorFlag
-	nodesFlag
+	clusterFlags
 	routingFlags
-	remoteFlags
 	Agents int     `help:"Agents, each with room for one conversation. With fewer than conversations, customers wait. Default: one for each conversation." placeholder:"N"`
 	Queues int     `help:"Queues of one pool, among which agents and customers are divided. Default: one." placeholder:"N"`
 	Rate   float64 `help:"Conversations that start in a second, by a schedule. Default: each starts when the customer's last one has ended." placeholder:"N"`
@@ -213,12 +180,8 @@ func (c *benchRoutingCmd) Run(ctx context.Context, s streams) error {
 	if err := c.require(&run); err != nil {
 		return err
 	}
-	r, err := c.cluster(c.runner(s), "routing", &run.Settings)
-	if err != nil {
-		return err
-	}
 	floor := c.floor(run.Agents >= run.Conversations && len(c.URL) == 0) // nobody waits at the relay
-	return c.runOn(ctx, s, run, r, c.remoteFlags, floor)
+	return c.run(ctx, s, run, c.clusterFlags, floor)
 }
 
 type benchFanoutCmd struct {
@@ -237,13 +200,12 @@ func (c *benchFanoutCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	run.Watchers, run.Invited = c.Watchers, c.Invited
-	return c.run(ctx, s, run, c.floor(true), c.runner(s).Chats)
+	return c.run(ctx, s, run, clusterFlags{Nodes: 1}, c.floor(true))
 }
 
 type benchMixedCmd struct {
 	talkFlags `set:"conversations=500"`
-	nodesFlag
-	remoteFlags
+	clusterFlags
 	Speed float64 `default:"20" help:"How many times faster than real people everybody acts. At 20, three minutes are an hour."`
 }
 
@@ -259,11 +221,7 @@ func (c *benchMixedCmd) Run(ctx context.Context, s streams) error {
 		run.Duration = min(c.Duration, 4*quickDuration) // a conversation takes several seconds
 	}
 	run.Mixed, run.Trend, run.Rate = true, true, float64(run.Conversations)*c.Speed/people.MixedPace.Seconds()
-	r, err := c.cluster(c.runner(s), "mixed", &run.Settings)
-	if err != nil {
-		return err
-	}
-	return c.runOn(ctx, s, run, r, c.remoteFlags, false)
+	return c.run(ctx, s, run, c.clusterFlags, false)
 }
 
 type benchFailoverCmd struct {
@@ -277,5 +235,5 @@ func (c *benchFailoverCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	run.Rate = c.Rate
-	return c.run(ctx, s, run, false, c.runner(s).Failover)
+	return c.run(ctx, s, run, clusterFlags{Nodes: 1}, false)
 }

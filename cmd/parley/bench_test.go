@@ -26,7 +26,7 @@ func TestBenchFailsIfMessagesWentWrong(t *testing.T) {
 	}{
 		{&scenario.Report{}, false},
 		{&scenario.Report{Faults: measure.Faults{Lost: 1}}, true},
-		{&scenario.Report{Failed: 1}, true},
+		{&scenario.Report{Faults: measure.Faults{Failed: 1}}, true},
 		{&scenario.CrowdReport{Faults: measure.Faults{Duplicated: 1}}, true},
 		{&scenario.CrowdReport{Faults: measure.Faults{OutOfOrder: 1}}, true},
 	} {

@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"parley/bench/loadgen"
+	"parley/bench/measure"
 	"parley/bench/people"
 	"parley/bench/scenario"
 	"parley/client"
@@ -58,11 +60,13 @@ func newCrowd(c *nodes, talks int, pace time.Duration) *customerLoad {
 	k.mu.last, k.mu.who = map[int]time.Time{}, map[string][]*client.Session{}
 	corpus, err := people.Corpus("")
 	must(c.t, err)
-	run := scenario.Chats{URL: c.all[0].at.URL, Token: k.token, Conversations: talks, Duration: 24 * time.Hour, Corpus: corpus, Dir: c.dir,
-		Pace: pace, Patience: patience, Answer: answerWithin, Silence: silentFor, Audit: true,
-		Stop: k.stop, Opened: k.opened, Watch: k.watch, Fault: k.fault, Noted: k.noted}
-	for _, n := range c.all[1:] {
-		run.Others = append(run.Others, n.at.URL)
+	run := scenario.Chats{
+		Preset: presetOn(c.gateways(), k.token), Conversations: talks, Duration: 24 * time.Hour, Corpus: corpus,
+		Pace: pace, Stop: k.stop,
+	}
+	run.People = people.Options{
+		Patience: patience, Answer: answerWithin, Silence: silentFor, Counters: &measure.Counters{OnFault: k.fault},
+		Opened: k.opened, Watch: k.watch, Noted: k.noted,
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() {
@@ -72,6 +76,10 @@ func newCrowd(c *nodes, talks int, pace time.Duration) *customerLoad {
 	c.t.Cleanup(func() { cancel(); <-k.ended })
 	k.lively(2*time.Minute, time.Time{})
 	return k
+}
+
+func presetOn(gateways []string, token string) scenario.Preset {
+	return scenario.Preset{Target: loadgen.Target{Gateways: gateways, Token: token}, Progress: measure.Quiet}
 }
 
 func (k *customerLoad) opened(s *client.Session, who string) {

@@ -14,7 +14,6 @@ import (
 	"syscall"
 	"time"
 
-	"parley/bench/measure"
 	"parley/bench/scenario"
 	"parley/cluster/member"
 	"parley/cluster/rebalancer"
@@ -114,9 +113,7 @@ func (c *nodes) starveOthers(k *customerLoad, healthy int) {
 func (c *nodes) rush(k *customerLoad, gateways ...string) (end func()) {
 	c.t.Helper()
 	ctx, cancel := context.WithCancel(c.t.Context())
-	surge := scenario.Surge{Chats: scenario.Chats{
-		URL: gateways[0], Others: gateways[1:], Token: k.token, Duration: time.Second, Progress: measure.Quiet,
-	}}
+	surge := scenario.Surge{Chats: scenario.Chats{Preset: presetOn(gateways, k.token), Duration: time.Second}}
 	rates := make([]float64, 6)
 	var running sync.WaitGroup
 	for i := range rates {

@@ -42,10 +42,11 @@ func ackOf(t *testing.T, count int) float64 {
 	c := newNodes(t, count, nil, calm...)
 	corpus, err := people.Corpus("")
 	must(t, err)
-	run := scenario.Chats{URL: c.all[0].at.URL, Token: c.token(), Conversations: *talksFlag, Duration: pairFor, Corpus: corpus, Dir: c.dir, Pace: *paceFlag, Patience: patience}
-	for _, n := range c.all[1:] {
-		run.Others = append(run.Others, n.at.URL)
+	run := scenario.Chats{
+		Preset: presetOn(c.gateways(), c.token()), Conversations: *talksFlag, Duration: pairFor, Corpus: corpus,
+		Pace: *paceFlag,
 	}
+	run.People.Patience = patience
 	r, err := run.Run(t.Context())
 	must(t, err)
 	if !r.OK() || r.Failed > 0 {
