@@ -13,10 +13,10 @@ import (
 
 // MayStart limits how many conversations begin from an address, and in an inbox. by has the limits of addresses where the inbox has none.
 func (e *Env) MayStart(by *limit.Buckets[netip.Addr], address netip.Addr, inbox, key id.ID) *protocol.Error {
-	if inbox.OfLoadTest() { // all its customers have the address of the generator
+	b := e.Backend.Config().Inbox(inbox)
+	if b.HasLoadTest() {
 		return nil
 	}
-	b := e.Backend.Config().Inbox(inbox)
 	rate, burst := by.Rate, by.Burst
 	if n := int(b.GetAddressStarts()); n > 0 {
 		rate, burst = aMinute(n)

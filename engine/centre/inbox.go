@@ -264,3 +264,9 @@ func (i *Inbox) Retention() time.Duration {
 func (i *Inbox) ServesCustomers() bool {
 	return i != nil && !i.Archived && !id.FromBytes(i.Id).OfLoadTest()
 }
+
+// HasLoadTest reports whether a load test runs in the inbox. All its customers have the address of the generator, so no
+// limit for an address applies to them.
+func (i *Inbox) HasLoadTest() bool {
+	return i != nil && !i.Archived && id.FromBytes(i.Id).OfLoadTest()
+}

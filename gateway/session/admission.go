@@ -74,8 +74,7 @@ func (s *Session) endHandshake() {
 // not counted.
 func (s *Session) countCustomer(inbox string) *protocol.Error {
 	i, _ := id.Parse(id.Inbox, inbox) // the sign-in refuses an invalid one
-	b := s.server.Env.Backend.Config().Inbox(i)
-	if s.loopback || i.OfLoadTest() && b != nil && !b.Archived {
+	if s.loopback || s.server.Env.Backend.Config().Inbox(i).HasLoadTest() {
 		return nil
 	}
 	if s.counted = s.server.customers.acquire(s.addr, s.server.Limits.PerAddress); s.counted {

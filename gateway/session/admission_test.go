@@ -76,12 +76,24 @@ func TestOnlyCustomersCountForTheirAddress(t *testing.T) {
 func TestCustomersOfALoadTestDoNotCountForTheirAddress(t *testing.T) {
 	in(t, func(t *testing.T, r *rig) {
 		marked := id.ForLoadTest(false, 1, 0)
-		put := &centre.Inbox{Id: marked.Bytes(), Name: "Test", Queue: gatewaytest.Queue.Bytes(), Style: centre.Style_LIVE, Anonymous: true}
+		put := &centre.Inbox{
+			Id: marked.Bytes(), Name: "Test", Queue: gatewaytest.Queue.Bytes(), Style: centre.Style_LIVE, Anonymous: true,
+		}
 		r.backend.Do(event.System, org.Self, &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: put}})
+		hello := protocol.Hello{Role: "customer", Inbox: id.Format(id.Inbox, marked)}
 		for n := range byte(25) { // more than may start in a minute
 			c := r.connect()
-			must[protocol.HelloOK](c, "hello", protocol.Hello{Role: "customer", Inbox: id.Format(id.Inbox, marked), Secret: gatewaytest.Secret(n)})
+			hello.Secret = gatewaytest.Secret(n)
+			must[protocol.HelloOK](c, "hello", hello)
 			must[protocol.StartOK](c, "start", protocol.Start{Text: "Hello"})
+		}
+		put = event.Clone(put)
+		put.Archived = true
+		r.backend.Do(event.System, org.Self, &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: put}})
+		must[protocol.HelloOK](r.connect(), "hello", hello)
+		must[protocol.HelloOK](r.connect(), "hello", hello)
+		if refusal := r.connect().call("hello", hello).Error; refusal == nil || refusal.Code != protocol.TooManyConns {
+			t.Errorf("after the test, the third customer of an address gets %v", refusal)
 		}
 	}, perAddress(2))
 }
