@@ -201,8 +201,10 @@ test('a file that is dropped on a conversation goes into the message, and the pa
   await drag('dragEnter');
   await drag('dragOver');
   await page.getByText('Drop to attach').waitFor();
-  await drag('dragOver'); // as a browser repeats it: another element may be under the pointer by now
-  const [stored] = await Promise.all([page.waitForResponse((r) => r.url().endsWith('/api/v1/files')), drag('drop')]);
+  // The file is released just as it enters another element, which then gets no dragover.
+  const title = await page.getByRole('heading', { level: 1, name: /^Anna-Lena/ }).boundingBox();
+  const drop = hand.send('Input.dispatchDragEvent', { type: 'drop', x: title.x + 5, y: title.y + 5, data });
+  const [stored] = await Promise.all([page.waitForResponse((r) => r.url().endsWith('/api/v1/files')), drop]);
   assert.equal((await stored.json()).file.name, 'console-states.e2e.mjs');
   await page.getByRole('list', { name: 'Files to send' }).getByText('console-states').waitFor();
   await page.getByText('Drop to attach').waitFor({ state: 'detached' });

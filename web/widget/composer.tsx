@@ -57,12 +57,9 @@ export function Composer({ session, hint, begin }: { session: Session; hint: str
       e.preventDefault();
       if (e.type === 'drop' && canAttach) files.add(e.dataTransfer.files);
     };
-    document.addEventListener('dragover', over);
-    document.addEventListener('drop', over);
-    return () => {
-      document.removeEventListener('dragover', over);
-      document.removeEventListener('drop', over);
-    };
+    const types = ['dragenter', 'dragover', 'drop'] as const;
+    for (const type of types) document.addEventListener(type, over);
+    return () => types.forEach((type) => document.removeEventListener(type, over));
   });
   useEffect(() => acceptDrops(), [conv]);
 

@@ -80,6 +80,7 @@ export function TextEditor({ box, text, inbox, language, direction, readOnly, on
         value={text}
         onChange={(e) => onChange(e.target.value)}
         onPaste={onPaste}
+        onDragEnter={(e) => hasFiles(e) && e.preventDefault()}
         onDragOver={(e) => hasFiles(e) && e.preventDefault()}
         onDrop={onDrop}
       />

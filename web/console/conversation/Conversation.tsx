@@ -53,12 +53,10 @@ export const Conversation = memo(function Conversation({ row, found, toggleCard 
       e.preventDefault();
       if (e.type === 'drop') composer.current?.attach([...e.dataTransfer.files]);
     };
-    window.addEventListener('dragover', beside);
-    window.addEventListener('drop', beside);
-    return () => {
-      window.removeEventListener('dragover', beside);
-      window.removeEventListener('drop', beside);
-    };
+    // Without dragenter, a file that is released just as it enters an element would be refused.
+    const types = ['dragenter', 'dragover', 'drop'] as const;
+    for (const type of types) window.addEventListener(type, beside);
+    return () => types.forEach((type) => window.removeEventListener(type, beside));
   }, []);
 
   const drop = (e: DragEvent) => {

@@ -75,9 +75,9 @@ function Editor({ row, request, close }: Props) {
   // The conversation around the sheet would attach a dropped file to the reply to the customer.
   const onDrag = (e: DragEvent) => {
     e.stopPropagation();
-    if (e.type !== 'drop' || e.dataTransfer.files.length === 0) return;
+    if (!e.dataTransfer.types.includes('Files')) return;
     e.preventDefault();
-    tray.add([...e.dataTransfer.files]);
+    if (e.type === 'drop') tray.add([...e.dataTransfer.files]);
   };
   return (
     <div ref={box} onKeyDown={onKeyDown} onPaste={onPaste} onDragEnter={onDrag} onDragLeave={onDrag} onDrop={onDrag}>
