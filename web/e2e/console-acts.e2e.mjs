@@ -232,13 +232,7 @@ test('a supervisor is asked about an agent who takes nothing or has no room, and
   await assign();
   await item(/^Marta.*Away/).click();
   await page.getByText('Marta Kowalczyk is away').waitFor();
-  await item('Somebody else').click();
-  await centre.put('agent', 'Marta Kowalczyk', { limit: 0 });
-  await centre.agents.Marta.call('presence', { state: 'accepting' });
-  await item(/^Marta(?!.*Away).* of 0 slots/).waitFor(); // the limit may arrive after the presence
-  await centre.agents.Marta.call('presence', { state: 'not_accepting' });
-  await item(/^Marta.*Away/).click();
-  await page.getByText('Marta Kowalczyk is away').waitFor();
+  await centre.put('agent', 'Marta Kowalczyk', { limit: 0 }); // while the question is open
   await page.getByText('Marta Kowalczyk has no free slot').waitFor();
   await item('Assign over capacity').waitFor();
   await item('Somebody else').click();

@@ -142,14 +142,14 @@ interface Giving {
 
 /** The agents who can get the conversations. Choosing one who is on a break, not accepting or at the limit asks for confirmation first. */
 export function AgentList({ rows, choose, instead, below }: Giving) {
-  const [asked, setAsked] = useState<{ agent: Named; why: Obstacle; full: boolean } | null>(null);
+  const [asked, setAsked] = useState<{ agent: Named; why: Obstacle } | null>(null);
   useAgentStates(asked ? [asked.agent] : []);
   if (asked) return <Ask {...asked} rows={rows} instead={instead} choose={choose} back={() => setAsked(null)} />;
   return (
     <>
       <Everybody
         rows={rows}
-        choose={(agent, why, full) => (why === null ? choose(agent, false) : setAsked({ agent, why, full }))}
+        choose={(agent, why) => (why === null ? choose(agent, false) : setAsked({ agent, why }))}
       />
       {below}
     </>
@@ -161,25 +161,20 @@ function rank(of: AgentView | undefined): number {
   return of?.presence !== 'accepting' || !of.connected ? 2 : of.workload < of.limit ? 0 : 1;
 }
 
+/** Returns the chats and the tickets for which an agent needs capacity: neither resolved ones nor the agent's own. */
+function needs(rows: Giving['rows'], agent: string): [chats: number, tickets: number] {
+  const more = rows.filter((r) => !resolved(r) && !owns(r, agent));
+  const tickets = more.filter((r) => r.kind === 'ticket').length;
+  return [more.length - tickets, tickets];
+}
+
 /**
- * The members of the queues with their presence and workload. choose receives the reason why an agent would not notice the
- * conversation, or null, and whether the agent's limit would be exceeded.
+ * The members of the queues with their presence and workload. choose receives the reason why an agent would not notice
+ * the conversation, or null.
  */
-function Everybody({
-  rows,
-  choose,
-}: {
-  rows: Giving['rows'];
-  choose: (agent: Named, why: Obstacle | null, full: boolean) => void;
-}) {
+function Everybody({ rows, choose }: { rows: Giving['rows']; choose: (agent: Named, why: Obstacle | null) => void }) {
   const live = useLive();
   const holder = rows.length === 1 && rows[0]!.status === 'open' ? rows[0]!.owner?.id : undefined;
-  /**
-   * Returns the capacity that an agent needs for the conversations; resolved ones and those the agent already has
-   * need none.
-   */
-  const more = (agent: string, tickets: boolean) =>
-    rows.filter((r) => !resolved(r) && !owns(r, agent) && (r.kind === 'ticket') === tickets).length;
   const members = useLiveState((s) => s.properties?.members);
   const queues = [...new Set(rows.map((r) => r.queue.id))];
   const among = { can_reply: true, ...(queues.every((queue) => members?.[queue]) && { queues }) };
@@ -208,12 +203,9 @@ function Everybody({
   const complete = candidates.every(hasState);
   const pick = (a: Named) => {
     const view = agents?.get(a.id);
-    if (!view || a.id === self.id) return choose(a, null, false);
-    const needs = [more(a.id, false), more(a.id, true)] as const;
+    if (!view || a.id === self.id) return choose(a, null);
     // An agent cannot exceed the limit, so the limit alone is no question.
-    const why = leads(live) ? obstacle(view, ...needs) : obstacle(view, 0);
-    // Of several conversations, some may still fit.
-    choose(a, why, why === 'full' || (rows.length === 1 && overLimit(view, ...needs)));
+    choose(a, leads(live) ? obstacle(view, ...needs(rows, a.id)) : obstacle(view, 0));
   };
   const ready = early && hasState(early) ? early : null;
   const pickEarlyChoice = useEffectEvent(() => {
@@ -278,7 +270,6 @@ const ASKS: Record<Obstacle, Key> = {
 function Ask({
   agent,
   why,
-  full,
   rows,
   instead,
   choose,
@@ -286,7 +277,6 @@ function Ask({
 }: {
   agent: Named;
   why: Obstacle;
-  full: boolean;
   rows: Giving['rows'];
   instead: Stay;
   choose: Giving['choose'];
@@ -299,7 +289,9 @@ function Ask({
   useEffect(() => box.current?.querySelector('button')?.focus(), []);
   const view = useLiveState((s) => s.agents?.get(agent.id));
   const free = view ? Math.max(0, view.limit - view.workload) : Infinity;
-  const n = rows.filter((r) => !resolved(r) && !owns(r, agent.id) && r.kind !== 'ticket').length;
+  const [n, tickets] = needs(rows, agent.id);
+  // This follows the agent's state while the question is open. Of several conversations, some may still fit.
+  const full = why === 'full' || (rows.length === 1 && view !== undefined && overLimit(view, n, tickets));
   const slots = n > 1 && n > free && t('slotsForSome', { free, n });
   const few = why === 'full' && free > 0 && slots;
   const asks = few || t(ASKS[why], { name: agent.name });
