@@ -116,18 +116,20 @@ func (g *Generator) Habits(demand int) people.Habits {
 	return people.Habits{Inbox: g.Fixture.Inboxes[demand], Topic: g.Fixture.Demands[demand].Name}
 }
 
-// Connect connects customers who stay for the whole run.
+// Connect connects customers who stay for the whole run. One follows the other, so that each has the same gateway in
+// every run.
 func (g *Generator) Connect(ctx context.Context, count int, habits func(number int) people.Habits) error {
-	g.Customers = make([]*people.Customer, count)
-	return measure.ForAll("connecting customers", count, g.Fixture.Progress, func(i int) error {
+	for i := range count {
 		h := habits(i)
 		h.Number = i
-		g.Customers[i] = g.NewCustomer(h)
-		if err := g.Customers[i].Connect(ctx); err != nil {
+		c := g.NewCustomer(h)
+		if err := c.Connect(ctx); err != nil {
 			return fmt.Errorf("connect customer %d: %w", i+1, err)
 		}
-		return nil
-	})
+		g.Customers = append(g.Customers, c)
+		g.Fixture.Progress("connecting customers", i+1, count)
+	}
+	return nil
 }
 
 // Go starts a task for which Finish waits.

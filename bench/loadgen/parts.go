@@ -41,7 +41,7 @@ func (r *run) checkPartIsFree(ctx context.Context) error {
 	if r.Part.Of == 1 {
 		return nil
 	}
-	missing, _, err := r.missingParts(ctx)
+	missing, _, err := r.missingParts(ctx, r.API())
 	if err == nil && !slices.Contains(missing, r.Part.Number) {
 		return errPartTaken(r.Part.Number)
 	}
@@ -63,7 +63,7 @@ func (r *run) awaitParts(ctx context.Context) error {
 	}
 	sawForeign := false
 	for late := time.Now().Add(r.WaitForParts); r.WaitForParts > 0; measure.Pause(ctx, lookEvery) {
-		missing, foreign, err := r.missingParts(ctx)
+		missing, foreign, err := r.missingParts(ctx, r.Fixture.API)
 		if err != nil || len(missing) == 0 {
 			return err
 		}
@@ -85,8 +85,8 @@ func (r *run) awaitParts(ctx context.Context) error {
 }
 
 // missingParts also reports whether a generator of another scenario is ready.
-func (r *run) missingParts(ctx context.Context) (missing []int, foreign bool, err error) {
-	config, err := r.API().ReadConfig(ctx)
+func (r *run) missingParts(ctx context.Context, api *fixture.API) (missing []int, foreign bool, err error) {
+	config, err := api.ReadConfig(ctx)
 	var ready []int
 	for _, inbox := range config.Inboxes {
 		tag := partTag.FindStringSubmatch(inbox.Name)

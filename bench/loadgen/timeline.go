@@ -52,7 +52,8 @@ func (r *run) watchNodes(ctx context.Context) {
 			if n.State == "gone" {
 				nodes = append(nodes, NodeLoad{Name: n.Name, Gone: true})
 			} else if n.Load != nil {
-				nodes = append(nodes, NodeLoad{Name: n.Name, CPU: math.Round(100 * n.Load.CPU), Memory: float64(n.Load.Memory / 1e6)})
+				cpu, memory := math.Round(100*n.Load.CPU), float64(n.Load.Memory/1e6)
+				nodes = append(nodes, NodeLoad{Name: n.Name, CPU: cpu, Memory: memory})
 			}
 		}
 		r.mu.Lock()
@@ -77,9 +78,9 @@ func (r *run) recordTimeline(ctx context.Context, begin time.Time) {
 		s := Sample{
 			Planned:  r.schedule.until(float64(second)) - r.schedule.until(float64(second-1)),
 			Arrivals: now.Arrivals - before.Arrivals, Messages: now.Messages - before.Messages,
-			Refused: now.Refused - before.Refused, Abandoned: now.Abandoned - before.Abandoned, Errors: now.errors() - before.errors(),
-			Open: r.Served.Load(), Waiting: r.Waiting.Load(), P99: map[string]float64{},
-			GeneratorCPU: math.Round(100 * (used - cpu).Seconds() / float64(runtime.GOMAXPROCS(0))),
+			Refused: now.Refused - before.Refused, Abandoned: now.Abandoned - before.Abandoned,
+			Errors: now.errors() - before.errors(), Open: r.Served.Load(), Waiting: r.Waiting.Load(),
+			P99: map[string]float64{}, GeneratorCPU: math.Round(100 * (used - cpu).Seconds() / float64(runtime.GOMAXPROCS(0))),
 		}
 		before, cpu = now, used
 		for figure, l := range latencies {

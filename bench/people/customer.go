@@ -85,7 +85,7 @@ func (c *Customer) Connect(ctx context.Context) error {
 
 // Close ends the connection, if there is one.
 func (c *Customer) Close() {
-	if c != nil && c.conn != nil {
+	if c.conn != nil {
 		c.conn.Close()
 	}
 }

@@ -243,6 +243,7 @@ func (c *Customer) say(ctx context.Context, s *agent, slot *agentSide, conv stri
 		By:   turn.By,
 		From: from.Gateway(),
 		To:   to.Gateway(),
+		Due:  c.due,
 		Sent: time.Now(),
 	}
 	if c.late {

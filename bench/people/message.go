@@ -12,6 +12,7 @@ type Message struct {
 	Conv, Key string
 	By        string    // customer or agent
 	From, To  string    // gateways of sender and receiver, when it was sent
+	Due       time.Time // by the schedule, if there is one
 	Sent      time.Time // the first time
 	Acked     time.Time
 	AckedBy   string    // the gateway that answered: the sender may have reconnected and sent it again

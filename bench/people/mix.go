@@ -50,14 +50,18 @@ func (c *Customer) arrive(ctx, talking context.Context) (bool, error) {
 		c.Mix.Within = 0
 	}
 	c.conn.Close()
-	for failures := 0; ; { // the time for which a busy server has the customer wait does not use up the patience
+	var waited time.Duration // without the time for which a busy server has the customer wait
+	for {
 		err := c.Connect(ctx)
 		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == protocol.Busy && c.Mix.Outage {
 			c.group.Counters.TurnedAway.Add(1)
 			if !measure.Pause(talking, max(time.Second, time.Duration(refusal.RetryAfterMS)*time.Millisecond)) {
 				return false, nil
 			}
-		} else if failures++; err == nil || !c.Mix.Outage || time.Duration(failures)*time.Second > c.group.Patience || !measure.Pause(ctx, time.Second) {
+			continue
+		}
+		waited += time.Second
+		if err == nil || !c.Mix.Outage || waited > c.group.Patience || !measure.Pause(ctx, time.Second) {
 			return true, err
 		}
 	}

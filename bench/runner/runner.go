@@ -1,4 +1,4 @@
-// Package runner starts the servers that the scenarios of package bench measure, and repeats the measurements. Servers, the reference relay and
+// Package runner starts the servers that the scenarios measure, and repeats the measurements. Servers, the reference relay and
 // crowds of customers are further processes of the running program, which must be parley, unless Runner.Server names another build.
 package runner
 

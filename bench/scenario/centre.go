@@ -266,7 +266,8 @@ func (r *centreRun) kill(ctx context.Context) error {
 		return err
 	}
 	rep.ResumeSeconds = time.Since(r.killed).Seconds()
-	rep.ResumeCores, rep.ResumeClientCores = (r.cpu()-others).Seconds()/rep.ResumeSeconds, (measure.OwnCPU()-own).Seconds()/rep.ResumeSeconds
+	rep.ResumeCores = (r.cpu() - others).Seconds() / rep.ResumeSeconds
+	rep.ResumeClientCores = (measure.OwnCPU() - own).Seconds() / rep.ResumeSeconds
 	working, bytes, err := lost.AwaitWork(ctx)
 	rep.AgentResumeSeconds, rep.ResumeBytes = max(0, working.Sub(r.killed).Seconds()), bytes
 	return err
@@ -285,7 +286,8 @@ func (r *centreRun) measure(ctx context.Context) error {
 	own := measure.OwnCPU()
 	measure.Rest(ctx, r.BeforeKill(), "working", r.Progress)
 	used, seconds := r.cpu()-cpu, time.Since(began).Seconds()
-	rep.CPUBeforeKill, rep.Cores, rep.ClientCores = measure.Microseconds(used)/n, used.Seconds()/seconds, (measure.OwnCPU()-own).Seconds()/seconds
+	rep.CPUBeforeKill = measure.Microseconds(used) / n
+	rep.Cores, rep.ClientCores = used.Seconds()/seconds, (measure.OwnCPU()-own).Seconds()/seconds
 	rep.Ack, rep.Offer = t.Ack.Quantiles(), t.Offer.Quantiles()
 	rep.Open = int(t.Served.Load())
 	rep.Rate = float64(t.Messages.Load()) / seconds
@@ -303,7 +305,8 @@ func (r *centreRun) measure(ctx context.Context) error {
 		}
 	}
 	measure.Rest(ctx, max(0, r.Duration-time.Since(began)), "working", r.Progress)
-	rep.Seconds, rep.Messages, rep.CPU = time.Since(began).Seconds(), float64(t.Messages.Load())/n, measure.Microseconds(r.cpu()+ofKilled-cpu)/n
+	rep.Seconds, rep.Messages = time.Since(began).Seconds(), float64(t.Messages.Load())/n
+	rep.CPU = measure.Microseconds(r.cpu()+ofKilled-cpu) / n
 	agents, supervisors, walls = r.agents.Bytes()-agents, r.supervisors.Bytes()-supervisors, r.walls.Bytes()-walls
 	rep.Bytes = (agents + supervisors + walls) / n
 	rep.AgentBytes, rep.SupervisorBytes, rep.WallBytes = agents/n, supervisors/float64(r.Queues), walls/centreWalls

@@ -82,7 +82,8 @@ func (c Chats) subscribe(ctx context.Context, name string) (finish func(*Report)
 		return nil, nil, errors.Join(fmt.Errorf("create the webhook: %w", err), server.Close())
 	}
 	stop = func() error {
-		return errors.Join(client.REST(context.WithoutCancel(ctx), c.Gateways[0], c.Token, "delete_integration", hook, nil), server.Close())
+		err := client.REST(context.WithoutCancel(ctx), c.Gateways[0], c.Token, "delete_integration", hook, nil)
+		return errors.Join(err, server.Close())
 	}
 	finish = func(rep *Report) error {
 		for began, state := time.Now(), (struct{ Waiting int }{1}); state.Waiting > 0; measure.Pause(ctx, 200*time.Millisecond) {

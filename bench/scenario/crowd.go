@@ -68,12 +68,14 @@ func (c Crowd) Run(ctx context.Context) (*CrowdReport, error) {
 	err := c.generate(ctx, withoutAgents, func(ctx context.Context, g *loadgen.Generator) error {
 		err := c.measure(ctx, rep, g, resumed)
 		rep.Faults, rep.LoadAverage = g.Counters.Faults(), measure.LoadAverage()
-		if !rep.OK() {
+		if !rep.OK() && rep.Conversation != nil { // the figures are there
 			return nil
 		}
 		return err
 	})
-	rep.Resume = away.IfAny()
+	if c.Storm {
+		rep.Resume = new(away.Quantiles())
+	}
 	return rep, err
 }
 
@@ -154,7 +156,7 @@ func (r *CrowdReport) Write(w io.Writer) {
 	if r.EmptyCPU > 0 {
 		fmt.Fprintf(w, "  without clients %.2f %% of a core\n", r.EmptyCPU)
 	}
-	if r.Scenario == "idle" {
+	if r.Resume == nil {
 		fmt.Fprintf(w, "  idle server     %.2f %% of a core\n", r.IdleCPU)
 	} else {
 		r.Resume.Write(w, "cut to resumed")

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -88,8 +89,9 @@ type surgeRun struct {
 	begin, rush, calm, end time.Time // the rush lasts from rush to calm. They are set with the lock
 	mu                     struct {
 		sync.Mutex
-		slowest  []int64   // ms, of the messages that were due in each second
-		lastSlow time.Time // of the last answer that took longer than normalAck
+		slowest  []int64      // ms, of the messages that were due in each second
+		done     map[int]bool // the customers who have sent all messages that were due before the end
+		lastSlow time.Time    // of the last answer that took longer than normalAck
 	}
 }
 
@@ -132,13 +134,11 @@ func (r *surgeRun) run(ctx context.Context) (*SurgeReport, error) {
 	talking, stop := context.WithCancel(ctx)
 	defer g.Finish()
 	defer stop()
-	messages := (2*r.Duration + r.People.Patience) / surgeMessageEvery // so that no conversation ends
+	messages := 2 * (r.Duration + r.People.Patience) / surgeMessageEvery // so that no conversation ends
 	turns := slices.Repeat([]people.Turn{{By: "customer", Text: "Hello"}}, int(messages))
 	g.Talk(ctx, talking, []people.Dialogue{{Turns: turns}})
-	for int(g.Served.Load()) < r.Conversations && measure.Pause(ctx, 20*time.Millisecond) {
-		if err := g.Counters.Faults().Err(); err != nil {
-			return nil, err
-		}
+	if !r.await(ctx, func() bool { return int(g.Served.Load()) == r.Conversations }) {
+		return nil, cmp.Or(g.Counters.Faults().Err(), errors.New("the running conversations have not begun in time"))
 	}
 	rep := r.measure(ctx, stop, &arrivals{g: g, population: newcomers, result: measure.NewLatencies()})
 	if rep.Profile, err = r.Profiles.Finish(ctx); err == nil {
@@ -146,6 +146,21 @@ func (r *surgeRun) run(ctx context.Context) (*SurgeReport, error) {
 	}
 	rep.Faults = g.Counters.Faults()
 	return rep, err
+}
+
+// await reports whether a condition has come true before a fault and within the patience. It is called with the lock.
+func (r *surgeRun) await(ctx context.Context, holds func() bool) bool {
+	ctx, cancel := context.WithTimeout(ctx, r.People.Patience)
+	defer cancel()
+	for r.g.Counters.Faults().Err() == nil && measure.Pause(ctx, 20*time.Millisecond) {
+		r.mu.Lock()
+		held := holds()
+		r.mu.Unlock()
+		if held {
+			return true
+		}
+	}
+	return false
 }
 
 // measure lets the rush come, and calls stop at the end.
@@ -156,7 +171,9 @@ func (r *surgeRun) measure(ctx context.Context, stop func(), crowd *arrivals) *S
 	r.calm = r.rush.Add(r.Duration)
 	r.end = r.calm.Add(r.Duration / 2)
 	r.mu.slowest = make([]int64, (r.end.Sub(r.begin)+time.Second-1)/time.Second)
+	r.mu.done = map[int]bool{}
 	r.mu.Unlock()
+	refused := r.g.Counters.Refused.Load()
 	crowd.end, crowd.most = r.calm, int64(measure.MaxConnections()-2*r.Conversations)
 	r.g.Go(func() { crowd.run(ctx, r.rush, r.Load*r.Capacity) })
 	reloads := int(r.Duration / time.Second)
@@ -169,21 +186,27 @@ func (r *surgeRun) measure(ctx context.Context, stop func(), crowd *arrivals) *S
 	server := measure.CPUOf(r.PIDs, func() { measure.Rest(ctx, time.Until(r.calm), "the rush", r.Progress) })
 	own = measure.OwnCPU() - own
 	measure.Rest(ctx, time.Until(r.end), "after the rush", r.Progress)
+	r.await(ctx, func() bool { return len(r.mu.done) == r.Conversations })
+	refused = r.g.Counters.Refused.Load() - refused
 	stop()
 	r.g.Finish()
 
 	rep := r.report(crowd)
-	rep.Reloads = reloads
+	rep.Reloads, rep.Refused = reloads, refused
 	rep.ServerCPU, rep.ClientCPU = 100*server.Seconds()/r.Duration.Seconds(), 100*own.Seconds()/r.Duration.Seconds()
 	return rep
 }
 
-// answered records a message of a running conversation. One that was late counts from when it was due.
+// answered records a message of a running conversation. Its time counts from when it was due.
 func (r *surgeRun) answered(m people.Message) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	due, now := m.Sent, m.Acked
-	if due.Before(r.begin) || !due.Before(r.end) {
+	due, now := m.Due, m.Acked
+	switch {
+	case r.begin.IsZero() || due.Before(r.begin):
+		return
+	case !due.Before(r.end):
+		r.mu.done[m.Talk] = true
 		return
 	}
 	took := now.Sub(due)

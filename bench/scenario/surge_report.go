@@ -22,7 +22,7 @@ type SurgeReport struct {
 	QuietAck    measure.Quantiles `json:"quiet_ack_ms"`
 	RushAck     measure.Quantiles `json:"rush_ack_ms"`
 	Slowest     []int64           `json:"slowest_ack_ms_each_second"`
-	Refused     int64             `json:"refused"`              // messages of running conversations
+	Refused     int64             `json:"refused"`              // attempts to send a message of a running conversation
 	NormalAfter float64           `json:"normal_after_seconds"` // from the end of the rush to the last slow acknowledgement
 	Recovered   bool              `json:"recovered"`            // the run has ended without slow acknowledgements
 
@@ -56,7 +56,7 @@ const maxLatenessMS = 50
 func (r *surgeRun) report(crowd *arrivals) *SurgeReport {
 	rep := &SurgeReport{
 		Scenario: "surge", Settings: r.Settings, Commit: r.Commit, Conversations: r.Conversations,
-		Seconds: r.Duration.Seconds(), Capacity: r.Capacity, Load: r.Load, Refused: r.g.Counters.Refused.Load(),
+		Seconds: r.Duration.Seconds(), Capacity: r.Capacity, Load: r.Load,
 		QuietAck: r.quiet.Quantiles(), RushAck: r.loaded.Quantiles(), Slowest: r.mu.slowest,
 		NormalAfter: max(0, r.mu.lastSlow.Sub(r.calm)).Seconds(), Recovered: r.end.Sub(r.mu.lastSlow) >= surgeMessageEvery,
 		Reload: r.reloads.Quantiles(), FailedReloads: r.failedReloads.Load(),
@@ -93,7 +93,7 @@ func (r *SurgeReport) Write(w io.Writer) {
 	if !r.KeptUp {
 		fmt.Fprintln(w, "                  it has not kept up, so the load was lower and the times include its own delays. Leave it a core, or lower --load")
 	}
-	r.WriteFaults(w, "", "")
+	r.WriteFaults(w, "", fmt.Sprint(", failed ", r.Failed))
 	r.Profile.Write(w)
 	r.WriteVerdict(w)
 }

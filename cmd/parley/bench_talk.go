@@ -100,12 +100,7 @@ func (c *talkFlags) run(ctx context.Context, s streams, run scenario.Chats, on c
 		return err
 	}
 	tuneHeap()
-	var report *scenario.Report
-	if run.Scenario == "failover" {
-		report, err = r.Failover(ctx, run)
-	} else {
-		report, err = r.Chats(ctx, run, floor)
-	}
+	report, err := r.Chats(ctx, run, floor)
 	if err != nil {
 		return err
 	}
@@ -235,5 +230,13 @@ func (c *benchFailoverCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	run.Rate = c.Rate
-	return c.run(ctx, s, run, clusterFlags{Nodes: 1}, false)
+	if err := c.ready(run.Connections(), true); err != nil {
+		return err
+	}
+	tuneHeap()
+	report, err := c.runner(s).Failover(ctx, run)
+	if err != nil {
+		return err
+	}
+	return c.tell(s, report)
 }
