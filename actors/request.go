@@ -60,6 +60,7 @@ type Request struct {
 	Within time.Duration
 	Doubt  bool          // an earlier attempt may have been executed; not sent to other nodes
 	Query  bool          // Kind is that of a Query; not sent to other nodes
+	From   id.ID         // the node that has sent it; set by the receiver, and zero on that node itself
 	Config uint64        // version of the configuration that the sender used; a node with an older one answers ErrBehind
 	Timer  *stages.Timer // measures the stages of the request; may be nil
 	Done   func(Response)

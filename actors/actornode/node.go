@@ -300,5 +300,14 @@ func (n actorEnv) ConfigLoaded() bool { return n.configLoaded() }
 // AgentChanged implements entityactor.Node.
 func (n actorEnv) AgentChanged(c routing.Candidate) { n.sendCandidateToPools(c) }
 
+// Leads implements entityactor.Node.
+func (n actorEnv) Leads(node id.ID, shard uint16) bool {
+	if node.IsZero() {
+		return n.shards[shard].Load() != nil
+	}
+	leader, _ := n.options.Calls.Leader(shard)
+	return leader == node
+}
+
 // ShardOpened implements shardactor.Node.
 func (n actorEnv) ShardOpened() { n.shardOpened() }

@@ -93,6 +93,7 @@ func (n *Node) serveCommand(l *shardactor.Shard, r actors.Request) error {
 	}
 	c := n.callOf(r)
 	c.Input = entity.Input{By: r.By, Key: r.Key, Cause: r.Cause, Body: body}
+	c.From = r.From
 	if !r.Key.IsZero() {
 		c.BodyHash = entityactor.BodyHash(body)
 	}

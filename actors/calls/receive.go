@@ -67,6 +67,7 @@ func (c *Calls) receive(from id.ID, msg []byte, now time.Time) string {
 func (c *Calls) serve(from id.ID, w *servedCall, size int, now time.Time) {
 	c.metrics.served.Inc()
 	r := c.decode(&w.Call)
+	r.From = from
 	if w.Id == 0 {
 		r.Done = nil
 		c.server.Serve(r)

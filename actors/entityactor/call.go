@@ -27,6 +27,7 @@ type Call struct {
 	Class    Class
 	Target   id.Ref
 	Input    entity.Input
+	From     id.ID         // the node that has sent a command; zero = this one
 	BodyHash uint64        // hash of the body, for a call with a client's key
 	Read     *Read         // a read of the committed state; it decides nothing
 	mark     *mark         // raises marks; it decides nothing, and is written later

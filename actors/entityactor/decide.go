@@ -64,7 +64,7 @@ func (e *entityActor) decide(c *Call) {
 	e.endWait(c, clock)
 	now := e.moment(clock)
 	starved := false
-	env := entity.Env{Self: e.ref, Now: now, NewID: func() id.ID { return h.IDs.next(now) }, Derive: h.Derive, Zone: zone.OrUTC,
+	env := entity.Env{Self: e.ref, Now: now, NewID: func() id.ID { return e.newID(c, now) }, Derive: h.Derive, Zone: zone.OrUTC,
 		Number: func() uint64 { return e.number(c, &starved) }, Config: h.Node.Config(), ClusterVersion: h.Node.ClusterVersion(), Seq: e.log.seq, NextEffect: e.log.effect + 1,
 		Outage: entity.Outage{Interrupted: e.lease.Interrupted.Load(), TurnedAway: e.lease.TurnedAway.Load()}}
 	out, err := e.guard(c, &env)

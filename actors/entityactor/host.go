@@ -27,6 +27,8 @@ type Node interface {
 	RecheckDeadlines()
 	// AgentChanged passes an agent's state to the distributor of each pool that the agent serves.
 	AgentChanged(c routing.Candidate)
+	// Leads reports whether a node leads a shard, as far as this one knows. The zero id stands for this node.
+	Leads(node id.ID, shard uint16) bool
 }
 
 // Journal is the part of the log that the actors of entities use.
@@ -71,6 +73,7 @@ type Host struct {
 	Unsupported unsupportedEntities
 	Flights     atomic.Int64 // number of proposed batches that have not ended
 	full        diskFull
+	placement   placement
 }
 
 // NewHost returns a host that contains only its metrics. The caller has to set the exported fields.

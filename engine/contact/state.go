@@ -83,6 +83,8 @@ func Type() entity.Type {
 			v.Id = self.Bytes()
 			return v
 		},
+
+		NamesConversations: true,
 		Creates: func(cmd event.Message) bool {
 			c, ok := cmd.(*ctc.Command)
 			return ok && creates(c)

@@ -195,6 +195,9 @@ type Type struct {
 	// finishes the effect without the entity. Refusals are always passed on. No outcome may await such an effect. nil: there is none.
 	IgnoresDone func(Send) bool
 
+	// NamesConversations says that Env.NewID gives new conversations their ids. The host then chooses their shards.
+	NamesConversations bool
+
 	Routing Routing // what the distributors of pools learn from this kind
 
 	// Redact removes all that people wrote, and what identifies a customer, from the body of an event. What is left leads to the same
