@@ -8,7 +8,7 @@ import (
 	"parley/actors/internal/threenodes"
 )
 
-// Conversations start one after the other in random shards, before and after a restart of all nodes.
+// Conversations start one after the other in different shards, before and after a restart of all nodes.
 func TestNumbersRiseWithTime(t *testing.T) {
 	for _, nodes := range []int{1, 3} {
 		t.Run(fmt.Sprint(nodes, " nodes"), func(t *testing.T) {
