@@ -35,6 +35,7 @@ type Console struct {
 
 	agentBytes               atomic.Int64 // of the pushes of agents
 	bytes, helloBytes        atomic.Int64
+	losses                   atomic.Int64 // of the connection
 	workingSince             atomic.Int64 // when this connection got the agent's work and offers, unix ms; 0 = not yet
 	lostAtBytes, returnBytes atomic.Int64 // bytes at the kill, and from then until all was shown
 
@@ -42,6 +43,7 @@ type Console struct {
 	page struct {
 		sync.Mutex
 		shell, pane []protocol.Subscribe // those of the pane end when another conversation is opened
+		cards       map[string]keptCard  // by conversation
 		lastSub     uint32
 		conv        string // that is shown; empty: none
 		opened      bool   // conv has ended, so the page follows it with the command open
@@ -65,13 +67,14 @@ func request(cmd string, body any) client.Command { return client.Command{Name: 
 
 // open says hello.
 func (c *Console) open(ctx context.Context, d *Group) (err error) {
-	c.mu.values = map[string]heldValue{}
+	c.mu.values, c.page.cards = map[string]heldValue{}, map[string]keptCard{}
 	o := d.options(d.agentsAt(), object{"role": "agent", "token": c.Token, "short": true}, nil)
 	o.Received = func(f client.Frame, size int) { c.received(f, size, d.Counters) }
 	o.Noted = func(n client.Note) {
 		d.noted(n)
 		switch n.What {
 		case client.Lost:
+			c.losses.Add(1)
 			c.lost()
 		case client.Resumed:
 			go c.load(ctx) // it ends with the session
@@ -212,7 +215,13 @@ func (c *Console) load(ctx context.Context) {
 	if c.Supervises {
 		views = append(views, "agents")
 	}
-	requests := c.renew(slices.Concat(c.page.shell, c.page.pane), views...)
+	for conv, card := range c.page.cards {
+		if conv != c.page.conv && card.losses < c.losses.Load() {
+			c.unsubscribe(card.subs) // the connection has ended it, so nothing is sent
+			delete(c.page.cards, conv)
+		}
+	}
+	requests := c.renew(c.subscriptions(), views...)
 	if c.page.opened {
 		requests = append(requests, request("open", object{"conv": c.page.conv}))
 	}
@@ -221,6 +230,15 @@ func (c *Console) load(ctx context.Context) {
 		requests = append(requests, request("watch", wall))
 	}
 	c.ask(ctx, requests...)
+}
+
+// subscriptions returns all that the page has. It must be locked.
+func (c *Console) subscriptions() []protocol.Subscribe {
+	all := slices.Concat(c.page.shell, c.page.pane)
+	for _, card := range c.page.cards {
+		all = append(all, card.subs...)
+	}
+	return all
 }
 
 // renew returns the requests for the queues and for subscriptions, to which it adds their versions. From now on the

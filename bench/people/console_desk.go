@@ -3,10 +3,18 @@ package people
 import (
 	"context"
 	"time"
+
+	"parley/gateway/protocol"
 )
 
 // viewingEvery is how often a page repeats which conversation it shows, before the time is compressed.
 const viewingEvery = 25 * time.Second
+
+// keptCard is the subscription to the customer's card of an open conversation.
+type keptCard struct {
+	subs   []protocol.Subscribe
+	losses int64 // of the connection, before it was subscribed
+}
 
 // The methods in this file send what an agent's page adds to the agent's actions. They do nothing for an agent without a console.
 
@@ -38,8 +46,12 @@ func (c *Console) show(ctx context.Context, conv, contact string) {
 	if c.page.opened {
 		requests = append(requests, request("close", object{"conv": c.page.conv}))
 	}
-	c.page.conv, c.page.opened, c.page.pane = conv, false, c.number(cardSubscription(contact))
-	c.ask(ctx, append(requests, subscribe(c.page.pane)...)...)
+	if _, kept := c.page.cards[conv]; !kept {
+		card := keptCard{c.number(cardSubscription(contact)), c.losses.Load()}
+		c.page.cards[conv], requests = card, append(requests, subscribe(card.subs)...)
+	}
+	c.page.conv, c.page.opened, c.page.pane = conv, false, nil
+	c.ask(ctx, requests...)
 }
 
 func (c *Console) repeatViewing(ctx context.Context) {
@@ -59,9 +71,13 @@ func (c *Console) ended(ctx context.Context, conv string) {
 	}
 	c.page.Lock()
 	defer c.page.Unlock()
+	card, kept := c.page.cards[conv]
+	delete(c.page.cards, conv)
 	if c.page.conv == conv { // it stays on the page
-		c.page.opened = true
+		c.page.opened, c.page.pane = true, card.subs
 		c.ask(ctx, request("open", object{"conv": conv}))
+	} else if kept {
+		c.ask(ctx, c.unsubscribe(card.subs)...)
 	}
 	if !c.page.hasEnded {
 		added := c.number(endedSubscription(c.id))

@@ -49,7 +49,7 @@ func (c *Console) unhide(ctx context.Context) {
 
 // pausable returns the subscriptions that a hidden tab does not need. The page must be locked.
 func (c *Console) pausable() []protocol.Subscribe {
-	return slices.DeleteFunc(slices.Concat(c.page.shell, c.page.pane), func(s protocol.Subscribe) bool {
+	return slices.DeleteFunc(c.subscriptions(), func(s protocol.Subscribe) bool {
 		var list struct{ Parked bool }
 		_ = json.Unmarshal(s.Body, &list) // the bodies are objects
 		return s.OnlyRemovals || list.Parked

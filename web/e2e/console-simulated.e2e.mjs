@@ -1,5 +1,5 @@
 // The simulated consoles of `parley bench centre` send what the real one sends. After a change of what a page requests,
-// change bench/console*.go too.
+// change bench/people/console*.go too.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';

@@ -25,6 +25,7 @@ import { Copy } from '../ui/Copy';
 import { Icon } from '../ui/Icon';
 import { lazyComponent } from '../ui/lazyComponent';
 import { When } from '../ui/When';
+import { keepCard } from './keepCard';
 import { useCard } from './useCard';
 
 export const MergeButton = lazyComponent(
@@ -54,6 +55,8 @@ export const Card = memo(function Card({
 }) {
   const deleted = Boolean(row.deleted_at);
   const { card, problem, missing, again } = useCard(row.contact);
+  const live = useLive();
+  useEffect(() => keepCard(live, row.conv, row.contact), [live, row]);
   const name = nameOf(row);
   const email = row.email ?? card?.contact.email;
   const earlier = (card?.conversations ?? []).filter(

@@ -5,6 +5,7 @@ import { event as anyEvent, row as made, settle, World } from '../../client/fake
 
 vi.mock('@parley/client', () => import('../../client'));
 const { Live } = await import('./live');
+const { keepCard } = await import('../contacts/keepCard');
 
 const me = { id: 'agt_1', name: 'Marta', role: 'agent' as const };
 const customer = { kind: 'customer', id: 'ctc_1', name: 'Anna' };
@@ -115,6 +116,23 @@ test('what was said during a cut in a conversation of somebody else that is open
   expect(world.peer.of('history').map((f) => f.body)).toMatchObject([{ conv: 'cnv_1', after: 2 }]);
   await answer('history', { events: [event(3), event(4)], more: false });
   expect([seqs(), live.store.state.rows.get('cnv_1')?.seq]).toEqual([[1, 2, 3, 4], 4]);
+});
+
+test('the card of an own chat stays subscribed until the chat ends', async () => {
+  const peer = await world.connect();
+  const chat = row(1);
+  peer.say({ ev: 'row', body: { row: chat } });
+  await settle();
+  const cards = () => peer.of('subscribe').filter((frame) => (frame.body as { cmd: string }).cmd === 'card');
+  for (const _ of ['shown', 'shown again']) {
+    const card = live.subscriptions.subscribe('card', { contact: chat.contact }, () => {});
+    keepCard(live, chat.conv, chat.contact);
+    card.close();
+    await settle();
+  }
+  expect([cards().length, peer.of('unsubscribe').length]).toEqual([1, 0]);
+  live.store.put('rows', chat.conv, { ...chat, status: 'closed' });
+  await vi.waitFor(() => expect(peer.of('unsubscribe')).toHaveLength(1));
 });
 
 test('viewing is sent only after the server has answered open, also on a new connection', async () => {
