@@ -1,1 +1,0 @@
-import{_n as e,k as t}from"./first-BCSlC7ld.js";var n=2e3,r=3;async function i(i,a,o,s){for(let c=0;;)try{return await(await t(a,o,{Authorization:i.access.authorization()},s)).json()}catch(t){if(s.aborted||!(t instanceof e)||t.do!==`retry`||t.code!==`simulation_running`&&++c===r)throw t;await new Promise(e=>setTimeout(e,Math.max(t.retryAfter,n)))}}export{i as t};

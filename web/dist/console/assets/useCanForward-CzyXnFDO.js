@@ -1,1 +1,0 @@
-import{Er as e,Oi as t,Tr as n,ki as r,xi as i}from"./first-BCSlC7ld.js";function a(a){let{id:o,role:s}=t().session.agent;return r(({current:t,rows:r,queues:c})=>{let l=r.get(a);return!l||l.deleted_at||t!==a||!i(`conversation.forward`)?!1:s!==`agent`||l.owner?.id===o||e(l,o)||n(c,l)})}export{a as t};

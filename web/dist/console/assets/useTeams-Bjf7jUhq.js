@@ -1,1 +1,0 @@
-import{ki as e}from"./first-BCSlC7ld.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
