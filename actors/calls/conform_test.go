@@ -112,6 +112,7 @@ func askedAndAnswered(t *testing.T, net linktest.Net) {
 		t.Errorf("within %v", r.Within)
 	}
 	r.Within, r.Done = want.Within, nil
+	want.From = a.id
 	if !reflect.DeepEqual(r, want) {
 		t.Errorf("arrived as\n%+v\nwant\n%+v", r, want)
 	}
