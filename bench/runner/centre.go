@@ -62,7 +62,8 @@ func (r Runner) measureCentre(ctx context.Context, run scenario.Centre) (size sc
 				}
 				pid, left = restarted.PID(), []string{restarted.OpsURL}
 			}
-			if afterKill = r.profilesOf(left); afterKill != nil {
+			afterKill = r.profilesOf(left)
+			if afterKill != nil {
 				afterKill.Dir = filepath.Join(r.Profile, "return")
 				afterKill.Start(ctx, min(returnProfile, run.Duration/2))
 			}
