@@ -55,7 +55,7 @@ var ErrStoreUnavailable = journal.ErrStoreUnavailable
 // information of the same kind.
 type Volatile struct {
 	By   event.Author
-	Kind string // typing, peek, viewing, marks, visit, stream
+	Kind string // typing, peek, viewing, marks, visit, stream, colleague
 	On   bool
 	Note bool // typing in a note; never sent to customers
 	Text string
@@ -64,6 +64,23 @@ type Volatile struct {
 	DeliveredPub,
 	SeenPub uint64 // the same marks as public numbers, for customers
 }
+
+// HighestMarks returns v with those marks of another Volatile that are higher.
+func (v Volatile) HighestMarks(other Volatile) Volatile {
+	v.Delivered, v.Seen = max(v.Delivered, other.Delivered), max(v.Seen, other.Seen)
+	v.DeliveredPub, v.SeenPub = max(v.DeliveredPub, other.DeliveredPub), max(v.SeenPub, other.SeenPub)
+	return v
+}
+
+// KindMarks is the kind of Volatile that says how far a participant has received and read.
+const KindMarks = "marks"
+
+// MarksDelay is how long a leader waits for another batch of the conversation, before it writes marks by themselves.
+const MarksDelay = 30 * time.Second
+
+// KindColleague is the kind of Volatile by which a gateway tells the others that an agent beside the owner follows the
+// conversation. Later subscribers get it too.
+const KindColleague = "colleague"
 
 // KindStream is the kind of Volatile that has a message which is still being written. Seen is the seq of the conversation at which its
 // author was allowed to write.

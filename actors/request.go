@@ -16,7 +16,7 @@ type RequestKind uint32
 // Kinds of requests to other nodes. The queries of the package index have further kinds; a number is used only once in both.
 const (
 	Command       RequestKind = 1 // Body: a Command of the target; answered with its Reply
-	View          RequestKind = 2 // view of the target; answered with its View
+	View          RequestKind = 2 // view of the target; Body: none, or 1 for no ReadIndex; answered with its View
 	Configuration RequestKind = 3 // configuration from the org entity; Body: wire.Part; answered with a wire.Piece
 	Candidate     RequestKind = 4 // state of the target, an agent, for a distributor; answered with a wire.Candidate
 	News          RequestKind = 5 // state of an agent for the distributor of the target pool; Body: wire.Candidate; no answer

@@ -138,8 +138,13 @@ func (w conversationTracker) View(view event.Message) {
 	}
 }
 
-// Events adds nothing to View.
-func (conversationTracker) Events([]event.Event) {}
+// Events reads the reservations of an agent, which no view follows.
+func (w conversationTracker) Events(events []event.Event) {
+	for _, e := range events {
+		m, _ := e.Body.(*agt.Event)
+		w.tour.follow(m.GetReserved().GetConversation())
+	}
+}
 
 // Volatile is not used here.
 func (conversationTracker) Volatile(actors.Volatile) {}

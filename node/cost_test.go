@@ -45,7 +45,7 @@ func TestCost(t *testing.T) {
 			agent.call("accept", map[string]string{"conv": conv, "offer": agent.find("offer")})
 			return conv
 		}
-		checkCost(t, "a routed conversation", testlevel.RaceSize(5, 200), cost{allocations: 2700, switches: 165}, func() {
+		checkCost(t, "a routed conversation", testlevel.RaceSize(5, 200), cost{allocations: 2700, switches: 155}, func() {
 			agent.call("resolve", protocol.OfConv{Conv: route()})
 		})
 		message := protocol.Send{Conv: route(), Text: "It has left our warehouse, and will arrive tomorrow."}

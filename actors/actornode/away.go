@@ -24,6 +24,9 @@ func (n *Node) forwardToLeader(c *entityactor.Call, shard uint16) {
 	n.options.Calls.Call(r)
 }
 
+// unconfirmedView is the body of a request for a view that needs no ReadIndex. Release 0.5.0 ignores it.
+var unconfirmedView = []byte{1}
+
 var errStays = errors.New("actors: this call does not travel")
 
 func (n *Node) request(c *entityactor.Call, shard uint16) (actors.Request, error) {
@@ -35,6 +38,9 @@ func (n *Node) request(c *entityactor.Call, shard uint16) (actors.Request, error
 	switch {
 	case c.Read != nil && c.Read.Transferable():
 		r.Kind, r.Body = c.Read.Kind, c.Read.Part
+		if c.Read.Unconfirmed {
+			r.Body = unconfirmedView
+		}
 		return r, nil
 	case c.Input.Body != nil:
 		var err error

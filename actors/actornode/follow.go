@@ -20,22 +20,28 @@ import (
 func (n *Node) View(ctx context.Context, ref id.Ref) (event.Message, error) {
 	type shown struct {
 		view event.Message
+		seq  uint64
 		err  error
 	}
 	got := make(chan shown, 1)
-	c := entityactor.ViewCall(entityactor.ClientCall, ref, n.now().Add(defaultWait), func(v event.Message, _ uint64, a actors.Answer) {
+	c := entityactor.ViewCall(entityactor.ClientCall, ref, n.now().Add(defaultWait), func(v event.Message, seq uint64, a actors.Answer) {
 		err := a.Err
 		if a.Refusal != nil {
 			err = a.Refusal
 		}
-		got <- shown{v, err}
+		got <- shown{v, seq, err}
 	})
+	read := actors.ViewReadOf(ctx)
+	c.Read.Unconfirmed = read != nil && read.Unconfirmed
 	timer, after := stages.BeginCall(ctx)
 	defer timer.Enter(after)
 	c.Timer = timer
 	n.route(c)
 	select {
 	case s := <-got:
+		if read != nil {
+			read.Seq = s.seq
+		}
 		return s.view, s.err
 	case <-ctx.Done():
 		return nil, ctx.Err()
@@ -113,7 +119,8 @@ func (n *Node) Beat(live []actors.SessionPair) {
 }
 
 // Mark stores how far v.By has received and read the conversation, and sends it to all followers. The marks of agents are seqs,
-// and those of customers are public numbers. The marks of the last seconds may be lost in a crash; clients then send them again.
+// and those of customers are public numbers. Marks that a leader has not written are sent again: by the followers to
+// the next leader, and by clients that reconnect.
 func (n *Node) Mark(conv id.ID, v actors.Volatile) {
 	if p := n.remotePushes(id.Ref{Kind: id.Conversation, ID: conv}); p != nil {
 		p.Mark(conv, v)

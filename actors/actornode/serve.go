@@ -1,6 +1,7 @@
 package actornode
 
 import (
+	"bytes"
 	"encoding/binary"
 
 	"parley/actors"
@@ -133,6 +134,7 @@ func (n *Node) respond(a actors.Answer) actors.Response {
 func (n *Node) serveReading(l *shardactor.Shard, r actors.Request) error {
 	c := n.callOf(r)
 	c.Read = &entityactor.Read{Kind: r.Kind}
+	c.Read.Unconfirmed = r.Kind == actors.View && bytes.Equal(r.Body, unconfirmedView)
 	c.Done = func(a actors.Answer) {
 		out := n.respond(a)
 		out.Seq = c.Read.Seq

@@ -95,10 +95,11 @@ func TestQueueDigestsAreCoalesced(t *testing.T) {
 	centreBubble(t, 0, func(s *testCentre) {
 		g := &viewRecorder{}
 		defer s.node.Subscribe(id.Ref{Kind: id.Queue, ID: s.queue}, g)()
-		time.Sleep(time.Second)
+		s.begin(0) // the queue learns that it has no agents, and publishes that at once
+		time.Sleep(2 * time.Second)
 		g.took(t, 0)
-		for n := range 25 {
-			s.begin(n)
+		for n := range 24 {
+			s.begin(n + 1)
 			time.Sleep(400 * time.Millisecond)
 		}
 		time.Sleep(2 * time.Second)

@@ -8,8 +8,8 @@ import (
 	"parley/engine/id"
 )
 
-// marksWrite is how long raised marks wait to be written together with another batch before they are written separately.
-const marksWrite = 5 * time.Second
+// markWithin is how long a mark may wait for its entity.
+const markWithin = 5 * time.Second
 
 // marksTick aligns these writes, so that those of many conversations share a sync.
 const marksTick = 250 * time.Millisecond
@@ -26,10 +26,10 @@ type mark struct {
 
 // MarkCall returns a call that raises the marks of a participant of a conversation.
 func MarkCall(conv id.ID, by event.Author, delivered, seen uint64, now time.Time) *Call {
-	return &Call{Class: ClientCall, Target: id.Ref{Kind: id.Conversation, ID: conv}, Deadline: now.Add(marksWrite), mark: &mark{by, delivered, seen}}
+	return &Call{Class: ClientCall, Target: id.Ref{Kind: id.Conversation, ID: conv}, Deadline: now.Add(markWithin), mark: &mark{by, delivered, seen}}
 }
 
-// mark raises marks. Their row is written with the next batch, or separately after marksWrite.
+// mark raises marks. Their row is written with the next batch, or separately after actors.MarksDelay.
 func (e *entityActor) mark(c *Call) {
 	c.Finish(actors.Answer{})
 	m, ok := e.machine.(marker)
@@ -38,7 +38,7 @@ func (e *entityActor) mark(c *Call) {
 	}
 	e.loose = true
 	now := e.lease.host.Now()
-	e.runAfter(now.Add(marksWrite).Truncate(marksTick).Sub(now), (*entityActor).writeMarks)
+	e.runAfter(now.Add(actors.MarksDelay).Truncate(marksTick).Sub(now), (*entityActor).writeMarks)
 }
 
 func (e *entityActor) writeMarks() {

@@ -23,9 +23,8 @@ const QueueContents actors.RequestKind = 1 << 20
 type Read struct {
 	Kind actors.RequestKind
 	Part []byte // the requested part, for a Configuration that another node reads
-	// News is set for a read that passes on a change of this term. Like the events themselves, it needs no confirmation
-	// that this node still leads the shard.
-	News bool
+	// Unconfirmed saves the ReadIndex, for a reader that catches up when the shard has a new leader.
+	Unconfirmed bool
 
 	Seq       uint64 // seq of the state that was read
 	Config    *centre.Config
@@ -91,16 +90,12 @@ func (h *Host) viewOf(m entity.Machine, self id.ID, k id.Kind) event.Message {
 
 // show answers a read when the state that it has read is committed.
 func (e *entityActor) show(c *Call) {
-	if !e.exists() {
-		e.answer(c, actors.Answer{Refusal: entity.ErrUnknownEntity})
-		return
-	}
 	a, err := e.readCommitted(c)
 	if err != nil {
 		e.lease.host.Log.Error("the view of an entity failed", "kind", e.ref.Kind, "entity", e.ref, "err", err)
 		a = actors.Answer{Err: actors.ErrInternal}
 	}
-	if c.Read.News && e.reads == nil { // otherwise a new subscriber could get an older view after this one
+	if c.Read.Unconfirmed && e.reads == nil { // otherwise a new subscriber could get an older view after this one
 		e.answerUnconfirmed(c, a)
 		return
 	}
@@ -108,6 +103,9 @@ func (e *entityActor) show(c *Call) {
 }
 
 func (e *entityActor) readCommitted(c *Call) (a actors.Answer, err error) {
+	if !e.exists() {
+		return actors.Answer{Refusal: entity.ErrUnknownEntity}, nil
+	}
 	defer func() {
 		if r := recover(); r != nil {
 			err = fmt.Errorf("%w: panic: %v", actors.ErrInternal, r)

@@ -36,6 +36,8 @@ type follow struct {
 		cursor uint64 // last event that was delivered
 		heard  uint64 // newest attachment that has started
 		ended  bool
+		term   uint64 // of the leader that has answered last
+		marks  recentMarks
 	}
 }
 
@@ -120,7 +122,7 @@ func (f *follow) receive(gen uint64, m *message) {
 	case kindView:
 		f.notify(gen, func() { f.to.View(view) })
 	case kindPush:
-		f.notify(gen, func() { f.to.Volatile(m.volatile) })
+		f.volatile(gen, m.volatile)
 	case kindLost:
 		f.Lost(gen, m.err)
 	}
@@ -139,6 +141,7 @@ func (f *follow) opened(gen, term, seq uint64, view event.Message) {
 	f.notify(gen, func() {
 		f.mu.heard, f.mu.cursor = gen, max(f.mu.cursor, seq)
 		f.to.Opened(term, f.mu.cursor, view)
+		f.repeatMarks(term)
 	})
 }
 
@@ -147,6 +150,7 @@ func (f *follow) resumed(gen, term, seq uint64, behind actors.EventBatch, view e
 		behind = behind.After(f.mu.cursor)
 		f.mu.heard, f.mu.cursor = gen, max(f.mu.cursor, seq)
 		f.to.Resumed(term, f.mu.cursor, behind, view)
+		f.repeatMarks(term)
 	})
 }
 
@@ -198,7 +202,7 @@ func (i *localListener) Opened(term, seq uint64, view event.Message) {
 }
 func (i *localListener) Events(t actors.EventBatch) { i.f.events(i.gen, t) }
 func (i *localListener) View(view event.Message)    { i.f.notify(i.gen, func() { i.f.to.View(view) }) }
-func (i *localListener) Volatile(v actors.Volatile) { i.f.notify(i.gen, func() { i.f.to.Volatile(v) }) }
+func (i *localListener) Volatile(v actors.Volatile) { i.f.volatile(i.gen, v) }
 func (i *localListener) Lost(err error)             { i.f.Lost(i.gen, err) }
 
 func (i *localListener) Resumed(term, seq uint64, behind actors.EventBatch, view event.Message) {

@@ -92,13 +92,11 @@ func (m *marks) keep(k markKey, v actors.Volatile, now time.Time) {
 	if !there && len(m.mu.of) >= maxMarks {
 		return
 	}
-	v.Delivered, v.Seen = max(v.Delivered, old.v.Delivered), max(v.Seen, old.v.Seen)
-	v.DeliveredPub, v.SeenPub = max(v.DeliveredPub, old.v.DeliveredPub), max(v.SeenPub, old.v.SeenPub)
 	since := now
 	if there {
 		since = old.since
 	}
-	m.mu.of[k] = delayedMark{v, since}
+	m.mu.of[k] = delayedMark{v.HighestMarks(old.v), since}
 }
 
 // flush sends the waiting marks.

@@ -31,13 +31,15 @@ type publisher struct {
 
 // topic is an entity with subscribers.
 type topic struct {
-	ref   id.Ref
-	subs  map[*Subscription]bool
-	marks []actors.Volatile // last marks of each participant, for later subscribers
-	pages []actors.Volatile // pages that the customer visited last, for later subscribers
-	shown time.Time         // when the last view was sent
-	owed  bool              // a view is scheduled
-	tries int               // consecutive failed attempts to create a view
+	ref       id.Ref
+	subs      map[*Subscription]bool
+	marks     []actors.Volatile // last marks of each participant, for later subscribers
+	pages     []actors.Volatile // pages that the customer visited last, for later subscribers
+	colleague *actors.Volatile  // the last KindColleague, for later subscribers
+	seq       uint64            // of the last event that was published
+	shown     time.Time         // when the last view was sent
+	owed      bool              // a view is scheduled
+	tries     int               // consecutive failed attempts to create a view
 }
 
 // Subscription is one subscriber. It first receives the committed view, or the events after its cursor, and then every later
@@ -88,7 +90,10 @@ func (p *publisher) open(t *topic, sub *Subscription) {
 	c := entityactor.ViewCall(entityactor.InternalCall, t.ref, l.host.Now().Add(viewWait), func(view event.Message, seq uint64, a actors.Answer) {
 		l.tell(func(s *shardActor) { s.publisher.opened(t, sub, view, seq, a) })
 	})
-	c.Read.News = t.ref.Kind == id.Conversation && l.first.has(t.ref.ID) // as if the subscription had begun with that batch
+	// A subscription catches up when it finds the leader. So it needs no ReadIndex if it is as if it had begun with the
+	// first batch, or before it.
+	isNew := t.ref.Kind == id.Conversation && l.first.has(t.ref.ID)
+	c.Read.Unconfirmed = isNew || l.host.Types[t.ref.Kind].Awaited
 	p.s.take(c)
 }
 
@@ -117,7 +122,7 @@ func (p *publisher) opened(t *topic, sub *Subscription, view event.Message, seq 
 		p.drop(t, sub)
 		sub.Lost(a.Err)
 		return
-	case sub.after > 0 && sub.after <= seq && seq-sub.after <= maxResume:
+	case sub.after > 0 && sub.after <= seq && seq-sub.after <= maxResume && p.sendsEvents(t.ref.Kind):
 		p.resume(t, sub, view, seq)
 		return
 	}
@@ -139,6 +144,12 @@ func (p *publisher) begin(t *topic, sub *Subscription, seq uint64, tell func()) 
 	sub.kept, sub.many = nil, 0
 	for _, k := range kept {
 		sub.events(k)
+	}
+	if seq < t.seq { // the view of the later events may have been sent meanwhile
+		p.scheduleView(t)
+	}
+	if t.colleague != nil {
+		sub.to.Volatile(*t.colleague)
 	}
 	for _, m := range t.marks {
 		sub.to.Volatile(m)
@@ -179,21 +190,61 @@ func (p *publisher) follow(b *journal.Batch) {
 	if t == nil {
 		return
 	}
+	how := p.publication(b.Entity.Kind, list)
+	t.seq = list.Last()
 	for sub := range t.subs {
-		if sub.opening {
-			if sub.many += len(b.Events); sub.many < maxCatchUp {
-				sub.kept = append(sub.kept, list)
-			}
-			continue
+		switch {
+		case sub.opening:
+			sub.keep(list, how)
+		case how&entity.AsEvent != 0:
+			sub.events(list)
 		}
-		if sub.events(list); sub.gone.Load() {
+		if sub.gone.Load() {
 			p.drop(t, sub)
 		}
 	}
 	if err := list.Err(); err != nil {
 		p.s.log().Error("events cannot be sent to subscribers", "entity", b.Entity, "err", err)
 	}
-	p.scheduleView(t)
+	if how&entity.InViewNow != 0 {
+		p.sendView(t)
+	} else if how&entity.InNextView != 0 {
+		p.scheduleView(t)
+	}
+}
+
+// publication returns how subscribers learn of the events of a batch.
+func (p *publisher) publication(k id.Kind, list actors.EventBatch) (how entity.Publication) {
+	host := p.s.lease.host
+	of := host.Types[k].Publication
+	if of == nil {
+		return entity.AsEvent | entity.InNextView
+	}
+	events, err := list.Decoded()
+	if err != nil {
+		return entity.InNextView
+	}
+	for i := range events {
+		how |= of(events[i].Body, host.ShardNode.ClusterVersion())
+	}
+	return how
+}
+
+// sendsEvents reports whether subscribers get the events of a kind of entity.
+func (p *publisher) sendsEvents(k id.Kind) bool {
+	of := p.s.lease.host.Types[k].Publication
+	return of == nil || of(nil, 0)&entity.AsEvent != 0
+}
+
+// keep stores the events of a subscription that is opening.
+func (sub *Subscription) keep(list actors.EventBatch, how entity.Publication) {
+	if how&entity.AsEvent == 0 {
+		return
+	}
+	sub.many += len(list.Raw())
+	if sub.many < maxCatchUp {
+		sub.kept = append(sub.kept, list)
+	}
 }
 
 // scheduleView schedules the view that is sent after events of agents and queues. Several events share one view.
@@ -230,7 +281,7 @@ func (p *publisher) publishView(t *topic) {
 
 func (p *publisher) sendView(t *topic) {
 	l := p.s.lease
-	c := entityactor.ViewCall(entityactor.InternalCall, t.ref, l.host.Now().Add(viewWait), func(view event.Message, _ uint64, a actors.Answer) {
+	c := entityactor.ViewCall(entityactor.InternalCall, t.ref, l.host.Now().Add(viewWait), func(view event.Message, seq uint64, a actors.Answer) {
 		l.tell(func(s *shardActor) {
 			if a.Err != nil || a.Refusal != nil {
 				s.publisher.retryView(t, a)
@@ -243,9 +294,12 @@ func (p *publisher) sendView(t *topic) {
 					sub.to.View(view)
 				}
 			}
+			if seq < t.seq { // subscribers drop a view that an event has overtaken
+				s.publisher.scheduleView(t)
+			}
 		})
 	})
-	c.Read.News = true
+	c.Read.Unconfirmed = true
 	p.s.take(c)
 }
 
@@ -286,8 +340,10 @@ func (p *publisher) volatile(r id.Ref, v actors.Volatile) {
 		return
 	}
 	switch v.Kind {
-	case kindMarks:
+	case actors.KindMarks:
 		t.storeMarks(v)
+	case actors.KindColleague:
+		t.colleague = &v
 	case actors.KindVisit:
 		t.pages = append(t.pages[max(0, len(t.pages)-actors.MaxVisits+1):], v)
 	}
@@ -297,8 +353,6 @@ func (p *publisher) volatile(r id.Ref, v actors.Volatile) {
 		}
 	}
 }
-
-const kindMarks = "marks" // a kind of Volatile
 
 // marksKept is the maximum number of participants whose marks a topic keeps.
 const marksKept = 64
@@ -310,10 +364,7 @@ func (t *topic) storeMarks(v actors.Volatile) {
 		t.marks = append(t.marks[max(0, len(t.marks)-marksKept+1):], v)
 		return
 	}
-	m := t.marks[at]
-	v.Delivered, v.Seen = max(v.Delivered, m.Delivered), max(v.Seen, m.Seen)
-	v.DeliveredPub, v.SeenPub = max(v.DeliveredPub, m.DeliveredPub), max(v.SeenPub, m.SeenPub)
-	t.marks[at] = v
+	t.marks[at] = v.HighestMarks(t.marks[at])
 }
 
 func (p *publisher) cancel(r id.Ref, sub *Subscription) {

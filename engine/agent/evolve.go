@@ -107,12 +107,16 @@ func (m *Machine) applySignIn(body *agt.Event) {
 	}
 }
 
+func reservationOf(ev *agt.Reserved, at int64) *agt.Reservation {
+	return &agt.Reservation{
+		R: ev.R, Conversation: ev.Conversation, N: ev.N, Queue: ev.Queue, Weight: ev.Weight, Since: at, Until: ev.Until,
+		Forced: ev.Forced, LeaseMs: ev.LeaseMs, ByName: ev.ByName, Ask: ev.Ask, Ticket: ev.Ticket,
+	}
+}
+
 func (m *Machine) reserved(ev *agt.Reserved, at int64) {
 	r := id.FromBytes(ev.R)
-	m.reservations[r] = &agt.Reservation{
-		R: ev.R, Conversation: ev.Conversation, N: ev.N, Queue: ev.Queue, Weight: ev.Weight,
-		Since: at, Until: ev.Until, Forced: ev.Forced, LeaseMs: ev.LeaseMs, ByName: ev.ByName, Ask: ev.Ask, Ticket: ev.Ticket,
-	}
+	m.reservations[r] = reservationOf(ev, at)
 	m.touch(rowReservation, r[:])
 	if ev.Ask == agt.Ask_TAKE_PART {
 		return

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"google.golang.org/protobuf/proto"
 	"pgregory.net/rapid"
 
 	"parley/engine/agent"
@@ -229,6 +230,7 @@ func TestAgentIsItsModel(t *testing.T) {
 		m := &model{now: s.Now, sessions: map[uint64]bool{}, released: map[uint64]time.Time{}}
 		rs := rapid.Uint64Range(1, 12)
 		var heard []id.ID
+		follower := view(s)
 		run := func(by event.Author, c *agt.Command) error {
 			before := len(s.Log)
 			out, err := s.Command(by, c)
@@ -450,9 +452,24 @@ func TestAgentIsItsModel(t *testing.T) {
 				if err := s.Check(); err != nil {
 					t.Fatal(err)
 				}
+				follower = followed(s, follower)
+				if !proto.Equal(follower, v) {
+					t.Fatalf("a subscriber has %v\nview %v", follower, v)
+				}
 			},
 		})
 	})
+}
+
+// followed returns what a subscriber makes of an earlier view, with all that the agent has published since.
+func followed(s *stage.Stage, v *agt.View) *agt.View {
+	for _, e := range s.Log[v.Version:] {
+		if s.Type.Publication(e.Body, entity.Version) != entity.AsEvent {
+			return view(s)
+		}
+		v = agent.ApplyTo(v, &e)
+	}
+	return v
 }
 
 // lowest reads the small number an identifier of a test was made from.

@@ -97,6 +97,7 @@ func Type() entity.Type {
 		Since:   since,
 
 		IgnoresDone: ignoresDone,
+		Publication: publication,
 	}
 }
 

@@ -164,6 +164,16 @@ const (
 	ServesQueue         // its state tells what an agent can take
 )
 
+// Publication is the set of ways in which the subscribers of an entity learn of an event.
+type Publication uint8
+
+// The ways of a Publication.
+const (
+	AsEvent    Publication = 1 << iota // they get the event; all events of a kind of entity are sent, or none
+	InNextView                         // they get a view within Type.ViewEvery
+	InViewNow                          // they get a view at once
+)
+
 // Type describes a kind of entity to its host.
 type Type struct {
 	Kind      id.Kind
@@ -185,6 +195,10 @@ type Type struct {
 	EmptyView func() event.Message
 	ViewEvery time.Duration // at most this often a view follows events; 0 = subscribers get events alone
 	Awaited   bool          // it can be subscribed to before its first event, and the subscription begins with EmptyView
+
+	// Publication returns how subscribers learn of an event, or of an unknown one if body is nil. Without it they get
+	// each event, and the next view if there is a ViewEvery.
+	Publication func(body event.Message, clusterVersion uint32) Publication
 
 	// Connected and Disconnected make the commands that tell an entity of a client's session that lives, or was lost some time
 	// ago. nil: the kind has no sessions.

@@ -70,7 +70,17 @@ func Type() entity.Type {
 		Routing:    entity.HoldsQueue,
 		Since:      since,
 		Creates:    func(event.Message) bool { return true },
+
+		Publication: publication,
 	}
+}
+
+// publication sends no events. Every gateway follows every queue, and needs only the digest.
+func publication(body event.Message, _ uint32) entity.Publication {
+	if m, _ := body.(*que.Event); m.GetStaffingChanged() != nil {
+		return entity.InViewNow // customers are told whether anybody is there
+	}
+	return entity.InNextView
 }
 
 // Wake returns zero. The longest wait is a deadline of the conversation, and the end of an exclusion is handled by the

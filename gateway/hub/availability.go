@@ -7,10 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	"parley/engine/centre"
-	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/que"
 	"parley/engine/queue"
@@ -260,18 +257,4 @@ func (ls *queueStates) digestOf(q id.ID) *que.Digest {
 		return nil
 	}
 	return l.newest()
-}
-
-// events applies events about the agents of a queue to its digest, because the next digest may come a second later.
-func (l *queueState) events(events []event.Event) {
-	for i := range events {
-		body, _ := events[i].Body.(*que.Event)
-		if e := body.GetStaffingChanged(); e != nil {
-			if old := l.newest(); old != nil {
-				d := proto.CloneOf(old)
-				d.Unstaffed, d.Free = !e.Staffed, d.Free && e.Staffed
-				l.view(d)
-			}
-		}
-	}
 }

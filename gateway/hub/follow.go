@@ -42,7 +42,7 @@ type Follow struct {
 	topic *topic
 	sub   Subscriber
 	agent bool
-	tab   string // of an agent who has the conversation on the screen; guarded by the session's lock
+	tab   string // of the page that colleagues were told shows the conversation; guarded by the session's lock
 }
 
 // Cursor is a session's position in a conversation.
@@ -269,23 +269,6 @@ func (f *Follow) Show() {
 func (f *Follow) Close() {
 	f.Viewing(false, id.ID{})
 	f.topic.drop(f)
-}
-
-// tabDigits are enough to tell the pages of one agent apart.
-const tabDigits = 8
-
-// Viewing implements command.FollowedConversation.
-func (f *Follow) Viewing(on bool, session id.ID) {
-	f.sub.Lock()
-	tab := f.tab
-	if f.tab = ""; on {
-		f.tab = session.String()[len(session.String())-tabDigits:]
-		tab = f.tab
-	}
-	f.sub.Unlock()
-	if tab != "" {
-		f.topic.feed.hub.Backend.Volatile(f.Conv, actors.Volatile{By: f.sub.Author(), Kind: "viewing", On: on, Text: tab})
-	}
 }
 
 // Peek reports whether the inbox allows agents to see text while it is typed.

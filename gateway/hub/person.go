@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"parley/actors"
+	"parley/engine/agent"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
@@ -158,7 +159,7 @@ func (p *person) events(events []event.Event) {
 		switch m := events[i].Body.(type) {
 		case *agt.Event:
 			changed = true
-			p.mu.agent = applyAgentEvent(p.mu.agent, &events[i], m)
+			p.mu.agent = agent.ApplyTo(p.mu.agent, &events[i])
 		case *ctc.Event:
 			changed = changed || m.GetStarting() != nil || m.GetTakenOver() != nil || m.GetJoined() != nil
 			if s := m.GetStarting(); s != nil {
@@ -179,7 +180,9 @@ func (p *person) events(events []event.Event) {
 // maxStarted is the maximum number of started conversations that are remembered for a contact.
 const maxStarted = 20
 
-func (p *person) skipped()                 {}
+// skipped opens the subscription again, for a view with the events that were dropped.
+func (p *person) skipped() { p.feed.open() }
+
 func (p *person) volatile(actors.Volatile) {}
 
 // lost marks the person as ended. A session that starts a conversation subscribes again.

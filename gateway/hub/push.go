@@ -69,7 +69,10 @@ func (t *topic) relay(scope *wire.Scope, v actors.Volatile) {
 		t.push(protocol.Push{Ev: "typing", Conv: t.name(), Body: typing}, func(f *Follow) bool {
 			return colleagues(f) || !v.Note && customers(f)
 		})
+	case actors.KindColleague:
+		t.mu.shared = true
 	case "viewing":
+		t.mu.shared = t.mu.shared || v.By.ID != id.FromBytes(t.mu.view.GetAgent()) // a new leader has no KindColleague
 		t.push(protocol.Push{Ev: "viewing", Conv: t.name(), Body: protocol.ViewingPush{Who: wire.Author(scope, v.By), On: v.On, Tab: v.Text}},
 			colleagues)
 	case "peek":
@@ -86,7 +89,7 @@ func (t *topic) relay(scope *wire.Scope, v actors.Volatile) {
 		}
 	case actors.KindVisit:
 		t.visited(v)
-	case "marks":
+	case actors.KindMarks:
 		t.mark(v)
 	}
 }

@@ -159,6 +159,7 @@ func (l *queueState) showPositions() {
 }
 
 func (l *queueState) opened(m event.Message)   { l.view(m) }
+func (l *queueState) events([]event.Event)     {}
 func (l *queueState) skipped()                 {}
 func (l *queueState) volatile(actors.Volatile) {}
 func (l *queueState) lost(error)               {}

@@ -29,6 +29,9 @@ type topic struct {
 		read    *conv.Mark // the customer's own mark; nil if there is none
 		merged  bool       // whether the last known view was closed by a merge
 		follows []*Follow
+
+		shared    bool // an agent beside the owner has followed, on any node
+		announced bool // this node has told the others so
 	}
 }
 
@@ -73,6 +76,7 @@ func (t *topic) add(f *Follow) {
 	t.showPositionTo(f)
 	t.showVisits(f)
 	t.watch()
+	t.announceColleague()
 }
 
 // settle makes a follow live, or informs its session that it has to catch up. The lock must be held.
@@ -126,6 +130,7 @@ func (t *topic) opened(m event.Message) {
 	t.mu.waiting.update(v)
 	t.watch()
 	t.reportMerge()
+	t.announceColleague()
 	for _, f := range t.mu.follows {
 		f.sub.Lock()
 		f.Stale = f.Stale || missed
@@ -259,6 +264,7 @@ func (t *topic) changed(before *conv.View) {
 	}
 	if moved {
 		t.showVisits(nil)
+		t.announceColleague()
 	}
 	if before.DeletedAt != v.DeletedAt || before.ErasedAt != v.ErasedAt || before.Messages == 0 && v.Messages > 0 {
 		for _, f := range t.mu.follows {

@@ -194,7 +194,10 @@ func (s *Session) leave() {
 	if c := s.caller.Load(); c != nil && c.Role == service.Customer {
 		s.server.Hub.UnfollowAvailability(c.Inbox, s)
 	}
-	for _, p := range follows {
+	for c, p := range follows {
+		if p.follow.View().GetStatus() == conv.Status_CLOSED { // it has no sessions
+			delete(live, id.Ref{Kind: id.Conversation, ID: c})
+		}
 		p.follow.Close()
 	}
 	draining, outage := s.server.draining()

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/engine/agent"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
@@ -171,21 +172,29 @@ func (w *watcher) notify(view *agt.View, x *notification) {
 	}
 }
 
-// agentSink receives the views of the watcher's agent. A view is published within a quarter of a second after an event, which is
-// soon enough.
+// agentSink keeps the view of the watcher's agent current.
 type agentSink struct{ *watcher }
 
 // Opened implements actors.Sink.
 func (p agentSink) Opened(view event.Message) { p.View(view) }
 
 // Events implements actors.Sink.
-func (p agentSink) Events([]event.Event) {}
+func (p agentSink) Events(events []event.Event) {
+	p.mu.Lock()
+	for i := range events {
+		p.mu.view = agent.ApplyTo(p.mu.view, &events[i])
+	}
+	p.mu.Unlock()
+	p.wake()
+}
 
 // View implements actors.Sink.
 func (p agentSink) View(view event.Message) {
 	if v, ok := view.(*agt.View); ok {
 		p.mu.Lock()
-		p.mu.view = v
+		if v.Version >= p.mu.view.GetVersion() {
+			p.mu.view = v
+		}
 		p.mu.Unlock()
 		p.wake()
 	}

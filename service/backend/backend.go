@@ -61,7 +61,7 @@ type Backend interface {
 
 // Await sends a command and waits for its answer. If ctx ends first, the answer has its error.
 func Await(ctx context.Context, b Backend, a actors.Ask) actors.Answer {
-	recordEntity(ctx, a.Target, nil)
+	recordEntity(ctx, EntityRead{Ref: a.Target}, nil)
 	done := make(chan actors.Answer, 1)
 	a.Done = func(answer actors.Answer) { done <- answer }
 	timer, after := stages.BeginCall(ctx)

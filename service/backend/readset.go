@@ -13,11 +13,19 @@ import (
 
 // ReadSet collects what a command reads beside the configuration. Its fields may be used when the command has ended.
 type ReadSet struct {
+	Unconfirmed bool // its views are read as with actors.ViewRead.Unconfirmed; set it before the command
+
 	mu       sync.Mutex
-	Entities []id.Ref
+	Entities []EntityRead
 	Queries  []event.Message // requests to the indexes, such as a *listing.Query
 	Answers  []event.Message // of the nodes to these
 	Failed   bool            // an entity could not be reached, and the command may have left it out
+}
+
+// EntityRead is one read of an entity.
+type EntityRead struct {
+	id.Ref
+	Seq uint64 // of the last event in the view that was read; 0 for other reads
 }
 
 type readSetKey struct{}
@@ -28,12 +36,12 @@ func WithReadSet(ctx context.Context) (context.Context, *ReadSet) {
 	return context.WithValue(ctx, readSetKey{}, s), s
 }
 
-func recordEntity(ctx context.Context, ref id.Ref, err error) {
+func recordEntity(ctx context.Context, read EntityRead, err error) {
 	if s, ok := ctx.Value(readSetKey{}).(*ReadSet); ok {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		_, refused := errors.AsType[*entity.Refusal](err)
-		s.Entities, s.Failed = append(s.Entities, ref), s.Failed || err != nil && !refused
+		s.Entities, s.Failed = append(s.Entities, read), s.Failed || err != nil && !refused
 	}
 }
 
@@ -42,15 +50,20 @@ type Recording struct{ Backend }
 
 // View implements Backend.
 func (r Recording) View(ctx context.Context, ref id.Ref) (event.Message, error) {
-	view, err := r.Backend.View(ctx, ref)
-	recordEntity(ctx, ref, err)
+	s, recorded := ctx.Value(readSetKey{}).(*ReadSet)
+	if !recorded {
+		return r.Backend.View(ctx, ref)
+	}
+	read := &actors.ViewRead{Unconfirmed: s.Unconfirmed}
+	view, err := r.Backend.View(actors.WithViewRead(ctx, read), ref)
+	recordEntity(ctx, EntityRead{ref, read.Seq}, err)
 	return view, err
 }
 
 // History implements Backend.
 func (r Recording) History(ctx context.Context, h actors.History) ([]event.Event, error) {
 	events, err := r.Backend.History(ctx, h)
-	recordEntity(ctx, h.Target, err)
+	recordEntity(ctx, EntityRead{Ref: h.Target}, err)
 	return events, err
 }
 
