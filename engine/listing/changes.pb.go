@@ -218,6 +218,7 @@ type Change struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Kind  uint32                 `protobuf:"varint,1,opt,name=kind,proto3" json:"kind,omitempty"` // an id.Kind
 	Id    []byte                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	Seq   uint64                 `protobuf:"varint,14,opt,name=seq,proto3" json:"seq,omitempty"` // of the entity's last event after the change; 0 = unknown
 	// Of a conversation.
 	Contact       []byte      `protobuf:"bytes,3,opt,name=contact,proto3" json:"contact,omitempty"`
 	Owner         []byte      `protobuf:"bytes,4,opt,name=owner,proto3" json:"owner,omitempty"`   // as in Query; while it waits, the agent who had it last
@@ -276,6 +277,13 @@ func (x *Change) GetId() []byte {
 		return x.Id
 	}
 	return nil
+}
+
+func (x *Change) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
 }
 
 func (x *Change) GetContact() []byte {
@@ -377,10 +385,11 @@ const file_engine_listing_changes_proto_rawDesc = "" +
 	"\x03gap\x18\x03 \x01(\bR\x03gap\x12\x12\n" +
 	"\x04more\x18\x04 \x01(\bR\x04more\x120\n" +
 	"\achanges\x18\x05 \x03(\v2\x16.parley.listing.ChangeR\achanges\x12\x16\n" +
-	"\x06shards\x18\x06 \x03(\rR\x06shards\"\xc9\x02\n" +
+	"\x06shards\x18\x06 \x03(\rR\x06shards\"\xdb\x02\n" +
 	"\x06Change\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\rR\x04kind\x12\x0e\n" +
-	"\x02id\x18\x02 \x01(\fR\x02id\x12\x18\n" +
+	"\x02id\x18\x02 \x01(\fR\x02id\x12\x10\n" +
+	"\x03seq\x18\x0e \x01(\x04R\x03seq\x12\x18\n" +
 	"\acontact\x18\x03 \x01(\fR\acontact\x12\x14\n" +
 	"\x05owner\x18\x04 \x01(\fR\x05owner\x12\x16\n" +
 	"\x06agents\x18\x05 \x03(\fR\x06agents\x12\x16\n" +

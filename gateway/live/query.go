@@ -64,7 +64,7 @@ type query struct {
 	due       time.Time          // of the next read; zero: none is planned
 	timer     *time.Timer
 	queue     *readQueue
-	queued    bool // it waits in queue
+	queued    bool // it waits in queue, whose lock guards this
 }
 
 func (r *Registry) queryFor(key queryKey, request *request, who *reader) *query {
@@ -84,9 +84,7 @@ func (r *Registry) queryFor(key queryKey, request *request, who *reader) *query 
 func (q *query) close() {
 	delete(q.registry.mu.queries, q.key)
 	q.setDependencies(dependencies{})
-	if q.timer != nil {
-		q.timer.Stop()
-	}
+	q.stopTimer()
 	if q.cancel != nil {
 		q.cancel()
 	}
@@ -110,18 +108,37 @@ func (q *query) schedule(at time.Time) {
 	if q.due.IsZero() || at.Before(q.due) {
 		q.due = at
 	}
-	if delay := q.due.Sub(q.registry.env.Now()); q.timer == nil {
-		q.timer = time.AfterFunc(delay, q.enqueue)
-	} else {
+	delay := q.due.Sub(q.registry.env.Now())
+	switch {
+	case delay <= 0: // after a restart, the timers of tens of thousands would each wait for the lock
+		q.stopTimer()
+		q.enqueue()
+	case q.timer == nil:
+		q.timer = time.AfterFunc(delay, q.becomeDue)
+	default:
 		q.timer.Reset(delay)
 	}
 }
 
-// enqueue is called without the lock when a read is due.
-func (q *query) enqueue() {
+func (q *query) stopTimer() {
+	if q.timer != nil {
+		q.timer.Stop()
+	}
+}
+
+// becomeDue is called by the timer, without the lock.
+func (q *query) becomeDue() {
+	if !q.registry.isHolding() {
+		q.queue.add(q)
+		return
+	}
 	q.registry.mu.Lock()
 	defer q.registry.mu.Unlock()
-	if q.isRenewal() && q.registry.isHolding() {
+	q.enqueue()
+}
+
+func (q *query) enqueue() {
+	if q.registry.isHolding() && q.isRenewal() {
 		q.registry.hold(q)
 		return
 	}
@@ -142,9 +159,11 @@ func (q *query) isRenewal() bool {
 	return true
 }
 
-// run reads the query as one of its subscribers, and sends the result. It releases the lock during the read.
+// run reads the query as one of its subscribers, and sends the result. It takes the lock, except during the read.
 func (q *query) run() {
 	r := q.registry
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	r.applyConfig() // so that the read probably meets the same version in the index
 	if r.ctx.Err() != nil || q.cancel != nil || q.due.IsZero() || len(q.subscriptions) == 0 {
 		return
@@ -152,9 +171,10 @@ func (q *query) run() {
 	r.tasks.Add(1)
 	defer r.tasks.Done()
 	var client *Client
+	isUpdate := q.failures == 0
 	for s := range q.subscriptions {
 		client = s.client
-		break
+		isUpdate = isUpdate && s.hasResult && s.firstRead <= q.reads
 	}
 	ctx, cancel := context.WithCancel(r.ctx)
 	defer cancel()
@@ -163,7 +183,7 @@ func (q *query) run() {
 	who, previous, configVersion := client.caller, q.result, r.mu.config.Version
 
 	r.mu.Unlock()
-	o := q.read(ctx, who, configVersion, previous)
+	o := q.read(ctx, who, configVersion, previous, isUpdate)
 	r.mu.Lock()
 
 	r.applyConfig()
@@ -214,8 +234,10 @@ func (o *outcome) setValue(value []byte, previous *result) {
 	}
 }
 
-// read runs the command. It is called without the lock.
-func (q *query) read(ctx context.Context, who *reader, configVersion uint64, previous result) (o outcome) {
+// read runs the command. It is called without the lock. isUpdate says that every subscriber has had a first value.
+func (q *query) read(
+	ctx context.Context, who *reader, configVersion uint64, previous result, isUpdate bool,
+) (o outcome) {
 	r := q.registry
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -227,6 +249,7 @@ func (q *query) read(ctx context.Context, who *reader, configVersion uint64, pre
 	ctx, cancel := context.WithTimeout(ctx, cmp.Or(q.command.Within, readWithin))
 	defer cancel()
 	ctx, read := backend.WithReadSet(ctx)
+	read.Unconfirmed = isUpdate // a new leader causes another read
 	began := r.env.Now()
 	r.metrics.reads.WithLabelValues(q.command.Name).Inc()
 	answer, err := q.command.Await(ctx, x, body)

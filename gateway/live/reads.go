@@ -1,6 +1,7 @@
 package live
 
 import (
+	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -25,20 +26,23 @@ type readKind struct {
 	takesTurns bool // see service.Command.TakesTurns
 }
 
-// readQueue has the queries of one kind whose reads are due. The lock of the registry guards it.
+// readQueue has the queries of one kind whose reads are due. Its lock may be taken while that of the registry is held.
 type readQueue struct {
 	readKind
 	registry *Registry
-	waiting  fifo.Queue[*query]
 	gauge    prometheus.Gauge // of waiting and held queries; the queues of a command share it
-	running  int              // reads that began in this period and have not ended
-	period   uint64           // how often the timer has fired
-	timer    *time.Timer      // ends the period; nil while no query waits
+	mu       struct {
+		sync.Mutex
+		waiting fifo.Queue[*query]
+		running int         // reads that began in this period and have not ended
+		period  uint64      // how often the timer has fired
+		timer   *time.Timer // ends the period; nil while no query waits
+	}
 }
 
 var queueBuffers fifo.Pool[*query]
 
-// readQueueFor returns the queue of a kind. The lock must be held.
+// readQueueFor returns the queue of a kind. The lock of the registry must be held.
 func (r *Registry) readQueueFor(kind readKind) *readQueue {
 	if r.mu.readQueues[kind] == nil {
 		r.mu.readQueues[kind] = &readQueue{readKind: kind, registry: r, gauge: r.metrics.waiting.WithLabelValues(kind.command)}
@@ -48,49 +52,55 @@ func (r *Registry) readQueueFor(kind readKind) *readQueue {
 
 // add queues a query, unless it is queued already.
 func (rq *readQueue) add(q *query) {
+	rq.mu.Lock()
+	defer rq.mu.Unlock()
 	if !q.queued {
 		q.queued = true
-		rq.waiting.Push(&queueBuffers, q)
+		rq.mu.waiting.Push(&queueBuffers, q)
 		rq.gauge.Inc()
 		rq.startReads()
 	}
 }
 
-// startReads begins as many reads as the limit allows.
+// startReads begins as many reads as the limit allows. The lock must be held.
 func (rq *readQueue) startReads() {
-	r, period := rq.registry, rq.period
+	r, period := rq.registry, rq.mu.period
 	if r.ctx.Err() != nil {
 		return
 	}
-	for rq.running < readsAtOnce && rq.waiting.Len() > 0 {
-		q := rq.waiting.Pop()
+	for rq.mu.running < readsAtOnce && rq.mu.waiting.Len() > 0 {
+		q := rq.mu.waiting.Pop()
 		rq.gauge.Dec()
-		rq.running++
+		rq.mu.running++
 		r.readers.Go(dispatch.Func(func() { rq.run(q, period) }))
 	}
-	switch waits := rq.waiting.Len() > 0; {
-	case waits && rq.timer == nil && rq.takesTurns:
-		rq.timer = time.AfterFunc(slowAfter, rq.endPeriod)
-	case !waits && rq.timer != nil && rq.timer.Stop():
-		rq.timer = nil
+	waits := rq.mu.waiting.Len() > 0
+	switch {
+	case waits && rq.mu.timer == nil && rq.takesTurns:
+		rq.mu.timer = time.AfterFunc(slowAfter, rq.endPeriod)
+	case !waits && rq.mu.timer != nil && rq.mu.timer.Stop():
+		rq.mu.timer = nil
 	}
 }
 
-// run reads a query that has left the queue in the given period. It is called without the lock, like endPeriod.
+// run reads a query that has left the queue in the given period.
 func (rq *readQueue) run(q *query, period uint64) {
-	rq.registry.mu.Lock()
-	defer rq.registry.mu.Unlock()
+	rq.mu.Lock()
 	q.queued = false
+	rq.mu.Unlock()
 	q.run()
-	if rq.period == period {
-		rq.running--
+	rq.mu.Lock()
+	defer rq.mu.Unlock()
+	if rq.mu.period == period {
+		rq.mu.running--
 		rq.startReads()
 	}
 }
 
 func (rq *readQueue) endPeriod() {
-	rq.registry.mu.Lock()
-	defer rq.registry.mu.Unlock()
-	rq.period, rq.running, rq.timer = rq.period+1, 0, nil
+	rq.mu.Lock()
+	defer rq.mu.Unlock()
+	rq.mu.period++
+	rq.mu.running, rq.mu.timer = 0, nil
 	rq.startReads()
 }

@@ -75,8 +75,8 @@ func (b batch) add(c *listing.Change) {
 
 // dependencies say which changes may change an answer.
 type dependencies struct {
-	topics       map[topic]struct{}
-	list         *listing.Query // if it was the only query to an index
+	topics       map[topic]uint64 // for oneEntity the seq up to which the answer has its changes; otherwise 0
+	list         *listing.Query   // if it was the only query to an index
 	onlyRemovals bool
 	ignoresMinor bool
 	onlyRated    bool
@@ -87,13 +87,16 @@ type dependencies struct {
 func dependenciesOf(q *query, who *reader, read *backend.ReadSet, answer []byte) dependencies {
 	cluster, viewer := q.registry.env.Backend, who.ID
 	c := cluster.Config()
-	d := dependencies{topics: map[topic]struct{}{}, onlyRemovals: q.onlyRemovals, ignoresMinor: q.ignoresMinor, onlyRated: q.onlyRated}
+	d := dependencies{topics: map[topic]uint64{}, onlyRemovals: q.onlyRemovals, ignoresMinor: q.ignoresMinor, onlyRated: q.onlyRated}
 	if d.onlyConfig = len(read.Entities)+len(read.Queries) == 0; len(read.Queries) > 0 {
 		d.on(anyGap, nil)
 	}
 	for _, ref := range read.Entities {
-		d.topics[topic{oneEntity, ref.Kind, ref.ID}] = struct{}{}
-		d.topics[gapIn(id.ShardOf(ref.Kind, ref.ID, cluster.Shards()))] = struct{}{}
+		entity := topic{oneEntity, ref.Kind, ref.ID}
+		if seq, twice := d.topics[entity]; !twice || ref.Seq < seq {
+			d.topics[entity] = ref.Seq
+		}
+		d.topics[gapIn(id.ShardOf(ref.Kind, ref.ID, cluster.Shards()))] = 0
 	}
 	if len(read.Queries) == 1 {
 		d.list, _ = read.Queries[0].(*listing.Query)
@@ -125,7 +128,7 @@ func dependenciesOf(q *query, who *reader, read *backend.ReadSet, answer []byte)
 
 func (d *dependencies) on(kind topicKind, ids ...[]byte) {
 	for _, i := range ids {
-		d.topics[topic{kind: kind, id: id.FromBytes(i)}] = struct{}{}
+		d.topics[topic{kind: kind, id: id.FromBytes(i)}] = 0
 	}
 }
 
@@ -152,7 +155,7 @@ func (d *dependencies) onList(who *reader, c *centre.Config) {
 		d.on(ofParticipant, who.ID[:])
 		d.on(ofOwner, who.ID[:])
 		for _, t := range who.scope().topics {
-			d.topics[t] = struct{}{}
+			d.topics[t] = 0
 		}
 	}
 }
@@ -195,8 +198,8 @@ func (d *dependencies) selectsAny(t topic, changes []*listing.Change) bool {
 		switch {
 		case d.onlyRemovals && !c.Removal, d.ignoresMinor && c.Minor:
 			return false
-		case t.kind == oneEntity:
-			return true
+		case t.kind == oneEntity: // changes arrive later than a read can see them
+			return c.Removal || c.Seq == 0 || c.Seq > d.topics[t]
 		case d.onlyRated:
 			return c.Score != 0 || c.Removal
 		}

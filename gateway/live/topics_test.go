@@ -68,3 +68,27 @@ func TestAMessageCausesNoReadOfATotal(t *testing.T) {
 		}
 	})
 }
+
+// Changes reach a gateway up to half a second after a read can see them.
+func TestAChangeThatAReadHasSeenCausesNoOther(t *testing.T) {
+	inRig(t, nil, func(t *testing.T, r *rig) {
+		r.open(gatewaytest.Ana, protocol.Subscribe{Cmd: "views"})
+		r.node.Connect(gatewaytest.Ana)
+		time.Sleep(5 * time.Second)
+		customer, before := id.ID{1: 7}, r.reads()
+		c := r.node.Begin(customer, "Cora", "Hello")
+		r.node.Assign(c, gatewaytest.Ana)
+		body := fmt.Appendf(nil, `{"contact":%q}`, id.Format(id.Contact, customer))
+		page := r.open(gatewaytest.Ana, protocol.Subscribe{Cmd: "card", Body: body})
+		time.Sleep(3 * time.Second)
+		if n := r.reads() - before; n != 1 {
+			t.Errorf("%d reads of a new card", n)
+		}
+
+		r.node.Converse(event.Customer(customer), c, &conv.Command{Body: &conv.Command_End{End: &conv.End{}}})
+		time.Sleep(3 * time.Second)
+		if got := fmt.Sprint(page.Result(1)); strings.Contains(got, "status:open") || !strings.Contains(got, "status:") {
+			t.Errorf("after the end, the page has %s", got)
+		}
+	})
+}

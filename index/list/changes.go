@@ -119,7 +119,8 @@ func (s *shard) recordEntity(c feed.Change) {
 		return c.Entity.Kind != answers.Shared.Kind || feed.HeaderOf(e).Kind != answersUsed
 	}
 	if l := &s.index.changes; l.recording.Load() && slices.ContainsFunc(c.Events, counts) {
-		l.add(s.number, &listing.Change{Kind: uint32(c.Entity.Kind), Id: c.Entity.ID.Bytes()})
+		last := slices.MaxFunc(c.Events, func(a, b journal.Event) int { return cmp.Compare(a.Seq, b.Seq) })
+		l.add(s.number, &listing.Change{Kind: uint32(c.Entity.Kind), Id: c.Entity.ID.Bytes(), Seq: last.Seq})
 	}
 }
 
@@ -137,7 +138,9 @@ func (s *shard) recordConversation(t *tracked, before *entry) {
 	}
 	c := s.index.changeOf(&t.entry, t.topic, lostText || before.deleted != t.entry.deleted)
 	if c.Minor = !c.Removal && sameTopics(before, &t.entry); !c.Minor && !before.id.IsZero() {
-		l.add(s.number, s.index.changeOf(before, t.topic, c.Removal))
+		left := s.index.changeOf(before, t.topic, c.Removal)
+		left.Seq = c.Seq
+		l.add(s.number, left)
 	}
 	l.add(s.number, c)
 }
@@ -161,6 +164,7 @@ func (x *Index) changeOf(e *entry, topic string, removal bool) *listing.Change {
 	c := &listing.Change{
 		Kind: uint32(id.Conversation), Id: e.id.Bytes(), Contact: e.contact.Bytes(), Owner: x.ids.id(cmp.Or(e.owner, e.returnsTo)).Bytes(), Queues: id.ListBytes(slices.Compact(queues)),
 		Status: e.status, Ticket: e.ticket, Deleted: e.deleted != 0, Unsent: e.unsent != 0, Score: int32(e.score), Removal: removal,
+		Seq: uint64(e.seq),
 	}
 	for _, n := range slices.Concat(e.agents, e.present) {
 		c.Agents = append(c.Agents, x.ids.id(n).Bytes())
