@@ -28,3 +28,22 @@ func TestHeadroom(t *testing.T) {
 		runtime.KeepAlive(scanned)
 	}
 }
+
+func TestGrowthUnderLoad(t *testing.T) {
+	const mb = 1 << 20
+	for _, c := range []struct {
+		name               string
+		scanned, allocated uint64
+		cycle              time.Duration
+		want               uint64
+	}{
+		{"calm", 200 * mb, 400 * mb, time.Minute, 400 * mb},
+		{"busy", 200 * mb, 400 * mb, 4 * time.Second, 500 * mb},
+		{"at the limit", 200 * mb, 400 * mb, time.Second, 800 * mb},
+		{"a forced collection", 200 * mb, mb, time.Millisecond, 400 * mb},
+	} {
+		if got := growthFor(c.scanned, c.allocated, c.cycle); got != c.want {
+			t.Errorf("%s: %d MB, want %d", c.name, got/mb, c.want/mb)
+		}
+	}
+}
