@@ -39,15 +39,14 @@ func (s *testCentre) rowsOf(c id.Ref) (alone, riding int) {
 	return alone, riding
 }
 
-// Marks are sent to subscribers at once and written later: with the next batch, or alone 30 s after the first of them. Clients
+// Marks are sent to subscribers at once and written later: with the next batch, or alone 5 s after the first of them. Clients
 // send marks again that were lost in a crash.
 func TestMarks(t *testing.T) {
 	centreBubble(t, 1, func(s *testCentre) {
 		c := s.begin(1)
-		defer s.everybody(0, c, 1)()
 		s.rowsOf(c)
 		s.mark(c, 1, 1, 0)
-		time.Sleep(actors.MarksDelay - 100*time.Millisecond)
+		time.Sleep(4900 * time.Millisecond)
 		s.mark(c, 1, 2, 1)
 		alone, riding := s.rowsOf(c)
 		want(t, "written early", alone+riding, 0)
@@ -56,7 +55,7 @@ func TestMarks(t *testing.T) {
 		want(t, "seen, at once", seen, 1)
 		time.Sleep(200 * time.Millisecond)
 		if alone, riding = s.rowsOf(c); alone != 1 || riding != 0 {
-			t.Errorf("after the delay: %d alone, %d riding", alone, riding)
+			t.Errorf("after 5 s: %d alone, %d riding", alone, riding)
 		}
 		s.kill()
 		delivered, seen = s.marked(c)
@@ -70,12 +69,12 @@ func TestMarks(t *testing.T) {
 
 		s.mark(c, 1, 2, 2)
 		s.writes(c, 1, "one more")
-		time.Sleep(2 * actors.MarksDelay)
+		time.Sleep(10 * time.Second)
 		if alone, riding = s.rowsOf(c); alone != 0 || riding != 1 {
 			t.Errorf("with a message: %d alone, %d riding", alone, riding)
 		}
 		s.mark(c, 1, 1, 1) // never back
-		time.Sleep(actors.MarksDelay + time.Second)
+		time.Sleep(6 * time.Second)
 		if alone, riding = s.rowsOf(c); alone+riding != 0 {
 			t.Errorf("an old mark is written: %d, %d", alone, riding)
 		}
@@ -102,7 +101,7 @@ func TestMarksOverALostBatch(t *testing.T) {
 		s.send(c, event.Customer(ref(id.Contact, 1).ID), posts("one more"))
 		time.Sleep(100 * time.Millisecond)
 		s.mark(c, 1, 1, 0)
-		time.Sleep(actors.MarksDelay - 30*time.Millisecond)
+		time.Sleep(4970 * time.Millisecond)
 		s.proxy.slower(time.Second)
 		s.proxy.set(nil)
 		close(release)
@@ -110,7 +109,7 @@ func TestMarksOverALostBatch(t *testing.T) {
 		s.proxy.slower(0)
 		s.rowsOf(c)
 		s.mark(c, 1, 2, 2)
-		time.Sleep(actors.MarksDelay + time.Second)
+		time.Sleep(6 * time.Second)
 		alone, _ := s.rowsOf(c)
 		want(t, "written", alone, 1)
 	})
@@ -130,5 +129,28 @@ func TestMarksArePushed(t *testing.T) {
 		if len(g.marks) != 1 || g.marks[0].SeenPub != 1 {
 			t.Errorf("pushed %v", g.marks)
 		}
+	})
+}
+
+// A follower would repeat marks to the next leader, so they wait longer while there is one.
+func TestMarksOfAFollowedConversation(t *testing.T) {
+	centreBubble(t, 1, func(s *testCentre) {
+		s.accepting(0)
+		c := s.begin(1)
+		s.accepts(c, 0)
+		defer s.everybody(1, c, 1)()
+		cancel := s.node.Subscribe(c, &viewRecorder{})
+		s.rowsOf(c)
+		for n := range uint64(6) {
+			s.writes(c, 1, "one more")
+			s.mark(c, 1, s.talk(c).Pub, n)
+			time.Sleep(actors.MarksDelay / 3)
+		}
+		alone, _ := s.rowsOf(c)
+		want(t, "batches of marks during a dialogue", alone, 0)
+		cancel()
+		time.Sleep(6 * time.Second)
+		alone, _ = s.rowsOf(c)
+		want(t, "when the last follower has left", alone, 1)
 	})
 }

@@ -17,15 +17,16 @@ import (
 // busy one needs are empty while it is idle. Its state includes the batches that are in flight. New commands are decided
 // immediately on this state, but an answer is sent only when everything that it depends on was committed.
 type entityActor struct {
-	lease  *Lease
-	ref    id.Ref
-	phase  phase
-	broken bool   // a batch was lost; the state is read again when all batches have ended
-	loose  bool   // rows have changed without a batch (marks)
-	panics uint8  // consecutive panics caused by commands
-	load   uint16 // number of the current load; results of earlier ones are ignored
-	box    *mailbox.Mailbox
-	ctx    actor.Context
+	lease    *Lease
+	ref      id.Ref
+	phase    phase
+	broken   bool   // a batch was lost; the state is read again when all batches have ended
+	loose    bool   // rows have changed without a batch (marks)
+	marksDue int8   // the tick at which they get a batch of their own
+	panics   uint8  // consecutive panics caused by commands
+	load     uint16 // number of the current load; results of earlier ones are ignored
+	box      *mailbox.Mailbox
+	ctx      actor.Context
 
 	machine entity.Machine
 	log     position // position of the state, including batches in flight

@@ -61,6 +61,15 @@ func (p *Pushes) Mark(conv id.ID, v actors.Volatile) {
 	}
 }
 
+// deliverMark passes marks to the leader, which may be this node. It returns false if they cannot be sent.
+func (p *Pushes) deliverMark(conv id.ID, v actors.Volatile) bool {
+	if _, leads := p.localShards.Leads(p.shardOf(conv)); leads {
+		p.localShards.Mark(conv, v)
+		return true
+	}
+	return p.lane(kindMark, conv, v)
+}
+
 const (
 	maxMarks  = 4096             // marks that wait for a leader; if there are more, clients have to send theirs again
 	marksWait = 10 * time.Second // how long they wait
@@ -106,11 +115,7 @@ func (m *marks) flush(p *Pushes, now time.Time) {
 	m.mu.of = map[markKey]delayedMark{}
 	m.mu.Unlock()
 	for k, l := range late {
-		if _, leads := p.localShards.Leads(p.shardOf(k.conv)); leads {
-			p.localShards.Mark(k.conv, l.v)
-			continue
-		}
-		if !p.lane(kindMark, k.conv, l.v) && now.Sub(l.since) < marksWait {
+		if !p.deliverMark(k.conv, l.v) && now.Sub(l.since) < marksWait {
 			m.keep(k, l.v, l.since)
 		}
 	}

@@ -41,13 +41,9 @@ func (f *follow) repeatMarks(term uint64) {
 	marks := f.mu.marks
 	f.mu.term, f.mu.marks = term, nil
 	for _, m := range marks {
-		if f.p.opts.Now().Sub(m.since) > marksKeptFor {
-			continue
-		}
-		if _, leads := f.p.localShards.Leads(f.p.shardOf(f.ref.ID)); leads {
-			f.p.localShards.Mark(f.ref.ID, m.v)
-		} else {
-			f.p.Mark(f.ref.ID, m.v)
+		now := f.p.opts.Now()
+		if now.Sub(m.since) <= marksKeptFor && !f.p.deliverMark(f.ref.ID, m.v) {
+			f.p.marks.keep(markKey{f.ref.ID, m.v.By}, m.v, now)
 		}
 	}
 }

@@ -202,6 +202,7 @@ func (s *shardActor) open(o opening, err error) {
 // take handles a call. Calls that wait for the shard to start are not in the mailbox any more, so the limit of the mailbox is
 // applied here again.
 func (s *shardActor) take(c *entityactor.Call) {
+	c.SetFollowed(s.publisher.has)
 	switch {
 	case c.Answered():
 	case s.ready:

@@ -39,6 +39,7 @@ type topic struct {
 	seq       uint64            // of the last event that was published
 	shown     time.Time         // when the last view was sent
 	owed      bool              // a view is scheduled
+	stale     bool              // a view has failed, so any event schedules one
 	tries     int               // consecutive failed attempts to create a view
 }
 
@@ -208,7 +209,7 @@ func (p *publisher) follow(b *journal.Batch) {
 	}
 	if how&entity.InViewNow != 0 {
 		p.sendView(t)
-	} else if how&entity.InNextView != 0 {
+	} else if how&entity.InNextView != 0 || t.stale {
 		p.scheduleView(t)
 	}
 }
@@ -222,7 +223,7 @@ func (p *publisher) publication(k id.Kind, list actors.EventBatch) (how entity.P
 	}
 	events, err := list.Decoded()
 	if err != nil {
-		return entity.InNextView
+		return of(nil, 0)
 	}
 	for i := range events {
 		how |= of(events[i].Body, host.ShardNode.ClusterVersion())
@@ -287,7 +288,7 @@ func (p *publisher) sendView(t *topic) {
 				s.publisher.retryView(t, a)
 				return
 			}
-			t.tries = 0
+			t.tries, t.stale = 0, false
 			s.addStaffing(t.ref, view)
 			for sub := range t.subs {
 				if !sub.opening && !sub.gone.Load() {
@@ -309,7 +310,7 @@ func (p *publisher) retryView(t *topic, a actors.Answer) {
 	p.failed(a)
 	final := a.Refusal != nil || a.Err == actors.ErrQuarantined || a.Err == actors.ErrInternal
 	if final || t.tries >= viewTries {
-		t.tries = 0
+		t.tries, t.stale = 0, true
 		return
 	}
 	if !t.owed {
@@ -373,17 +374,24 @@ func (p *publisher) cancel(r id.Ref, sub *Subscription) {
 	}
 }
 
+// has reports whether an entity has subscribers.
+func (p *publisher) has(r id.Ref) bool { return p.topics[r] != nil }
+
 func (p *publisher) drop(t *topic, sub *Subscription) {
 	delete(t.subs, sub)
 	p.s.lease.host.Metrics.subscriptions.Dec()
 	if len(t.subs) == 0 && p.topics[t.ref] == t {
 		delete(p.topics, t.ref)
+		if len(t.marks) > 0 {
+			p.s.take(entityactor.UnfollowedCall(t.ref.ID, p.s.lease.host.Now()))
+		}
 	}
 }
 
 // close informs all subscribers that this node does not lead the shard any more.
 func (p *publisher) close() {
 	for _, t := range p.topics {
+		t.marks = nil // it is too late to write them
 		for sub := range t.subs {
 			p.drop(t, sub)
 			sub.Lost(actors.ErrNotHere)

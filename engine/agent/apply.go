@@ -25,7 +25,8 @@ func publication(body event.Message, clusterVersion uint32) entity.Publication {
 }
 
 // ApplyTo returns the view after an event, and does not change v. It returns v if that is nil or has the event already.
-// The result is complete for the events of reservations. After other events the agent publishes a view.
+// After events of reservations the result is the agent's own view, except that it may keep older ended conversations
+// and expired tokens. After other events the agent publishes a view.
 func ApplyTo(v *agt.View, e *event.Event) *agt.View {
 	m, _ := e.Body.(*agt.Event)
 	if v == nil || e.Seq <= v.Version {

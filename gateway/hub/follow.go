@@ -39,10 +39,10 @@ type Subscriber interface {
 type Follow struct {
 	Conv id.ID
 	Cursor
-	topic *topic
-	sub   Subscriber
-	agent bool
-	tab   string // of the page that colleagues were told shows the conversation; guarded by the session's lock
+	topic   *topic
+	sub     Subscriber
+	agent   bool
+	viewing viewing // guarded by the lock of the topic
 }
 
 // Cursor is a session's position in a conversation.

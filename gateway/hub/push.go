@@ -70,9 +70,11 @@ func (t *topic) relay(scope *wire.Scope, v actors.Volatile) {
 			return colleagues(f) || !v.Note && customers(f)
 		})
 	case actors.KindColleague:
-		t.mu.shared = true
+		t.share()
 	case "viewing":
-		t.mu.shared = t.mu.shared || v.By.ID != id.FromBytes(t.mu.view.GetAgent()) // a new leader has no KindColleague
+		if v.By.ID != id.FromBytes(t.mu.view.GetAgent()) { // a new leader has no KindColleague
+			t.share()
+		}
 		t.push(protocol.Push{Ev: "viewing", Conv: t.name(), Body: protocol.ViewingPush{Who: wire.Author(scope, v.By), On: v.On, Tab: v.Text}},
 			colleagues)
 	case "peek":

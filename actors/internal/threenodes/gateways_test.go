@@ -110,9 +110,9 @@ func TestViewingReachesAColleagueOnAnotherNode(t *testing.T) {
 	withGateways(t, func(g *gateways) {
 		c, session := g.route(), threenodes.AgentSession(0)
 		colleague := &screen{who: event.Agent(threenodes.AgentRef(1).ID)}
-		g.hubs[2].Follow(c.ID, true, hub.Cursor{}, colleague)
-		colleague.count(viewing)
 		c.ofAgent.Viewing(true, session)
+		g.hubs[2].Follow(c.ID, true, hub.Cursor{}, colleague)
+		time.Sleep(time.Second)
 		c.ofAgent.Close()
 		if n := colleague.count(viewing); n != 2 {
 			g.T.Errorf("the colleague was told %d times that the owner came or left", n)
