@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"strconv"
 	"time"
 
@@ -120,6 +121,7 @@ func (o *outLane) write(ctx context.Context) error {
 			return nil
 		case <-o.queue.signal:
 		}
+		runtime.Gosched() // goroutines that are ready to run may have more messages for this frame
 		for msgs := o.queue.take(); msgs != nil; msgs = o.queue.take() {
 			if err := o.stream.SendMsg(&frame{lane: true, messages: msgs}); err != nil {
 				<-ctx.Done() // watch returns the reason
