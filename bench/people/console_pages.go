@@ -73,11 +73,12 @@ func wallSubscriptions(team string) []protocol.Subscribe {
 		query.CountLimit = 1
 		return subscription("list", query, "rows")
 	}
-	slowRows := func(query protocol.List) protocol.Subscribe {
+	slowRows := func(pause time.Duration, query protocol.List) protocol.Subscribe {
 		s := rows(query)
-		s.PauseMS = 15_000
+		s.PauseMS = pause.Milliseconds()
 		return s
 	}
+	nextDue := protocol.List{Sort: "due", Ended: new(false), Backlog: true, Limit: new(5), CountLimit: 1}
 	all := []protocol.Subscribe{
 		report("service_level", "", 0),
 		report("service_level", "", 30*time.Minute),
@@ -85,16 +86,17 @@ func wallSubscriptions(team string) []protocol.Subscribe {
 		report("satisfaction", team, 0),
 		report("satisfaction", team, time.Hour),
 		rows(protocol.List{Score: "bad", RatedSince: midnight(), Team: team, Limit: new(50)}),
-		rows(protocol.List{Sort: "unanswered", Kind: "live", Ended: new(false)}),
-		slowRows(protocol.List{Sort: "unanswered", Kind: "ticket", Ended: new(false)}),
-		subscription("list", protocol.List{Sort: "due", Ended: new(false), Backlog: true, CountLimit: 1}, "rows", "backlog"),
+		rows(protocol.List{Sort: "unanswered", Kind: "live", Status: "new"}),
+		slowRows(10*time.Second, protocol.List{Sort: "unanswered", Kind: "live", Status: "open"}),
+		slowRows(15*time.Second, protocol.List{Sort: "unanswered", Kind: "ticket", Ended: new(false)}),
+		subscription("list", nextDue, "rows", "backlog"),
 		subscription("list", protocol.List{Unsent: true, Column: "started", Limit: new(200)}, "rows", "more"),
 		subscription("mailboxes", protocol.Empty{}),
 		subscription("outgoing_delays", protocol.Empty{}),
 		subscription("set_aside_mails", protocol.Empty{}), // the count beside Settings, which only supervisors have
 	}
 	if team != "" {
-		all = append(all, slowRows(protocol.List{Sort: "unanswered", Team: team, Ended: new(false)}))
+		all = append(all, slowRows(15*time.Second, protocol.List{Sort: "unanswered", Team: team, Ended: new(false)}))
 		withAgents := protocol.List{Status: "open", Kind: "live", Team: team, Limit: new(1)}
 		all = append(all, subscription("list", withAgents, "total"))
 	}

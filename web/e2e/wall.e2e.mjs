@@ -436,6 +436,7 @@ test('tickets have an age, and old ones are named; a closed queue is one line wi
   const never = { zone: 'UTC', week: {}, holidays: [] };
   for (const queue of ['Support', 'Sales']) await centre.put('queue', queue, { hours: never });
   await feed.getByText(/^Support is closed: \d+ waiting/).waitFor();
+  await feed.getByText(/^Sales is closed: \d+ waiting/).waitFor(); // it may come with the next push
   await feed.getByText(/jana@example.org/).waitFor({ state: 'detached' });
   assert.equal(await page.locator('.kpi.is-bad').count(), 0);
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-closed.png` });

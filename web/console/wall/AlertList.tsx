@@ -27,11 +27,12 @@ import { mailAlerts } from './mailAlerts';
 import { outgoingAlerts } from './outgoingAlerts';
 import type { WallState } from './tiles';
 import { unseenAlerts } from './unseenAlerts';
+import { useAssignedChats } from './useAssignedChats';
 import { useRows } from './useRows';
 import { presenceLink, showsConversation } from './useScope';
 import { statesOf, useAlsoWatched } from './useWallAgents';
 
-const CHATS: ListQuery = { sort: 'unanswered', kind: 'live', ended: false };
+const WAITING: ListQuery = { sort: 'unanswered', kind: 'live', status: 'new' };
 const TICKETS: ListQuery = { sort: 'unanswered', kind: 'ticket', ended: false };
 /** Tickets get old within a day, so their list does not need to follow each message. */
 const SLOW = { pauseMs: 15_000 };
@@ -48,7 +49,8 @@ const PAGE = 30;
  */
 export function AlertList({ state, due }: { state: WallState; due: readonly ListRow[] }) {
   const { queues, summary, scope, inbox, exceeded, access, backlog, now } = state;
-  const chats = useRows({ ...CHATS, inbox });
+  const chats = useRows({ ...WAITING, inbox });
+  const assigned = useAssignedChats(inbox);
   const tickets = useRows({ ...TICKETS, inbox }, SLOW);
   // The supervisor of a team gets its conversations in other queues only with this filter.
   const ofTeam = useRows(scope?.team ? { sort: 'unanswered', ended: false, team: scope.team, inbox } : null, SLOW);
@@ -70,10 +72,10 @@ export function AlertList({ state, due }: { state: WallState; due: readonly List
   const agents = useLiveState((s) => s.agents);
   const [search] = useSearchParams();
   if (!held) hinted.current = hints(queues, statesOf(summary.alerts, agents), (p) => presenceLink(search, p));
-  const listed = [...[ofTeam, tickets, chats].flatMap((list) => list.value?.rows ?? []), ...due];
+  const listed = [...[ofTeam, tickets, assigned, chats].flatMap((list) => list.value?.rows ?? []), ...due];
   const inScope = [...new Map(listed.map((r) => [r.conv, r])).values()].filter((r) => showsConversation(scope, r));
   const owners = inScope.flatMap((r) => (r.owner && r.unanswered_since !== undefined ? r.owner.id : []));
-  useAlsoWatched(owners);
+  useAlsoWatched([...owners, ...assigned.owners]);
   if (!held) shown.current = unattended(inScope, queues, statesOf(owners, agents), now);
   const old = shown.current.filter((of) => of.row.kind === 'ticket' && !of.breached);
   const rest = new Set(old.slice(TICKETS_MOST));
@@ -101,9 +103,10 @@ export function AlertList({ state, due }: { state: WallState; due: readonly List
       {of.move && allows('conversation.assign') && <MoveAll from={of.move} name={of.about} />}
     </Line>
   );
+  const listOf = (row: ListRow) => (row.kind === 'ticket' ? tickets : row.status === 'new' ? chats : assigned);
   const conversation = (of: Unattended) => (
     <Line key={of.key} need={of} now={now} to={convPath(of.row.number, undefined, undefined, of.row.conv)}>
-      <Acts of={of} queues={queues} done={of.row.kind === 'ticket' ? tickets.refresh : chats.refresh} />
+      <Acts of={of} queues={queues} done={listOf(of.row).refresh} />
     </Line>
   );
   const lines = [
@@ -172,7 +175,7 @@ export function AlertList({ state, due }: { state: WallState; due: readonly List
         {page.pager}
       </div>
       {lines.length === 0 ? (
-        (chats.value || chats.error) && (backlog || state.backlogFailed) ? (
+        (chats.value || chats.error) && !assigned.isLoading && (backlog || state.backlogFailed) ? (
           <p className="meta" style={{ padding: 16 }}>
             {t(
               state.backlogFailed
