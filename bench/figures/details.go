@@ -4,6 +4,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"parley/bench/history"
@@ -14,10 +15,12 @@ import (
 // details are all figures but the capacity.
 type details struct {
 	origin
-	Centres  []load    `json:"centres"`
-	Figures  []figure  `json:"figures"`
-	Commands []string  `json:"commands"` // the arguments of parley bench
-	Failures []failure `json:"failures,omitempty"`
+	Centres     []load                   `json:"centres"`
+	Figures     []figure                 `json:"figures"`
+	FailoverP99 float64                  `json:"failover_p99_ms,omitempty"`
+	Growth      []*scenario.ScaleCluster `json:"growth,omitempty"`
+	Commands    []string                 `json:"commands"` // the arguments of parley bench
+	Failures    []failure                `json:"failures,omitempty"`
 }
 
 // figure is a row of the table of single loads.
@@ -45,6 +48,7 @@ func measureDetails(from origin, quick bool, run runFunc) details {
 	}
 	d.measureMessages(recorded)
 	d.measureStorage(recorded)
+	d.measureGrowth(recorded)
 	if quick {
 		d.measureCentres(100, 4*time.Second, recorded)
 	} else {
@@ -71,9 +75,27 @@ func (d *details) measureMessages(run runFunc) {
 			"deliveries a second", number(hooked.Webhook.Rate))
 	}
 	if run("failover --duration 6s", &failover) == nil && failover.Recovered != nil {
+		d.FailoverP99 = failover.Recovered.P99
 		d.add("one of three nodes is killed, **and it has no clients**", "until the next acknowledgement, p50 and p99",
 			milliseconds(failover.Recovered.P50)+" and "+milliseconds(failover.Recovered.P99))
 	}
+}
+
+func (d *details) measureGrowth(run runFunc) {
+	var scale scenario.ScaleReport
+	if run("scale", &scale) == nil {
+		d.Growth = scale.Clusters
+	}
+}
+
+// Cluster returns the largest centre on several nodes that has figures, or nil.
+func (d details) Cluster() *load {
+	for _, l := range slices.Backward(d.Centres) {
+		if l.Nodes > 1 && l.Error == "" {
+			return &l
+		}
+	}
+	return nil
 }
 
 func (d *details) measureStorage(run runFunc) {

@@ -26,7 +26,9 @@ const anyReport = `{"conversations": 500, "rate_per_s": 9574, "webhook": {"rate_
 	"kill_to_ack_ms": {"p50": 20, "p99": 64}, "per_connection": {"heap_bytes": 5120, "stack_bytes": 4096},
 	"per_conversation": {}, "queries": [{"name": "two words", "page_ms": {"p99": 26}}],
 	"servers": [{"name": "Centrifugo v6", "parley_of_it": {"rate": 0.791}},
-		{"name": "NATS JetStream v2", "parley_of_it": {"rate": 3.14}}],
+		{"name": "NATS JetStream v2", "parley_of_it": {"rate": 3.14}},
+		{"name": "NATS JetStream v2, 3 replicas", "nodes": 3, "parley_of_it": {"rate": 0.66}}],
+	"clusters": [{"name": "1 node", "growth": 1, "derived": true}, {"name": "6 nodes", "growth": 1.84, "derived": true}],
 	"small": {"agents": 500, "cores": 0.15, "peak_rss_bytes": 3e8, "ack_ms": {"p99": 2.5}, "resume_seconds": 0.9},
 	"large": {"agents": 5000, "open_conversations": 3410, "cores": 1.2, "ack_ms": {"p99": 6200}}}`
 
@@ -52,6 +54,7 @@ func (s *simulation) run(args string, report any) error {
 	}
 	s.tried = append(s.tried, size.Agents)
 	size.Rate, size.Ack.P99 = float64(size.Open)/20, 20
+	size.Offer.P50, size.Offer.P99 = 5, 50
 	size.Cores, size.PeakRSS = float64(size.Agents)/4000, float64(size.Agents)*4e5
 	switch {
 	case size.Agents <= s.most:
@@ -100,8 +103,9 @@ func TestLargestLoadThatPassesIsPublished(t *testing.T) {
 				t.Errorf("tried %v, want %v", node.tried, want)
 			}
 			// 250 messages a second for eight hours are 7.2 million, and a conversation has 18.
-			contains(t, readmeFile, "top\n"+beginMark+"One node carries **2,000 agents with 5,000 open conversations**",
-				"**400,000 conversations in a day**", tc.readme+"\n\nFor bare messages", endMark+"bottom\n")
+			contains(t, readmeFile, "top\n"+beginMark+"On ", "**2,000 agents with 5,000 open conversations**",
+				"400,000 conversations in eight", tc.readme+" |\n| Routing", "5 ms at the median, 50 ms for 99 %",
+				"within 64 ms", "1 node: 1, 6 nodes: 1.8, derived", "0.66 times with three nodes each. |\n"+endMark+"bottom\n")
 			contains(t, pageFile, "| 2,000 | 5,000 | 250 | 20 ms |", tc.page)
 			sizing := contains(t, sizingFile, "| 2,000 | 5,000 | **2 cores and 2 GB** | 0.5 cores, 800 MB |", "0.15 cores, 300 MB")
 			if bytes.Contains(sizing, []byte("\n| 3,000 |")) || bytes.Contains(sizing, []byte("\n| 5,000 |")) {
@@ -122,7 +126,7 @@ func TestFiguresKeepTheirCommitAndMachine(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	contains(t, readmeFile, beginMark+"One node carries **1,000 agents", "slow (commit c3)")
+	contains(t, readmeFile, beginMark+"On slow, at commit c3:", "**1,000 agents", "three copies. (Commit c1) |")
 	for _, file := range []string{readmeFile, pageFile, sizingFile} {
 		if text := contains(t, file); bytes.Contains(text, []byte("c2")) {
 			t.Errorf("an earlier search has stayed in %s:\n%s", file, text)
@@ -137,7 +141,7 @@ func TestNoStepPasses(t *testing.T) {
 	if err := publish(t.Context(), o, (&simulation{}).run); err == nil {
 		t.Error("no error")
 	}
-	contains(t, readmeFile, beginMark+"On one core, 1,250 agents were too many")
+	contains(t, readmeFile, beginMark+"On one core", "1,250 agents were too many")
 	contains(t, sizingFile, "---|\n"+endMark)
 }
 

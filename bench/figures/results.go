@@ -47,6 +47,8 @@ type load struct {
 	Open          int     `json:"open_conversations,omitempty"`
 	Rate          float64 `json:"rate_per_s,omitempty"`
 	AckP99        float64 `json:"ack_p99_ms,omitempty"`
+	OfferP50      float64 `json:"offer_p50_ms,omitempty"`
+	OfferP99      float64 `json:"offer_p99_ms,omitempty"`
 	Cores         float64 `json:"cores,omitempty"`
 	ClientCores   float64 `json:"client_cores,omitempty"`
 	PeakRSS       float64 `json:"peak_rss_bytes,omitempty"`
@@ -57,6 +59,7 @@ type load struct {
 func loadOf(s scenario.CentreSize, nodes int) load {
 	return load{
 		Agents: s.Agents, Nodes: nodes, Open: s.Open, Rate: s.Rate, AckP99: s.Ack.P99,
+		OfferP50: s.Offer.P50, OfferP99: s.Offer.P99,
 		Cores: s.Cores, ClientCores: s.ClientCores, PeakRSS: s.PeakRSS, ResumeSeconds: s.ResumeSeconds,
 	}
 }
@@ -80,6 +83,14 @@ func (l load) Passed() bool { return l.Error == "" && !l.Overloaded() }
 func (l load) Advice() string {
 	roundUp := func(x float64) float64 { return math.Exp2(math.Ceil(math.Log2(max(2, x)))) }
 	return fmt.Sprintf("%.0f cores and %.0f GB", roundUp(3*l.Cores), roundUp(2*l.PeakRSS/1e9))
+}
+
+// CommitOf returns a note for a figure of the README that was not measured at the commit of the search.
+func (r *results) CommitOf(commit string) string {
+	if commit == r.Search.Commit {
+		return ""
+	}
+	return " (Commit " + commit + ")"
 }
 
 // sizingRow is a run from which advice is derived.

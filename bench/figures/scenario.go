@@ -19,7 +19,7 @@ import (
 type runFunc func(args string, report any) error
 
 const (
-	scenarioTimeout = 10 * time.Minute // about twice the time of the longest scenario
+	scenarioTimeout = 15 * time.Minute // about twice the time of the longest scenario
 	peersTimeout    = 30 * time.Minute // its first run compiles the other products
 )
 

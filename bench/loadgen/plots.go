@@ -56,7 +56,7 @@ func (r *Result) line(name string, combine func([]Sample, reading) float64, read
 	for samples := range slices.Chunk(r.Timeline, len(r.Timeline)/maxPoints+1) {
 		second += len(samples)
 		if len(values(samples, read)) > 0 {
-			line.Points = append(line.Points, reporting.Point{Seconds: float64(second), Value: combine(samples, read)})
+			line.Points = append(line.Points, reporting.Point{X: float64(second), Value: combine(samples, read)})
 		}
 	}
 	return line

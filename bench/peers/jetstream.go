@@ -12,44 +12,83 @@ import (
 	"net"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/gorilla/websocket"
 
+	"parley/bench/measure"
 	"parley/bench/scenario"
 )
 
 // By default NATS listens on all addresses, and syncs every two minutes. Port -1 is any free one.
 const natsConfig = `
+server_name: %[1]s
 host: 127.0.0.1
 port: -1
-websocket { listen: "%s", no_tls: true }
-jetstream { store_dir: data, sync_interval: always }
+websocket { listen: "%[2]s", no_tls: true }
+jetstream { store_dir: %[1]s, sync_interval: always }
+%[3]s
 `
 
-// jetStream has one stream in files for all conversations. Each side publishes to a subject of its own, and subscribes to that of the other side.
+const natsClusterConfig = `cluster { name: bench, listen: "%s", routes: [%s] }`
+
+// jetStream has one stream in files for all conversations, with a replica on each server. Each side publishes to a
+// subject of its own, and subscribes to that of the other side.
 type jetStream struct {
 	sockets
-	url string
+	urls []string // to which the connections go in turn
 }
 
-func startJetStream(program string) starter {
+func startJetStream(program string, nodes int) starter {
 	return func(ctx context.Context, s *sandbox) (scenario.Protocol, error) {
-		at, err := freeAddress()
-		if err == nil {
-			err = s.write("nats.conf", natsConfig, at)
-		}
+		addresses, err := freeAddresses(2 * nodes)
 		if err != nil {
 			return nil, err
 		}
-		return &jetStream{url: "ws://" + at.String()}, s.start(ctx, s.command(program, "--config", "nats.conf"), listens(at))
+		clients, peers := addresses[:nodes], addresses[nodes:]
+		var routes []string
+		for _, at := range peers {
+			routes = append(routes, strconv.Quote("nats://"+at.String()))
+		}
+		j := &jetStream{}
+		for i, at := range clients {
+			name, cluster := measure.NodeName(i), ""
+			if nodes > 1 {
+				cluster = fmt.Sprintf(natsClusterConfig, peers[i], strings.Join(routes, ","))
+			}
+			if err := s.write(name+".conf", natsConfig, name, at, cluster); err != nil {
+				return nil, err
+			}
+			j.urls = append(j.urls, "ws://"+at.String())
+			ready := listens(at)
+			if i == nodes-1 {
+				ready = func() error { return j.createStream(ctx) }
+			}
+			if err := s.start(ctx, s.command(program, "--config", name+".conf"), ready); err != nil {
+				return nil, err
+			}
+		}
+		return j, nil
 	}
+}
+
+// createStream fails until all servers run and have a leader. It may be repeated.
+func (j *jetStream) createStream(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
+	defer cancel()
+	last := &jetStream{urls: j.urls[len(j.urls)-1:]}
+	defer last.Close()
+	s, err := last.connect(ctx)
+	if err != nil {
+		return err
+	}
+	return last.do(ctx, s, "$JS.API.STREAM.CREATE.chats", map[string]any{
+		"name": "chats", "subjects": []string{"chat.>"}, "storage": "file", "num_replicas": len(j.urls),
+	})
 }
 
 func (j *jetStream) Open(ctx context.Context, number int, got func(scenario.Side, string)) (scenario.Send, error) {
 	sides, err := j.pair(ctx, number, j.connect)
-	if err == nil && number == 0 {
-		err = j.do(ctx, sides[0], "$JS.API.STREAM.CREATE.chats", map[string]any{"name": "chats", "subjects": []string{"chat.>"}, "storage": "file"})
-	}
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +114,7 @@ func inbox(s *socket) string {
 }
 
 func (j *jetStream) connect(ctx context.Context) (*socket, error) {
-	s, err := j.dial(ctx, j.url, nil, j.read)
+	s, err := j.dial(ctx, j.urls[len(j.all)%len(j.urls)], nil, j.read)
 	if err != nil {
 		return nil, err
 	}

@@ -1,7 +1,8 @@
 //go:build linux
 
-// Command peers measures parley, the two reference relays, Centrifugo and NATS JetStream with the same load, and on request LibreDesk. Run it in
-// a checkout: go run ./bench/peers. The notes on fairness are in docs/internals/benchmarks.md.
+// Command peers measures parley, the two reference relays, Centrifugo and NATS JetStream with the same load, and on
+// request LibreDesk. parley and JetStream also run as three nodes. Run it in a checkout: go run ./bench/peers. The
+// notes on fairness are in docs/internals/benchmarks.md.
 package main
 
 import (
@@ -98,7 +99,8 @@ func (o *options) run(ctx context.Context) error {
 	}
 	var all []scenario.Contender
 	for _, s := range servers {
-		all = append(all, scenario.Contender{Name: s.name, Stores: s.stores, Measure: func(ctx context.Context) (*scenario.Report, error) { return s.measure(ctx, o.load) }})
+		measure := func(ctx context.Context) (*scenario.Report, error) { return s.measure(ctx, o.load) }
+		all = append(all, scenario.Contender{Name: s.name, Stores: s.stores, Nodes: s.nodes, Measure: measure})
 	}
 	report, err := scenario.Compare(ctx, o.rounds, o.load.Progress, all[0], all[1], all[2:]...)
 	if err != nil {
@@ -158,7 +160,7 @@ func (o *options) servers(ctx context.Context) ([]server, error) {
 		if err != nil {
 			return nil, fmt.Errorf("--libredesk: %w", err)
 		}
-		more = append(more, server{strings.TrimSpace("LibreDesk " + desk.version), "commit in PostgreSQL", desk.start})
+		more = append(more, server{strings.TrimSpace("LibreDesk " + desk.version), "commit in PostgreSQL", 1, desk.start})
 	}
 	cache, err := os.UserCacheDir()
 	if err != nil {
@@ -170,11 +172,14 @@ func (o *options) servers(ctx context.Context) ([]server, error) {
 			return nil, err
 		}
 	}
+	nats, conversations := filepath.Join(bin, "nats-server"), o.load.Conversations
 	return append([]server{
-		{"parley", "fsync", startParley(o.parley, o.load.Conversations)},
-		{"durable relay", "fsync", startRelay(o.parley, o.load.Conversations, true)},
-		{"relay in memory", "nothing", startRelay(o.parley, o.load.Conversations, false)},
-		{"Centrifugo " + centrifugoVersion, "history in memory", startCentrifugo(filepath.Join(bin, "centrifugo"))},
-		{"NATS JetStream " + natsVersion, "fsync", startJetStream(filepath.Join(bin, "nats-server"))},
+		{"parley", "fsync", 1, startParley(o.parley, 1, conversations)},
+		{"durable relay", "fsync", 1, startRelay(o.parley, conversations, true)},
+		{"relay in memory", "nothing", 1, startRelay(o.parley, conversations, false)},
+		{"Centrifugo " + centrifugoVersion, "history in memory", 1, startCentrifugo(filepath.Join(bin, "centrifugo"))},
+		{"NATS JetStream " + natsVersion, "fsync", 1, startJetStream(nats, 1)},
+		{"parley, 3 nodes", "fsync on a majority", 3, startParley(o.parley, 3, conversations)},
+		{"NATS JetStream " + natsVersion + ", 3 replicas", "fsync on a majority", 3, startJetStream(nats, 3)},
 	}, more...), nil
 }

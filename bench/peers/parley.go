@@ -9,21 +9,25 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 
 	"parley/bench/fixture"
 	"parley/bench/measure"
 	"parley/bench/reporting"
+	"parley/bench/runner"
 	"parley/bench/scenario"
+	"parley/node"
+	"parley/node/keystore"
 )
 
 // addresses is what parley prints when it is ready.
 type addresses struct {
-	URL      string `json:"url"`
+	node.Addresses
 	AdminURL string `json:"admin_url"`
 }
 
 func startAndReadAddresses(ctx context.Context, s *sandbox, cmd *exec.Cmd) (at addresses, err error) {
-	out, err := os.Create(filepath.Join(s.dir, "addresses"))
+	out, err := os.CreateTemp(s.dir, "addresses")
 	if err != nil {
 		return at, err
 	}
@@ -39,20 +43,36 @@ func startAndReadAddresses(ctx context.Context, s *sandbox, cmd *exec.Cmd) (at a
 	return at, err
 }
 
-func startParley(program string, conversations int) starter {
+func startParley(program string, nodes, conversations int) starter {
 	return func(ctx context.Context, s *sandbox) (scenario.Protocol, error) {
-		args, env := measure.ServeCommand(conversations)
-		cmd := s.command(program, append(args, "--join", "", "--data", "data")...)
-		cmd.Env = append(cmd.Env, env...)
-		at, err := startAndReadAddresses(ctx, s, cmd)
+		var first addresses
+		var urls []string
+		for i := range nodes {
+			args, env := measure.ServeCommand(conversations)
+			name := measure.NodeName(i)
+			args = append(args, "--name", name, "--data", name, "--join", first.Gossip)
+			if i > 0 {
+				args = append(args, "--keys", filepath.Join(first.Data, keystore.Folder))
+			}
+			cmd := s.command(program, args...)
+			cmd.Env = slices.Concat(cmd.Env, env, []string{"PARLEY_PEERS_REBALANCE_CLIENTS=false"})
+			at, err := startAndReadAddresses(ctx, s, cmd)
+			if err != nil {
+				return nil, err
+			}
+			if i == 0 {
+				first = at
+			}
+			urls = append(urls, at.URL)
+		}
+		if err := runner.AwaitBalance(ctx, first.OpsURL, nodes, func(string, int, int) {}); err != nil {
+			return nil, err
+		}
+		token, err := fixture.Administrator(ctx, first.URL, first.AdminURL)
 		if err != nil {
 			return nil, err
 		}
-		token, err := fixture.Administrator(ctx, at.URL, at.AdminURL)
-		if err != nil {
-			return nil, err
-		}
-		return scenario.Parley(ctx, at.URL, token, conversations)
+		return scenario.Parley(ctx, urls, token, conversations)
 	}
 }
 
@@ -66,7 +86,7 @@ func startRelay(program string, conversations int, durable bool) starter {
 		if err != nil {
 			return nil, err
 		}
-		return scenario.Parley(ctx, at.URL, "", conversations)
+		return scenario.Parley(ctx, []string{at.URL}, "", conversations)
 	}
 }
 

@@ -21,6 +21,7 @@ import (
 // server is a product that is measured.
 type server struct {
 	name, stores string
+	nodes        int
 	start        starter
 }
 
@@ -117,11 +118,24 @@ func (s *sandbox) write(name, format string, args ...any) error {
 
 // freeAddress returns an address on loopback at which nothing listens.
 func freeAddress() (*net.TCPAddr, error) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	all, err := freeAddresses(1)
 	if err != nil {
 		return nil, err
 	}
-	return l.Addr().(*net.TCPAddr), l.Close()
+	return all[0], nil
+}
+
+// freeAddresses returns several different ones.
+func freeAddresses(n int) (all []*net.TCPAddr, err error) {
+	for range n {
+		l, err := net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
+			return nil, err
+		}
+		defer l.Close()
+		all = append(all, l.Addr().(*net.TCPAddr))
+	}
+	return all, nil
 }
 
 func listens(at *net.TCPAddr) func() error {

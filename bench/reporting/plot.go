@@ -6,9 +6,10 @@ import (
 	"strings"
 )
 
-// Plot is a chart of figures over time. Both axes begin at 0.
+// Plot is a chart of figures, by default over time. Both axes begin at 0.
 type Plot struct {
 	Title, Note string
+	Unit        string // of the horizontal axis; empty: seconds
 	Lines       []Line
 	Limit       float64   // drawn as a horizontal line; 0 = none
 	Marks       []float64 // seconds that are drawn as vertical lines
@@ -20,8 +21,8 @@ type Line struct {
 	Points []Point
 }
 
-// Point is a value at a time.
-type Point struct{ Seconds, Value float64 }
+// Point is a value at a second, or at another unit of its plot.
+type Point struct{ X, Value float64 }
 
 // drawing is a plot in a box of 100 by 100.
 type drawing struct {
@@ -39,7 +40,7 @@ func (p Plot) Draw() *drawing {
 			continue
 		}
 		for _, at := range line.Points {
-			most, end = max(most, at.Value), max(end, at.Seconds)
+			most, end = max(most, at.Value), max(end, at.X)
 		}
 	}
 	if end == 0 {
@@ -52,7 +53,9 @@ func (p Plot) Draw() *drawing {
 	step := math.Pow(10, math.Floor(math.Log10(most)))
 	top := math.Ceil(most/step) * step
 	d := &drawing{Top: number(top), Middle: number(top / 2), Half: number(end/2) + " s", End: number(end) + " s"}
-	if end > 10*60 {
+	if p.Unit != "" {
+		d.Half, d.End = number(end/2), number(end)+" "+p.Unit
+	} else if end > 10*60 {
 		d.Half, d.End = fmt.Sprintf("%.3g min", end/120), fmt.Sprintf("%.0f min", end/60)
 	}
 	if p.Limit > 0 && p.Limit <= top {
@@ -68,7 +71,7 @@ func (p Plot) Draw() *drawing {
 			if i == 0 {
 				command = "M"
 			}
-			fmt.Fprintf(&path, "%s%.2f %.2f", command, 100*at.Seconds/end, 100-100*at.Value/top)
+			fmt.Fprintf(&path, "%s%.2f %.2f", command, 100*at.X/end, 100-100*at.Value/top)
 		}
 		d.Paths = append(d.Paths, path.String())
 	}

@@ -52,13 +52,18 @@ func onCluster[R any](
 		if count > 1 {
 			defer node.Kill() // its folder is removed, so it need not hand anything over
 		}
+		if r.cores != nil {
+			if err := measure.Pin(node.PID(), r.cores[i]); err != nil {
+				return report, err
+			}
+		}
 		nodes = append(nodes, node)
 		p.Gateways, p.Ops = append(p.Gateways, node.URL), append(p.Ops, node.OpsURL)
 		p.PIDs, p.Folders = append(p.PIDs, node.PID()), append(p.Folders, node.Data)
 	}
 	err = whileRunning(ctx, nodes, func(ctx context.Context) (err error) {
 		if count > 1 {
-			err = awaitBalance(ctx, p.Ops[0], count, p.Progress)
+			err = AwaitBalance(ctx, p.Ops[0], count, p.Progress)
 		}
 		if err == nil {
 			p.Token, err = fixture.Administrator(ctx, p.Gateways[0], nodes[0].AdminURL)
@@ -102,8 +107,8 @@ func whileRunning(ctx context.Context, all []*child, use func(context.Context) e
 	return all[0].During(ctx, func(ctx context.Context) error { return whileRunning(ctx, all[1:], use) })
 }
 
-// awaitBalance waits until each shard has all its replicas, and no node leads much more than its share.
-func awaitBalance(ctx context.Context, ops string, nodes int, progress measure.Progress) error {
+// AwaitBalance waits until each shard has all its replicas, and no node leads much more than its share.
+func AwaitBalance(ctx context.Context, ops string, nodes int, progress measure.Progress) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
 	again := time.NewTicker(200 * time.Millisecond)

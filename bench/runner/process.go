@@ -35,6 +35,9 @@ type serveOutput struct {
 func (r Runner) startServer(connections int, args ...string) (*child, error) {
 	serve, env := measure.ServeCommand(connections)
 	env = append(env, "PARLEY_PEERS_REBALANCE_CLIENTS=false") // the scenarios place their clients themselves
+	if r.cores != nil {
+		env = append(env, fmt.Sprint("GOMAXPROCS=", len(r.cores[0])))
+	}
 	return r.startChild("the server", env, append(serve, args...))
 }
 

@@ -17,6 +17,8 @@ type Runner struct {
 	Profile string    // folder for the profiles of the server; empty: none are taken
 	Wait    func()    // called before and after the measurement of conversations, for bench/compare; may be nil
 	Stderr  io.Writer // for the messages of the servers
+
+	cores [][]int // that each node has to itself; nil: they share all
 }
 
 // Relay is the Runner.Server that stands for the reference relay.

@@ -49,7 +49,7 @@ func (r *Report) Plots() (plots []reporting.Plot) {
 		var line reporting.Line
 		for _, s := range r.Trend {
 			if value := f.of(s); value > 0 {
-				line.Points = append(line.Points, reporting.Point{Seconds: s.Seconds, Value: value})
+				line.Points = append(line.Points, reporting.Point{X: s.Seconds, Value: value})
 			}
 		}
 		plot := reporting.Plot{Title: f.name, Lines: []reporting.Line{line}}

@@ -18,6 +18,7 @@ import (
 type Contender struct {
 	Name    string
 	Stores  string // what has happened to a message when it is acknowledged
+	Nodes   int    // a contender is compared with the first one that has as many
 	Measure func(context.Context) (*Report, error)
 }
 
@@ -38,6 +39,7 @@ type Comparison struct {
 type Result struct {
 	Name      string            `json:"name"`
 	Stores    string            `json:"stores"`
+	Nodes     int               `json:"nodes"`
 	Seconds   float64           `json:"seconds"`
 	Cold      int64             `json:"cold_conversations" bench:"sum"` // as in Report
 	Rate      float64           `json:"rate_per_s"`
@@ -47,7 +49,7 @@ type Result struct {
 	Deliver   measure.Quantiles `json:"deliver_ms"`
 
 	OfFloor        Ratios `json:"of_floor"`     // this server divided by the floor
-	EngineToServer Ratios `json:"parley_of_it"` // the engine divided by this server
+	EngineToServer Ratios `json:"parley_of_it"` // the engine with as many nodes, divided by this server
 
 	Faults     int64  `json:"faults" bench:"sum"` // messages that were lost, duplicated, out of order or refused
 	FirstFault string `json:"first_fault,omitempty"`
@@ -83,12 +85,14 @@ func Compare(ctx context.Context, rounds int, progress measure.Progress, engine,
 				return nil, fmt.Errorf("%s: %w", all[i].Name, err)
 			}
 			c.Conversations, c.Seconds = r.Conversations, min(cmp.Or(c.Seconds, r.Seconds), r.Seconds)
-			results[i] = append(results[i], &Result{Name: all[i].Name, Stores: all[i].Stores, Seconds: r.Seconds, Cold: r.Cold,
-				Rate: r.Rate, ServerCPU: r.ServerCPU, ClientCPU: r.ClientCPU,
+			results[i] = append(results[i], &Result{Name: all[i].Name, Stores: all[i].Stores, Nodes: all[i].Nodes,
+				Seconds: r.Seconds, Cold: r.Cold, Rate: r.Rate, ServerCPU: r.ServerCPU, ClientCPU: r.ClientCPU,
 				Ack: r.Ack, Deliver: r.Deliver, Faults: r.Wrong() + r.Failed, FirstFault: r.FirstFault})
 		}
-		for _, of := range results {
-			of[round].EngineToServer, of[round].OfFloor = results[0][round].of(of[round]), of[round].of(results[1][round])
+		for i, of := range results {
+			engine := slices.IndexFunc(all, func(c Contender) bool { return c.Nodes == all[i].Nodes })
+			of[round].EngineToServer = results[engine][round].of(of[round])
+			of[round].OfFloor = of[round].of(results[1][round])
 		}
 	}
 	for _, of := range results {

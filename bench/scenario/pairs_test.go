@@ -150,7 +150,7 @@ func serveRelay(t *testing.T, dir string) (url string, stop func()) {
 func TestBothRelaysDeliver(t *testing.T) {
 	for _, dir := range []string{t.TempDir(), ""} {
 		url, _ := serveRelay(t, dir)
-		relay, err := Parley(t.Context(), url, "", 1)
+		relay, err := Parley(t.Context(), []string{url}, "", 1)
 		if err != nil {
 			t.Fatal(err)
 		}

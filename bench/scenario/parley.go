@@ -13,33 +13,34 @@ import (
 
 // parley is the Protocol of the engine and of the reference relays.
 type parley struct {
-	url, inbox string
-	agents     map[string]*client.Conn // by id
-	conns      []*client.Conn
-	offers     chan offer
-	readers    sync.Map // by conversation: func(Side, string)
+	urls    []string // of the gateways, to which the connections go in turn
+	inbox   string
+	agents  map[string]*client.Conn // by id
+	conns   []*client.Conn
+	offers  chan offer
+	readers sync.Map // by conversation: func(Side, string)
 }
 
 type offer struct{ conv, id, agent string }
 
 // Parley connects the agents for so many conversations at a server. Without the token of an administrator, the server is a reference relay.
-func Parley(ctx context.Context, url, token string, conversations int) (p Protocol, err error) {
+func Parley(ctx context.Context, urls []string, token string, conversations int) (p Protocol, err error) {
 	c := Chats{Conversations: conversations}
-	target := loadgen.Target{Gateways: []string{url}, Token: token, Relay: token == ""}
+	target := loadgen.Target{Gateways: urls, Token: token, Relay: token == ""}
 	err = loadgen.Generate(ctx, target, c.load(), nil, func(g *loadgen.Generator) error {
-		p, err = connectParley(ctx, url, g.Fixture.Inboxes[0], g.Fixture.Tokens)
+		p, err = connectParley(ctx, urls, g.Fixture.Inboxes[0], g.Fixture.Tokens)
 		return err
 	})
 	return p, err
 }
 
-func connectParley(ctx context.Context, url, inbox string, tokens []string) (Protocol, error) {
-	p := &parley{url: url, inbox: inbox, agents: map[string]*client.Conn{}, offers: make(chan offer, 64)}
+func connectParley(ctx context.Context, urls []string, inbox string, tokens []string) (Protocol, error) {
+	p := &parley{urls: urls, inbox: inbox, agents: map[string]*client.Conn{}, offers: make(chan offer, 64)}
 	for _, token := range tokens {
 		var hello struct {
 			Self struct{ ID string }
 		}
-		conn, err := client.Dial(ctx, url, map[string]any{"role": "agent", "token": token}, &hello, func(f client.Frame) { p.event(Agent, f) })
+		conn, err := client.Dial(ctx, p.nextURL(), map[string]any{"role": "agent", "token": token}, &hello, func(f client.Frame) { p.event(Agent, f) })
 		if err == nil {
 			p.agents[hello.Self.ID], p.conns = conn, append(p.conns, conn)
 			err = conn.Do(ctx, "presence", map[string]any{"state": "accepting"}, nil)
@@ -51,6 +52,8 @@ func connectParley(ctx context.Context, url, inbox string, tokens []string) (Pro
 	}
 	return p, nil
 }
+
+func (p *parley) nextURL() string { return p.urls[len(p.conns)%len(p.urls)] }
 
 func (p *parley) event(at Side, f client.Frame) {
 	var o offer
@@ -74,7 +77,7 @@ func (p *parley) event(at Side, f client.Frame) {
 
 func (p *parley) Open(ctx context.Context, _ int, got func(Side, string)) (Send, error) {
 	hello := map[string]any{"role": "customer", "inbox": p.inbox, "secret": client.NewSecret()}
-	customer, err := client.Dial(ctx, p.url, hello, nil, func(f client.Frame) { p.event(Customer, f) })
+	customer, err := client.Dial(ctx, p.nextURL(), hello, nil, func(f client.Frame) { p.event(Customer, f) })
 	if err != nil {
 		return nil, err
 	}
