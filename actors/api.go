@@ -75,7 +75,7 @@ func (v Volatile) HighestMarks(other Volatile) Volatile {
 // KindMarks is the kind of Volatile that says how far a participant has received and read.
 const KindMarks = "marks"
 
-// MarksDelay is the longest time that a leader waits for another batch of the conversation, before it writes marks by themselves.
+// MarksDelay is the longest time that marks wait for another batch of their conversation.
 const MarksDelay = 30 * time.Second
 
 // KindColleague is the kind of Volatile by which a gateway tells the others that an agent beside the owner follows the

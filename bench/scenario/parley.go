@@ -40,7 +40,8 @@ func connectParley(ctx context.Context, urls []string, inbox string, tokens []st
 		var hello struct {
 			Self struct{ ID string }
 		}
-		conn, err := client.Dial(ctx, p.nextURL(), map[string]any{"role": "agent", "token": token}, &hello, func(f client.Frame) { p.event(Agent, f) })
+		body := map[string]any{"role": "agent", "token": token}
+		conn, err := client.Dial(ctx, p.nextURL(), body, &hello, func(f client.Frame) { p.event(Agent, f) })
 		if err == nil {
 			p.agents[hello.Self.ID], p.conns = conn, append(p.conns, conn)
 			err = conn.Do(ctx, "presence", map[string]any{"state": "accepting"}, nil)

@@ -44,7 +44,7 @@ type ScaleReport struct {
 	Commit      string             `json:"commit"`
 	Rounds      int                `json:"rounds"`
 	LoadAverage float64            `json:"load_average"`
-	OwnCores    int                `json:"own_cores"` // of each node; 0: all share the cores, and capacities are for one core
+	OwnCores    int                `json:"own_cores"` // of each node; 0: all share them
 	Clusters    []*ScaleCluster    `json:"clusters"`
 
 	measure.Faults

@@ -24,7 +24,10 @@ func marks(ctx context.Context, x *service.Exec, b *protocol.Marks) (err *protoc
 			return err
 		}
 	}
-	v := actors.Volatile{By: x.Caller.Author(), Kind: actors.KindMarks, Delivered: b.Delivered, Seen: b.Seen, DeliveredPub: delivered, SeenPub: seen}
+	v := actors.Volatile{
+		By: x.Caller.Author(), Kind: actors.KindMarks,
+		Delivered: b.Delivered, Seen: b.Seen, DeliveredPub: delivered, SeenPub: seen,
+	}
 	if x.Caller.Role == service.Customer {
 		v.Delivered, v.DeliveredPub, v.Seen, v.SeenPub = v.DeliveredPub, v.Delivered, v.SeenPub, v.Seen
 	}
