@@ -19,6 +19,6 @@ var tuneHeap = sync.OnceFunc(func() {
 		heap.UseHugePages()
 	}
 	if env["GOGC"] == "" {
-		heap.KeepHeadroom()
+		heap.KeepHeadroom(wallClock)
 	}
 })

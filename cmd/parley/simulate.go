@@ -48,7 +48,7 @@ func (c *simulateCmd) Run(ctx context.Context, s streams) error {
 		return usageError{err}
 	}
 	if environ()["GOGC"] == "" {
-		heap.KeepHeadroom()
+		heap.KeepHeadroom(wallClock)
 	}
 	traffic := simulation.Traffic{Handle: c.Handle, Patience: c.Patience, Exp: rand.New(rand.NewPCG(c.Seed, 0)).ExpFloat64}
 	simulate := c.simulateRate

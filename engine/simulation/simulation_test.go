@@ -21,7 +21,7 @@ const handle = 6 * time.Minute
 var first = simulation.ID(1) // queue or agent
 
 func TestMain(m *testing.M) {
-	heap.KeepHeadroom() // as parley simulate does
+	heap.KeepHeadroom(time.Now) // as parley simulate does
 	m.Run()
 }
 

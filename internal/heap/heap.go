@@ -29,21 +29,21 @@ const (
 // KeepHeadroom lets the heap grow between collections by twice the memory that has pointers and by at least 100 MB, and
 // under load by up to twice that. It sets the collector's percentage after each collection, for the rest of the
 // process. GOMEMLIMIT still applies. It must be called only once.
-func KeepHeadroom() { pace(time.Now(), 0) }
+func KeepHeadroom(clock func() time.Time) { pace(clock, clock(), 0) }
 
 // pace gets the time of its previous call, and the bytes that were allocated until then.
-func pace(previous time.Time, allocatedBefore uint64) {
+func pace(clock func() time.Time, previous time.Time, allocatedBefore uint64) {
 	sizes := []metrics.Sample{
 		{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/heap:bytes"}, {Name: "/gc/scan/stack:bytes"},
 		{Name: "/gc/scan/globals:bytes"}, {Name: "/gc/heap/allocs:bytes"},
 	}
 	metrics.Read(sizes)
-	now, allocated := time.Now(), sizes[4].Value.Uint64()
+	now, allocated := clock(), sizes[4].Value.Uint64()
 	live, roots := sizes[0].Value.Uint64(), sizes[2].Value.Uint64()+sizes[3].Value.Uint64()
 	scanned := min(sizes[1].Value.Uint64(), live) // it includes what was allocated since the collection
 	growth := growthFor(scanned+roots, allocated-allocatedBefore, now.Sub(previous))
 	debug.SetGCPercent(int(max(1, 100*growth/max(live+roots, defaultMinimum))))
-	afterCollection(func() { pace(now, allocated) })
+	afterCollection(func() { pace(clock, now, allocated) })
 }
 
 // growthFor returns by how many bytes the heap may grow, after a cycle in which so many were allocated.

@@ -9,7 +9,7 @@ import (
 
 // TestHeadroom keeps heaps of several sizes alive, and reads how far the runtime lets each of them grow.
 func TestHeadroom(t *testing.T) {
-	KeepHeadroom()
+	KeepHeadroom(time.Now)
 	for _, c := range []struct{ live, pointers, growth uint64 }{{20 << 20, 0, headroom}, {400 << 20, 0, headroom}, {0, 80 << 20, 160 << 20}, {0, 0, headroom}} {
 		kept, scanned := make([]byte, c.live), make([]*byte, c.pointers/8)
 		sizes := []metrics.Sample{{Name: "/gc/heap/goal:bytes"}, {Name: "/gc/heap/live:bytes"}}

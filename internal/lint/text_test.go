@@ -90,7 +90,7 @@ func TestNoTestSleepsForReal(t *testing.T) {
 	bubbles := []string{
 		`"testing/synctest"`, "centreBubble(t,", "aheadBubble(t,", "bubble(t,", "withLists(t,", "withHRAt(t,",
 		"threenodes.Run(t,", "inCentre(t,", "inRig(t,", "withShippers(t,", "withDesks(t,", "inBubble(t,",
-		"in(t, func(t *testing.T, r *rig)", "with(t, gatewaytest.Options{",
+		"in(t, func(t *testing.T, r *rig)", "with(t, gatewaytest.Options{", "withGateways(t,",
 	}
 	for name, text := range texts(t) {
 		if strings.HasSuffix(name, "_test.go") && !strings.HasPrefix(name, "internal/lint/") &&
