@@ -154,3 +154,19 @@ func TestMarksOfAFollowedConversation(t *testing.T) {
 		want(t, "when the last follower has left", alone, 1)
 	})
 }
+
+// A deadline may depend on marks, and a new leader would not wait for a follower to repeat them.
+func TestMarksAreWrittenBeforeADeadline(t *testing.T) {
+	centreBubble(t, 1, func(s *testCentre) {
+		s.accepting(0)
+		c := s.begin(1)
+		defer s.everybody(1, c, 1)()
+		defer s.node.Subscribe(c, &viewRecorder{})()
+		s.offeredTo(c, time.Second, id.ID{}) // the offer has a deadline
+		s.rowsOf(c)
+		s.mark(c, 1, s.talk(c).Pub, 1)
+		time.Sleep(6 * time.Second)
+		alone, _ := s.rowsOf(c)
+		want(t, "batches of marks", alone, 1)
+	})
+}

@@ -187,7 +187,7 @@ func (e *entityActor) loaded(d *loadDone) {
 	}
 	e.usage.keys.Store(int32(len(d.keys)))
 	e.updateDormant()
-	e.again, e.loose = 0, false // clients repeat marks that were lost with the state
+	e.again, e.loose = 0, false // marks that were lost with the state come with a reconnect, or with the next ones
 	e.decideQueued()
 }
 

@@ -11,6 +11,9 @@ import (
 // marksSoon is how long marks wait for another batch if they may not wait for actors.MarksDelay.
 const marksSoon = 5 * time.Second
 
+// markCallWithin is how long a mark may wait for its conversation.
+const markCallWithin = 5 * time.Second
+
 // repeatsMarksSince is the cluster version from which all followers repeat marks to a new leader.
 const repeatsMarksSince = 7
 
@@ -31,7 +34,7 @@ type mark struct {
 // MarkCall returns a call that raises the marks of a participant of a conversation.
 func MarkCall(conv id.ID, by event.Author, delivered, seen uint64, now time.Time) *Call {
 	return &Call{
-		Class: ClientCall, Target: id.Ref{Kind: id.Conversation, ID: conv}, Deadline: now.Add(marksSoon),
+		Class: ClientCall, Target: id.Ref{Kind: id.Conversation, ID: conv}, Deadline: now.Add(markCallWithin),
 		mark: &mark{by: by, delivered: delivered, seen: seen},
 	}
 }
@@ -60,17 +63,24 @@ func (e *entityActor) mark(c *Call) {
 		return
 	}
 	now := e.lease.host.Now()
-	due := now.Add(e.marksDelay(c.mark, now)).Truncate(marksTick)
-	tick := tickOf(due)
-	if !e.loose || tick-e.marksDue < 0 {
-		e.loose, e.marksDue = true, tick
-		e.runAfter(due.Sub(now), func(e *entityActor) { e.writeMarks(tick) })
+	due := now.Add(e.marksDelay(c.mark, now))
+	if !e.loose || tickOf(due)-e.marksDue < 0 {
+		e.writeMarksAt(due, now)
 	}
+}
+
+func (e *entityActor) writeMarksAt(due, now time.Time) {
+	tick := tickOf(due)
+	e.loose, e.marksDue = true, tick
+	e.runAfter(due.Truncate(marksTick).Sub(now), func(e *entityActor) { e.writeMarks(tick) })
 }
 
 // tickOf returns the number of a marksTick. It wraps around, and serves only to compare times within
 // actors.MarksDelay.
 func tickOf(t time.Time) int8 { return int8(t.UnixMilli() / marksTick.Milliseconds()) }
+
+// This does not compile if actors.MarksDelay is too long for that.
+const _ = int8(actors.MarksDelay/marksTick + 1)
 
 // marksDelay is short before a deadline, which may depend on marks and would not wait for them at a new leader.
 func (e *entityActor) marksDelay(m *mark, now time.Time) time.Duration {
@@ -88,7 +98,8 @@ func (e *entityActor) writeMarks(due int8) {
 	case !e.loose || due != e.marksDue || e.phase != open:
 		return
 	case e.blocked():
-		e.runAfter(time.Second, func(e *entityActor) { e.writeMarks(due) })
+		now := e.lease.host.Now()
+		e.writeMarksAt(now.Add(time.Second), now)
 		return
 	}
 	f := e.flight()

@@ -260,7 +260,8 @@ func (p *publisher) drop(t *topic, sub *Subscription) {
 	p.s.lease.host.Metrics.subscriptions.Dec()
 	if len(t.subs) == 0 && p.topics[t.ref] == t {
 		delete(p.topics, t.ref)
-		if len(t.marks) > 0 {
+		_, inMemory := p.s.children[t.ref] // as each entity with unwritten marks is
+		if inMemory && len(t.marks) > 0 {
 			p.s.take(entityactor.UnfollowedCall(t.ref.ID, p.s.lease.host.Now()))
 		}
 	}
