@@ -4,6 +4,7 @@ package chatfaults_test
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"io"
 	"net/url"
@@ -34,6 +35,7 @@ type node struct {
 		Gossip string `json:"gossip"`
 		Admin  string `json:"admin_url"`
 	}
+	release string // the program of its next start; empty: this build
 	process *exec.Cmd
 	ended   chan struct{} // closed when the process has ended; nil until somebody waits for that
 	down    bool          // ended by the test
@@ -57,7 +59,7 @@ func (n *node) begin(join ...string) io.Reader {
 		"--port", n.clientPort(), "--ops-port", n.portOf(n.at.Ops),
 		"--gossip-port", n.portOf("//" + n.at.Gossip), "--link-port", "0"}
 	n.ended, n.down = nil, false
-	n.process = exec.Command(theProgram(n.t), append(args, join...)...)
+	n.process = exec.Command(cmp.Or(n.release, theProgram(n.t)), append(args, join...)...)
 	n.process.Env = append(os.Environ(), "PARLEY_LIMITS_PING=2s", "PARLEY_LIMITS_DEAD=8s", "PARLEY_LIMITS_PER_ADDRESS=100000", "PARLEY_LIMITS_STARTS_MINUTE=1000000",
 		"PARLEY_LOG_FORMAT=json", "PARLEY_PEERS_REBALANCE_CLIENTS=false") // the tests choose the nodes of their clients
 	n.process.Env = append(n.process.Env, n.env...)
