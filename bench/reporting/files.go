@@ -16,6 +16,9 @@ type Files struct{ JSON, HTML string }
 
 // Check returns an error if a file is a folder or its folder is missing, which would waste a run.
 func (f Files) Check() error {
+	if f.HTML != "" && filepath.Clean(f.HTML) == filepath.Clean(f.JSON) {
+		return fmt.Errorf("--json and --html both name %s", f.HTML)
+	}
 	for _, file := range []string{f.JSON, f.HTML} {
 		_, err := os.Stat(filepath.Dir(file) + string(filepath.Separator)) // with the separator, it must be a folder
 		if info, missing := os.Stat(file); missing == nil && info.IsDir() {

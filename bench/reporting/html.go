@@ -31,6 +31,7 @@ type page struct {
 	Verdict   *Verdict // nil: the scenario has no thresholds
 	Heading   string   // the first line of the summary, which is too long for it
 	Summary   string
+	Prose     []string // paragraphs in place of the summary, which then stands for the figures
 	Charts    []chart
 	Latencies []latencyRow
 	Plots     []Plot
@@ -72,6 +73,8 @@ var charted = []struct {
 	{"Against the reference relay", "×", regexp.MustCompile(`^(\w+)_of_floor$`), 0},
 	{"Messages a second", "", regexp.MustCompile(`^servers\.(.+)\.rate_per_s$`), 0},
 	{"CPU time for each message", "µs", regexp.MustCompile(`^servers\.(.+)\.server_cpu_us_per_message$`), 0},
+	{"Capacity, compared with the smallest cluster", "×", regexp.MustCompile(`^clusters\.(.+)\.growth$`), 0},
+	{"CPU time for a message on the busiest node", "µs", regexp.MustCompile(`^clusters\.(.+)\.busiest_cpu_us$`), 0},
 	{"CPU of each node, of one core", "%", regexp.MustCompile(`^nodes\.(.+)\.cpu_percent$`), 0},
 	{"What uses the CPU", "%", regexp.MustCompile(`^cpu_shares\.(.+)\.percent$`), 0},
 	{"Memory for each", "bytes", regexp.MustCompile(`^per_(\w+\.\w+)_bytes$`), 0},
@@ -95,6 +98,9 @@ func WriteHTML(w io.Writer, report interface{ Write(io.Writer) }) error {
 	if r, ok := report.(interface{ Judge() Verdict }); ok {
 		p.Verdict, p.Summary = new(r.Judge()), summary.String()
 		fields = nil
+	}
+	if r, ok := report.(interface{ Explain() []string }); ok {
+		p.Prose = r.Explain()
 	}
 	if r, ok := report.(interface{ Plots() []Plot }); ok {
 		p.Plots = r.Plots()

@@ -30,6 +30,7 @@ type drawing struct {
 	Top, Middle, Half, End string // labels of the axes
 	Limit                  string // empty: it is outside of the box
 	Marks                  []string
+	Points                 string // a path of dots, if the plot is not over time
 }
 
 // Draw returns nil for a plot without a line.
@@ -71,7 +72,11 @@ func (p Plot) Draw() *drawing {
 			if i == 0 {
 				command = "M"
 			}
-			fmt.Fprintf(&path, "%s%.2f %.2f", command, 100*at.X/end, 100-100*at.Value/top)
+			place := fmt.Sprintf("%.2f %.2f", 100*at.X/end, 100-100*at.Value/top)
+			path.WriteString(command + place)
+			if p.Unit != "" {
+				d.Points += "M" + place + "h0"
+			}
 		}
 		d.Paths = append(d.Paths, path.String())
 	}

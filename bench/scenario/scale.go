@@ -3,11 +3,7 @@ package scenario
 import (
 	"cmp"
 	"fmt"
-	"io"
-	"math"
 	"slices"
-	"strings"
-	"text/tabwriter"
 
 	"parley/bench/measure"
 	"parley/bench/reporting"
@@ -43,6 +39,8 @@ type ScaleReport struct {
 	Settings    reporting.Settings `json:"settings"`
 	Commit      string             `json:"commit"`
 	Rounds      int                `json:"rounds"`
+	Seconds     float64            `json:"seconds"` // of each run
+	OfNode      int                `json:"conversations_of_node"`
 	LoadAverage float64            `json:"load_average"`
 	OwnCores    int                `json:"own_cores"` // of each node; 0: all share them
 	Clusters    []*ScaleCluster    `json:"clusters"`
@@ -63,11 +61,11 @@ type ScaleCluster struct {
 	Growth     float64 `json:"growth"`  // Capacity divided by that of the first size in the same round
 }
 
-// NewScaleReport combines rounds, each of which has a report for each size.
+// NewScaleReport combines rounds, each of which has a report for the same sizes, from the smallest on.
 func NewScaleReport(s Scale, ownCores int, rounds [][]*Report) *ScaleReport {
 	r := &ScaleReport{
 		Scenario: "scale", Settings: s.Settings, Commit: s.Commit, Rounds: len(rounds), OwnCores: ownCores,
-		LoadAverage: measure.LoadAverage(),
+		Seconds: s.Duration.Seconds(), OfNode: s.Conversations, LoadAverage: measure.LoadAverage(),
 	}
 	derived := ownCores == 0 // for all or none, so that they can be compared
 	for _, round := range rounds {
@@ -77,7 +75,7 @@ func NewScaleReport(s Scale, ownCores int, rounds [][]*Report) *ScaleReport {
 			r.Add(run.Faults)
 		}
 	}
-	for i, nodes := range s.Sizes {
+	for i, nodes := range s.Sizes[:len(rounds[0])] {
 		var all []*ScaleCluster
 		for _, round := range rounds {
 			c, first := clusterOf(round[i], nodes, ownCores, derived), clusterOf(round[0], s.Sizes[0], ownCores, derived)
@@ -105,54 +103,4 @@ func clusterOf(run *Report, nodes, ownCores int, derived bool) *ScaleCluster {
 		c.Capacity = measure.Ratio(1e6*float64(max(1, ownCores)), c.BusiestCPU)
 	}
 	return c
-}
-
-// Write prints the report for people.
-func (r *ScaleReport) Write(w io.Writer) {
-	const longestBar = 24
-	rounds := "one round"
-	if r.Rounds > 1 {
-		rounds = fmt.Sprintf("medians of %d rounds", r.Rounds)
-	}
-	fmt.Fprintf(w, "%s: %s, load %.2f, commit %s\n", r.Settings.Heading(r.Scenario), rounds, r.LoadAverage, r.Commit)
-	most := slices.MaxFunc(r.Clusters, func(a, b *ScaleCluster) int { return cmp.Compare(a.Capacity, b.Capacity) })
-	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "  nodes\tthis run\tCPU of all nodes\tof the busiest\tcapacity\t\tgrowth\t")
-	for _, c := range r.Clusters {
-		kind := "measured"
-		if c.Derived {
-			kind = "derived"
-		}
-		bar := strings.Repeat("█", int(math.Round(longestBar*measure.Ratio(c.Capacity, most.Capacity))))
-		fmt.Fprintf(table, "  %d\t%.0f/s\t%.0f us\t%.0f us\t%.0f/s\t%s\t%.2f\t%s\n",
-			c.Nodes, c.Rate, c.CPU, c.BusiestCPU, c.Capacity, kind, c.Growth, bar)
-	}
-	_ = table.Flush()
-	fmt.Fprintf(w, "\n  Figures are for messages of dialogues without pauses and without consoles. %s\n", r.share())
-	fmt.Fprint(w, scaleLimits)
-	r.WriteFaults(w, "", "")
-	r.WriteVerdict(w)
-}
-
-func (r *ScaleReport) share() string {
-	if r.OwnCores == 0 {
-		return "The nodes shared\n  the cores, so the capacity is that of nodes with one core each."
-	}
-	return fmt.Sprintf("Each node had\n  %d of the logical cores to itself.", r.OwnCores)
-}
-
-const scaleLimits = `  A derived capacity is the rate at which the busiest node would use all its CPU time.
-
-  One machine cannot show the delay and bandwidth of a network, or a disk for each node. Nodes that share
-  cores, also as hyperthreads, slow each other and make other batches than busy machines. Three nodes store
-  everything three times, so growth begins there. To test real machines, use parley bench capacity --url.
-`
-
-// Plots returns the curve.
-func (r *ScaleReport) Plots() []reporting.Plot {
-	line := reporting.Line{}
-	for _, c := range r.Clusters {
-		line.Points = append(line.Points, reporting.Point{X: float64(c.Nodes), Value: c.Capacity})
-	}
-	return []reporting.Plot{{Title: "Capacity, in messages a second", Unit: "nodes", Lines: []reporting.Line{line}}}
 }

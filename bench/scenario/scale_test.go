@@ -20,3 +20,10 @@ func TestScaleMeasuresOrDerivesTheCapacity(t *testing.T) {
 		}
 	}
 }
+
+func TestAnInterruptedScaleKeepsItsFinishedSizes(t *testing.T) {
+	got := NewScaleReport(Scale{Sizes: []int{1, 3, 6}}, 0, [][]*Report{{{ServerCPU: 100}}}).Clusters
+	if len(got) != 1 || got[0].Capacity != 10_000 {
+		t.Errorf("%+v", got)
+	}
+}

@@ -36,7 +36,7 @@ type benchCmd struct {
 	Failover benchFailoverCmd `cmd:"" help:"Measure conversations on three nodes, one of which is killed."`
 	Mixed    benchMixedCmd    `cmd:"" set:"duration=3m" help:"Measure an hour of a contact centre in minutes."`
 	Capacity benchCapacityCmd `cmd:"" help:"Find how many simultaneous conversations at a real pace a cluster carries."`
-	Scale    benchScaleCmd    `cmd:"" help:"Find how the capacity grows from 1 to 3 and 6 nodes, on this machine."`
+	Scale    benchScaleCmd    `cmd:"" help:"Find how the capacity grows from 1 to 3 and 6 nodes on this machine, in about eight minutes."`
 	Centre   benchCentreCmd   `cmd:"" help:"Compare CPU time and bytes for each agent in a large centre and in one of a tenth of its size."`
 	Idle     benchIdleCmd     `cmd:"" help:"Measure memory and CPU time for customers who are connected and write nothing."`
 	Storm    benchStormCmd    `cmd:"" help:"Measure customers who all reconnect and resume at once."`

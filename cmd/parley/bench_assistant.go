@@ -23,7 +23,7 @@ type benchAssistantCmd struct {
 	fileFlags
 }
 
-var errPartialReport = errors.New("interrupted, so the report lacks some questions")
+var errPartialReport = errors.New("interrupted, so the report is incomplete")
 
 func (c *benchAssistantCmd) Run(ctx context.Context, s streams) error {
 	if err := c.measure(ctx, s); err != nil {
