@@ -105,7 +105,8 @@ func TestLargestLoadThatPassesIsPublished(t *testing.T) {
 			// 250 messages a second for eight hours are 7.2 million, and a conversation has 18.
 			contains(t, readmeFile, "top\n"+beginMark+"On ", "**2,000 agents with 5,000 open conversations**",
 				"400,000 conversations in eight", tc.readme+" |\n| Routing", "5 ms at the median, 50 ms for 99 %",
-				"within 64 ms", "1 node: 1, 6 nodes: 1.8, derived", "0.66 times with three nodes each. |\n"+endMark+"bottom\n")
+				"within 64 ms", "1 node: 1.0, 6 nodes: 1.8 times the capacity, derived",
+				"0.66 times with three nodes each. |\n"+endMark+"bottom\n")
 			contains(t, pageFile, "| 2,000 | 5,000 | 250 | 20 ms |", tc.page)
 			sizing := contains(t, sizingFile, "| 2,000 | 5,000 | **2 cores and 2 GB** | 0.5 cores, 800 MB |", "0.15 cores, 300 MB")
 			if bytes.Contains(sizing, []byte("\n| 3,000 |")) || bytes.Contains(sizing, []byte("\n| 5,000 |")) {

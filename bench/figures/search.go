@@ -52,6 +52,9 @@ func (s search) Failed() *load {
 // PerDay returns the conversations of a day at the rate of a step.
 func (l load) PerDay() float64 { return l.Rate / messagesPerDialogue * busyHours * 3600 }
 
+// LackedFiles reports whether the step was not run, because the machine allows too few open files.
+func (l load) LackedFiles() bool { return strings.Contains(l.Error, "ulimit -n") }
+
 // conversationsOf returns how many conversations the agents of a step hold.
 func conversationsOf(agents int) int { return agents * 5 / 2 }
 

@@ -74,7 +74,7 @@ func (r *ScaleReport) Explain() (paragraphs []string) {
 	return append(paragraphs, method+" The load is dialogues without pauses and without consoles.", scaleLimits)
 }
 
-const scaleLimits = "Each of three nodes stores everything, so expect growth from the fourth on. " +
+const scaleLimits = "Each of three nodes stores everything, so three carry little more than one. " +
 	"One machine cannot show a network, or a disk for each node. Nodes that share cores slow each other, " +
 	"and write fewer messages with each sync than busy machines do. " +
 	"To test real machines, use parley bench capacity --url."
