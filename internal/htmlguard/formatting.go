@@ -64,6 +64,21 @@ func (l *activeList) newest(name atom.Atom) int {
 	return all[len(all)-1].number
 }
 
+// newerThan returns the elements that were opened after the one with a number, the oldest first.
+func (l *activeList) newerThan(number int) []openElement {
+	var newer []openElement
+	for name, all := range l.byName {
+		for _, e := range slices.Backward(all) {
+			if e.number <= number {
+				break
+			}
+			newer = append(newer, openElement{name.String(), inline, e.number})
+		}
+	}
+	slices.SortFunc(newer, func(a, b openElement) int { return cmp.Compare(a.number, b.number) })
+	return newer
+}
+
 // close removes the newest element of a name. There must be one.
 func (l *activeList) close(name atom.Atom) {
 	all := l.byName[name]

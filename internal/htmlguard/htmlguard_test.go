@@ -47,6 +47,7 @@ func TestCostlyPagesAreRefusedBeforeTheyCost(t *testing.T) {
 		"tags after a long one":      "<p" + numbered(" a#", 20_000) + ">" + r("<p a>", 10_000),
 		"many tags":                  r("</p>", maxWork/tokenWork+1),
 		"tags in deep elements":      r("<span>", 500) + r("</p>", 30_000),
+		"copies that a table leaves": r("<table><b><b><b></table>x", 160) + r("</p>", 30_000),
 		"tags with long names":       "<svg>" + r("<"+long[:1000]+">", 500) + r("</"+long[:999]+"y>", 1000),
 		"depth":                      r("<div>", 600),
 	} {
@@ -149,7 +150,7 @@ func TestDepthIsAnUpperBound(t *testing.T) {
 		some := rapid.SliceOfN(rapid.SampledFrom(pieces), 2, 8).Draw(t, "pieces")
 		part := rapid.SliceOfN(rapid.SampledFrom(some), 0, 12)
 		page := strings.Join(part.Draw(t, "before"), "") +
-			strings.Repeat(strings.Join(part.Draw(t, "repeated"), ""), 40)
+			strings.Repeat(strings.Join(part.Draw(t, "repeated"), ""), 80)
 		var without, with Budget
 		_, _ = without.Check(page)
 		root, err := with.Parse(page + "<last>")
@@ -158,14 +159,26 @@ func TestDepthIsAnUpperBound(t *testing.T) {
 		}
 		depth := 0
 		for n := range root.Descendants() {
-			for up := n; n.Data == "last" && up != nil && up.Data != "table"; up = up.Parent {
-				depth++
+			if n.Data == "last" {
+				depth = levelsInTable(n)
 			}
 		}
 		if counted := (with.spent - without.spent - tokenWork) / levelWork; depth > max(counted, 0)+20 {
 			t.Fatalf("%d of %d levels were counted: %s", counted, depth, page)
 		}
 	})
+}
+
+// levelsInTable returns how many elements were open in the innermost table when the parser inserted
+// the last element of a page. The parser puts what is between the cells before the table.
+func levelsInTable(last *html.Node) (levels int) {
+	for n := last; n != nil && n.Data != "table"; n = n.Parent {
+		levels++
+		if n.NextSibling != nil && n.NextSibling.Data == "table" {
+			break
+		}
+	}
+	return levels
 }
 
 func FuzzHTML(f *testing.F) {

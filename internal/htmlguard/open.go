@@ -18,7 +18,7 @@ const (
 )
 
 // openElements has at least the elements of the parser's "stack of open elements", except for the
-// rows and cells of tables and the copies of active elements.
+// rows and cells of tables. An active element also stands for its copy.
 type openElements struct {
 	stack  []openElement // the innermost last
 	pushed int

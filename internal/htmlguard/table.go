@@ -74,7 +74,10 @@ func (c *counter) endTableElement(name atom.Atom) {
 	case t == nil:
 	case name == atom.Table:
 		c.closeCell(t)
+		number := c.open.stack[t.depth-1].number
 		c.open.truncate(t.depth - 1)
+		// The parser opens copies of the elements that were left open between the cells.
+		c.open.stack = append(c.open.stack, c.active.newerThan(number)...)
 		c.tables = c.tables[:len(c.tables)-1]
 	case name == t.section:
 		t.section = 0
