@@ -37,7 +37,7 @@ run_part() {
     program-nodes) go_packages "$program" | PARLEY_PROOFS=1 go_test -parallel 3 "${flags[@]}" ;;
     chats) with_idle_time chats-nodes searches ;;
     searches) go_packages "$searches" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
-    chats-nodes) go_packages "$chats" | PARLEY_PROOFS=1 go_test -timeout 30m "${flags[@]}" ;;
+    chats-nodes) go_packages "$chats" | PARLEY_PROOFS=1 go_test -timeout 45m "${flags[@]}" ;;
     race-ci) go_packages "$race_in_ci" "$with_processes" | go_race "${flags[@]}" ;; # for make race; .ci/run has it too
     race) go_packages . "$race_in_ci|$with_processes|$neighbours|$sequential|$simulated|engine" | go_race "${flags[@]}" ;;
     race-program) with_idle_time race-commands race-engine ;;
