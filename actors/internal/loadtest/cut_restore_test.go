@@ -84,7 +84,9 @@ func (s *cutRound) startFrom(c takenCut, h *history) {
 			}
 		}
 		reader := newClient(r, "reader", 0, threenodes.Operator)
-		restored.Eventually("no slot is in use, and nobody waits", time.Minute, func() bool {
+		// The cut may have a start whose conversation begins only now. If all agents decline it, it
+		// waits for a minute.
+		restored.Eventually("no slot is in use, and nobody waits", 5*time.Minute, func() bool {
 			pass(time.Second)
 			for i := range agents {
 				if v, _ := reader.view(threenodes.AgentRef(i)).(*agt.View); v == nil || v.Workload > 0 || len(v.Reservations) > 0 {
