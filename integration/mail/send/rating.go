@@ -12,6 +12,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/integration/mail/text"
+	"parley/internal/langdetect"
 	"parley/service/ratinglink"
 )
 
@@ -35,6 +36,11 @@ func (s *Sender) composeRating(
 	}
 	out := s.base(c, inbox, v)
 	out.Kind = text.Rating
+	language, err := s.customerLanguage(ctx, v)
+	if err != nil {
+		return nil, err
+	}
+	out.Language = text.BestLanguage(language, c.Inbox(inbox).GetLanguage())
 	out.To = m.To
 	out.Date = time.UnixMilli(m.At).UTC()
 	out.Thread = s.derive().MessageID(out.From, ticket, 0)
@@ -46,6 +52,26 @@ func (s *Sender) composeRating(
 	token := link.Token(c.SecretKeys.Current(s.Backend.Derive))
 	out.Link = strings.TrimSuffix(s.ChatURL, "/") + "/rate/" + token
 	return out, nil
+}
+
+// customerLanguage returns the language of a conversation, else that of the first of the customer's
+// messages in which one is recognised, else "". Errors: those of the backend.
+func (s *Sender) customerLanguage(ctx context.Context, v *conv.View) (string, error) {
+	if v.Language != "" {
+		return v.Language, nil
+	}
+	events, err := s.events(ctx, id.FromBytes(v.Id), 0, min(v.Pub, page))
+	for _, e := range events {
+		body, _ := e.Body.(*conv.Event)
+		p := body.GetPosted()
+		if p == nil || !e.By.IsCustomer() || p.People.GetInCopy() {
+			continue
+		}
+		if language, _ := langdetect.Detect(conversation.OwnWords(p)); language != "" {
+			return language, nil
+		}
+	}
+	return "", err
 }
 
 // awaitsRating reports whether the question still applies. Its e-mail may have waited for days.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -53,6 +54,33 @@ func TestRatingMailThatWaits(t *testing.T) {
 				pass(30 * time.Minute)
 				if r.countAccepted() != tt.want || r.sender.RatingStatus() != "" {
 					t.Errorf("%d e-mails, status %q", r.countAccepted(), r.sender.RatingStatus())
+				}
+			})
+		})
+	}
+}
+
+func TestLanguageOfARatingMail(t *testing.T) {
+	for _, tt := range []struct{ name, fallback, message, want string }{
+		{"unknown", "", "4471", "en"},
+		{"fallback", "de", "4471", "de"},
+		{"recognised", "fr", "Die Rechnung ist leider noch nicht bei mir angekommen.", "de"},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			inRig(t, &provider{}, func(t *testing.T, r *rig) {
+				r.sender.ChatURL = "https://chat.example"
+				ticket := r.ticketWith(gatewaytest.Inbox, "Invoice")
+				r.node.Write(ticket, tt.message)
+				r.node.PlanRating(ticket)
+				pass(time.Hour)
+				config := *r.node.Config()
+				inbox := &centre.Inbox{Language: tt.fallback, RatingByEmail: true}
+				config.Inboxes = map[id.ID]*centre.Inbox{gatewaytest.Inbox: inbox}
+				view := r.node.Conversation(ticket)
+				request := &conv.Mail{To: view.Email, At: time.Now().UnixMilli()}
+				mail, err := r.sender.composeRating(t.Context(), &config, gatewaytest.Inbox, view, request)
+				if err != nil || mail == nil || mail.Language != tt.want {
+					t.Errorf("%+v, %v", mail, err)
 				}
 			})
 		})

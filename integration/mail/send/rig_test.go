@@ -52,12 +52,14 @@ func (r *rig) setAccount(inbox id.ID, user, password string) {
 func customer(n int) string { return fmt.Sprintf("cy%d@example.org", n) }
 
 // ticket begins a ticket of the next customer. The first one is customer(1).
-func (r *rig) ticket(inbox id.ID) id.ID {
+func (r *rig) ticket(inbox id.ID) id.ID { return r.ticketWith(inbox, "Where is it?") }
+
+func (r *rig) ticketWith(inbox id.ID, text string) id.ID {
 	r.tickets++
 	contact := id.ID{0: byte(r.tickets), 1: 9, 2: byte(r.tickets >> 8)}
 	reply := r.node.Do(event.Customer(contact), id.Ref{Kind: id.Contact, ID: contact}, &ctc.Command{Body: &ctc.Command_Start{Start: &ctc.Start{
 		Key: contact.Bytes(), Inbox: inbox.Bytes(), Kind: conv.Kind_KIND_TICKET, Email: customer(r.tickets), Subject: "Tent",
-		Message: &conv.Post{Text: "Where is it?"},
+		Message: &conv.Post{Text: text},
 	}}})
 	return id.FromBytes(reply.(*ctc.Reply).Conversation)
 }

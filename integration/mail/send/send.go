@@ -3,6 +3,7 @@
 package send
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -263,6 +264,7 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 		return nil, 0, err
 	}
 	out := s.base(c, inbox, v)
+	out.Language = cmp.Or(v.Language, c.Inbox(inbox).GetLanguage())
 	if replies {
 		if out.Answered, err = s.answered(ctx, conversationID, events, m.After); err != nil {
 			return nil, 0, err

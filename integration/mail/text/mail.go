@@ -38,9 +38,12 @@ const (
 	Reset                  // has the link with which an agent sets a new password
 )
 
-// Template is the text of e-mails that have no other. An administrator can change it, and everything in braces follows the language of the
-// customer.
-const Template = "{hello}\n\n{intro}\n\n{messages}\n\n{link}\n\n{answer}\n\n{signature}"
+// The texts of an inbox that has none of its own. The parts in braces follow the language of the
+// customer. A reply to a ticket is a letter, in which the agent writes the greeting.
+const (
+	defaultTemplate = "{hello}\n\n{intro}\n\n{messages}\n\n{link}\n\n{answer}\n\n{signature}"
+	letterTemplate  = "{messages}\n\n{signature}\n\n{link}"
+)
 
 // NoSubject is the subject of a ticket whose e-mail has neither subject nor text.
 const NoSubject = "…"
@@ -49,7 +52,7 @@ const NoSubject = "…"
 type Mail struct {
 	Kind      Kind
 	Language  string // of the recipient; unknown ones get English
-	Template  string // empty = Template
+	Template  string // empty = the built-in one
 	Signature string
 	Inbox     string // its name for customers
 	Name      string // of the customer, or of the agent who is invited
@@ -144,8 +147,12 @@ func (m *Mail) paragraphs(o markup.Renderer, w words) []string {
 	if m.Kind == Code {
 		return m.codeParagraphs(o)
 	}
+	template := strings.ReplaceAll(m.Template, "\r\n", "\n")
+	if m.Kind == Reply {
+		template = cmp.Or(template, letterTemplate)
+	}
 	var all []string
-	for p := range strings.SplitSeq(cmp.Or(strings.ReplaceAll(m.Template, "\r\n", "\n"), Template), "\n\n") {
+	for p := range strings.SplitSeq(cmp.Or(template, defaultTemplate), "\n\n") {
 		if p = m.paragraph(o, w, strings.Trim(p, "\n")); p != "" {
 			all = append(all, p)
 		}
@@ -193,34 +200,6 @@ func (m *Mail) paragraph(o markup.Renderer, w words, p string) string {
 // byReply reports whether the recipient continues by answering the e-mail. A ticket that began with an e-mail is in no browser, so a link to the chat
 // would begin another conversation.
 func (m *Mail) byReply() bool { return m.Kind == Reply && m.Answers }
-
-func (m *Mail) messages(o markup.Renderer, w words) string {
-	var all []string
-	for i := range m.Messages {
-		x := &m.Messages[i]
-		author := cmp.Or(x.Author, w.customer)
-		if x.Customer {
-			author = cmp.Or(x.InCopy, m.name(), w.customer)
-		}
-		head := o.Text(line(author) + ", " + x.At.In(cmp.Or(m.Zone, time.UTC)).Format("2006-01-02 15:04"))
-		body := o.Render(x.Text)
-		for _, c := range x.Choices {
-			body += "\n" + o.Element("div", o.Text("• "+c.Label))
-		}
-		for _, f := range x.Files {
-			body += "\n" + o.Element("div", o.Text("["+line(f.Name)+"]"))
-		}
-		if o.HTML {
-			all = append(all, `<div dir="`+directionOf(x.Text, directionOf(w.hello, "ltr"))+`" style="border-inline-start:3px solid `+cmp.Or(m.Colour, "#888888")+`;padding-inline-start:12px;margin:16px 0"><small>`+head+"</small><br>\n"+body+"</div>")
-		} else {
-			all = append(all, head+"\n"+strings.TrimPrefix(body, "\n"))
-		}
-	}
-	if o.HTML {
-		return strings.Join(all, "\n")
-	}
-	return strings.Join(all, "\n\n")
-}
 
 // values formats a text of the template and puts values in its places. What customers have entered is never formatted: in an e-mail to an
 // address that is not theirs, a name such as [Click here](https://evil.example) would be a link.

@@ -97,12 +97,36 @@ func TestAnEmailSaysHowToGoOn(t *testing.T) {
 		kind        text.Kind
 		answers     bool
 		page, reply bool
-	}{{text.Reply, true, false, true}, {text.Reply, false, true, false}, {text.Unread, true, true, true}, {text.Unread, false, true, false}} {
+	}{{text.Reply, true, false, false}, {text.Reply, false, true, false}, {text.Unread, true, true, true}, {text.Unread, false, true, false}} {
 		_, plain, html := (&text.Mail{Kind: c.kind, Answers: c.answers, Link: page}).Content()
 		for _, s := range []string{plain, html} {
 			if strings.Contains(s, page) != c.page || strings.Contains(s, reply) != c.reply {
 				t.Errorf("%+v: %s", c, s)
 			}
+		}
+	}
+}
+
+func TestAReplyToATicketIsALetter(t *testing.T) {
+	m := &text.Mail{
+		Kind: text.Reply, Name: "Greta", Signature: "Your shop", Answers: true,
+		Messages: []text.Message{{
+			Author: "Marta", Text: "Dear Greta,\n\nhere is the label.",
+			Files: []*conv.Attachment{{Name: "label.pdf", Size: 1}, {Name: "large.mp4", Size: 1 << 30}},
+		}},
+		Files: []text.File{{Name: "label.pdf", Data: []byte("x")}},
+	}
+	const letter = "Dear Greta,\n\nhere is the label.\n[large.mp4]\n"
+	for template, want := range map[string]string{
+		"": letter + "\nYour shop\n",
+
+		"{hello}\n\n{messages}\n\n{answer}": "Hello Greta,\n\n" + letter +
+			"\nTo reply, answer this e-mail.\n",
+	} {
+		m.Template = template
+		_, plain, html := m.Content()
+		if plain != want || strings.Contains(html, "Marta") || strings.Contains(html, "label.pdf") {
+			t.Errorf("%q\n%s", plain, html)
 		}
 	}
 }
@@ -157,6 +181,7 @@ func TestAReplyHasTheLanguageAndDirectionOfItsTicket(t *testing.T) {
 		{"", text.NoSubject, "Tomorrow", `^Conversation #7 with Shop\n`},
 	} {
 		m := text.Mail{Kind: text.Reply, Language: tt.language, Name: "Nora Falk", Inbox: "Shop", Number: 7, Subject: tt.subject, Answers: true, Messages: []text.Message{{Text: tt.reply}}}
+		m.Template = "{hello}\n\n{messages}\n\n{answer}"
 		if subject, _, page := m.Content(); !regexp.MustCompile(tt.want).MatchString(subject + "\n" + page) {
 			t.Errorf("%s: %s\n%s", tt.language, subject, page)
 		}

@@ -3,11 +3,13 @@ package text
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/markup"
 	"parley/engine/msg/conv"
 )
 
@@ -60,4 +62,59 @@ func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 		all = append(all, m)
 	}
 	return all
+}
+
+// messages returns the messages of an e-mail. Each has its author and time, except in a letter.
+func (m *Mail) messages(o markup.Renderer, w words) string {
+	var all []string
+	for i := range m.Messages {
+		x := &m.Messages[i]
+		body := m.body(o, x)
+		block := `<div dir="` + directionOf(x.Text, directionOf(w.hello, "ltr")) + `" style="`
+		switch {
+		case m.Kind == Reply && o.HTML:
+			body = block + `margin:16px 0">` + body + "</div>"
+		case o.HTML:
+			border := "border-inline-start:3px solid " + cmp.Or(m.Colour, "#888888")
+			body = block + border + `;padding-inline-start:12px;margin:16px 0"><small>` +
+				o.Text(m.heading(w, x)) + "</small><br>\n" + body + "</div>"
+		case m.Kind != Reply:
+			body = o.Text(m.heading(w, x)) + "\n" + body
+		}
+		all = append(all, body)
+	}
+	if o.HTML {
+		return strings.Join(all, "\n")
+	}
+	return strings.Join(all, "\n\n")
+}
+
+// heading returns the author and the time of a message.
+func (m *Mail) heading(w words, x *Message) string {
+	author := cmp.Or(x.Author, w.customer)
+	if x.Customer {
+		author = cmp.Or(x.InCopy, m.name(), w.customer)
+	}
+	return line(author) + ", " + x.At.In(cmp.Or(m.Zone, time.UTC)).Format("2006-01-02 15:04")
+}
+
+// body returns the text of a message with its choices and the names of its files. A letter that
+// has a text names only the files that are not attached.
+func (m *Mail) body(o markup.Renderer, x *Message) string {
+	body := o.Render(x.Text)
+	for _, c := range x.Choices {
+		body += "\n" + o.Element("div", o.Text("• "+c.Label))
+	}
+	for _, f := range x.Files {
+		if m.Kind != Reply || x.Text == "" || !m.attaches(f) {
+			body += "\n" + o.Element("div", o.Text("["+line(f.Name)+"]"))
+		}
+	}
+	return strings.TrimPrefix(body, "\n")
+}
+
+func (m *Mail) attaches(a *conv.Attachment) bool {
+	return slices.ContainsFunc(m.Files, func(f File) bool {
+		return f.Name == a.Name && int64(len(f.Data)) == a.Size
+	})
 }

@@ -65,8 +65,15 @@ var languages = map[string]words{
 
 var languageTags = slices.Sorted(maps.Keys(languages))
 
-// wordsOf returns the best language for a recipient's tag, such as de for de-AT, and its texts.
+// BestLanguage returns the first of two languages in which there are texts, such as de for de-AT,
+// or else English.
+func BestLanguage(language, fallback string) string {
+	best, _ := locale.Match(languageTags, language, fallback, "en")
+	return best
+}
+
+// wordsOf returns the best language for a recipient's tag, and its texts.
 func wordsOf(language string) (string, words) {
-	best, _ := locale.Match(languageTags, language, "en")
+	best := BestLanguage(language, "en")
 	return best, languages[best]
 }
