@@ -50,6 +50,9 @@ func (d *draft) merge(who *centre.Agent, c *conv.Merge) error {
 	add := &conv.Command_AddSource{AddSource: &conv.AddSource{
 		Source: d.asSource(), Audience: d.audience(),
 	}}
+	if d.env.ClusterVersion >= ReferencesSince {
+		add.AddSource.Labels, add.AddSource.Attributes = id.ListBytes(d.labels), d.attributes
+	}
 	d.out.Await = d.send(id.Conversation, into, &conv.Command{Body: add})
 	return nil
 }

@@ -83,6 +83,8 @@ func (d *draft) addSource(c *conv.AddSource) error {
 	d.emit(&conv.Event{Body: &conv.Event_Merged{Merged: d.mergeOf(taken)}})
 	d.notifyAgent(agent, by, ReasonMerged)
 	d.takeOverFrom(taken)
+	d.inheritLabels(c.Labels)
+	d.inheritAttributes(c.Attributes, idOf(c.Audience.GetContact()) == d.contact)
 	d.out.Reply = &conv.Reply{Number: d.number, ByEmail: d.ticket(), Shared: d.shares(c.Audience)}
 	return nil
 }

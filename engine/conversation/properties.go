@@ -1,6 +1,8 @@
 package conversation
 
 import (
+	"slices"
+
 	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/msg/conv"
@@ -53,6 +55,38 @@ func (d *draft) setAttributes(c *centre.ValueChange) error {
 		d.answer()
 	}
 	return nil
+}
+
+// inheritLabels adds the labels of a merged conversation, as far as they can be added.
+func (d *draft) inheritLabels(labels [][]byte) {
+	change := &centre.LabelChange{}
+	for _, label := range labels {
+		with := &centre.LabelChange{Add: append(slices.Clip(change.Add), label)}
+		if effective, _ := d.env.Config.Relabel(d.labels, with, false); effective != nil {
+			change = effective
+		}
+	}
+	if len(change.Add) > 0 {
+		d.emit(&conv.Event{Body: &conv.Event_Labelled{Labelled: change}})
+	}
+}
+
+// inheritAttributes sets those attributes of a merged conversation that this one lacks. Free text
+// is copied only within one contact: after a mistaken merge, the erasure of another would miss it.
+func (d *draft) inheritAttributes(values []*centre.Value, sameContact bool) {
+	config, change := d.env.Config, &centre.ValueChange{}
+	for _, v := range values {
+		if centre.ValueOf(d.attributes, v.Key) != nil || config.Attribute(v.Key).IsFreeText() && !sameContact {
+			continue
+		}
+		with := &centre.ValueChange{Values: append(slices.Clip(change.Values), v)}
+		if effective, _ := config.Revalue(centre.Subject_CONVERSATION, d.attributes, with, false); effective != nil {
+			change = effective
+		}
+	}
+	if len(change.Values) > 0 {
+		d.emit(&conv.Event{Body: &conv.Event_AttributesSet{AttributesSet: change}})
+	}
 }
 
 // missingAttributes returns the keys of the attributes that the queue requires of a resolved conversation, and that this one lacks.

@@ -39,6 +39,7 @@ export function Consequences(props: Props) {
   const numbers = { number: source.number, into: target.number };
   const replyDue = inheritedDue(props, 'reply_due');
   const resolveDue = inheritedDue(props, 'resolve_due');
+  const lacking = Object.keys(source.attributes ?? {}).some((key) => !Object.hasOwn(target.attributes ?? {}, key));
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => box.current?.focus(), []);
   return (
@@ -47,6 +48,11 @@ export function Consequences(props: Props) {
         <b>{replyDestination(props)}</b> {t('mergeExplained', numbers)}
       </p>
       {reopensTarget(props) && <p>{t('mergeReopens', numbers)}</p>}
+      {(source.labels?.length || lacking) && (
+        <p>
+          {t('mergeInherits', numbers)} {lacking && props.severalRecords && t('mergeKeepsTexts')}
+        </p>
+      )}
       {replyDue && <p>{t('mergeReplyDue', { into: target.number, time: moment(replyDue) })}</p>}
       {resolveDue && <p>{t('mergeResolveDue', { into: target.number, time: moment(resolveDue) })}</p>}
       {warnings(props).map((key) => (

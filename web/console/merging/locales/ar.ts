@@ -20,6 +20,8 @@ export const words = {
   mergeRepliesNowhere: 'الردود في #{number} لا تصل إلى العميل.',
   mergeExplained: 'يرى فريقك رسائل #{number} في #{into}. يمكنك التراجع حتى إغلاق #{into}.',
   mergeReopens: 'سيُعاد فتح #{into}، وتبقى مفتوحة إذا تراجعت عن الدمج.',
+  mergeInherits: 'تحصل #{into} على تصنيفات #{number} والسمات التي تنقصها، وتحتفظ بها إذا تراجعت عن الدمج.',
+  mergeKeepsTexts: 'لا تُنسخ النصوص والروابط من سجل عميل آخر.',
   mergeReplyDue: 'تنتقل إلى #{into} مهلة: الرد قبل {time}.',
   mergeResolveDue: 'تنتقل إلى #{into} مهلة: الحل قبل {time}.',
   mergeEndsChat: 'دردشة #{number} مفتوحة لدى العميل ولن يرى ردودك فيها.',

@@ -21,6 +21,9 @@ export const words = {
   mergeExplained:
     'Ihr Team sieht die Nachrichten von #{number} in #{into}. Sie können das rückgängig machen, bis #{into} geschlossen ist.',
   mergeReopens: '#{into} wird wieder geöffnet und bleibt auch nach dem Rückgängigmachen offen.',
+  mergeInherits:
+    '#{into} erhält die Labels von #{number} und fehlende Attribute und behält sie auch nach dem Rückgängigmachen.',
+  mergeKeepsTexts: 'Texte und Links eines anderen Kundendatensatzes werden nicht kopiert.',
   mergeReplyDue: '#{into} übernimmt eine Frist: Antwort bis {time}.',
   mergeResolveDue: '#{into} übernimmt eine Frist: Lösung bis {time}.',
   mergeEndsChat: 'Der Kunde hat den Chat von #{number} geöffnet und sieht Ihre Antworten dort nicht.',

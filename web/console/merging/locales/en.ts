@@ -20,6 +20,9 @@ export const words = {
   mergeRepliesNowhere: 'Replies in #{number} do not reach the customer.',
   mergeExplained: 'Your team sees the messages of #{number} in #{into}. You can undo this until #{into} is closed.',
   mergeReopens: '#{into} reopens, and stays open if you undo the merge.',
+  mergeInherits:
+    '#{into} gets the labels of #{number} and the attributes that it lacks, and keeps them if you undo the merge.',
+  mergeKeepsTexts: 'Texts and links of another customer record are not copied.',
   mergeReplyDue: '#{into} takes over a deadline: reply by {time}.',
   mergeResolveDue: '#{into} takes over a deadline: resolve by {time}.',
   mergeEndsChat: 'The customer has the chat of #{number} open, and will not see your replies there.',

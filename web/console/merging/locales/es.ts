@@ -20,6 +20,9 @@ export const words = {
   mergeRepliesNowhere: 'Las respuestas en #{number} no llegan al cliente.',
   mergeExplained: 'Tu equipo ve los mensajes de #{number} en #{into}. Puedes deshacerlo hasta que se cierre #{into}.',
   mergeReopens: '#{into} se reabre y sigue abierta aunque deshagas la combinación.',
+  mergeInherits:
+    '#{into} recibe las etiquetas de #{number} y los atributos que le faltan, y los conserva aunque deshagas la combinación.',
+  mergeKeepsTexts: 'Los textos y enlaces de otra ficha de cliente no se copian.',
   mergeReplyDue: '#{into} hereda un plazo. Responder antes de: {time}.',
   mergeResolveDue: '#{into} hereda un plazo. Resolver antes de: {time}.',
   mergeEndsChat: 'El cliente tiene abierto el chat de #{number} y no verá allí tus respuestas.',

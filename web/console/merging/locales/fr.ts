@@ -21,6 +21,9 @@ export const words = {
   mergeExplained:
     'Votre équipe voit les messages de #{number} dans #{into}. Vous pouvez annuler jusqu’à la fermeture de #{into}.',
   mergeReopens: '#{into} est rouverte, et le reste si vous annulez la fusion.',
+  mergeInherits:
+    '#{into} reçoit les étiquettes de #{number} et les attributs qui lui manquent, et les garde si vous annulez la fusion.',
+  mergeKeepsTexts: 'Les textes et les liens d’une autre fiche client ne sont pas copiés.',
   mergeReplyDue: '#{into} reprend une échéance. Répondre avant : {time}.',
   mergeResolveDue: '#{into} reprend une échéance. Résoudre avant : {time}.',
   mergeEndsChat: 'Le client a le chat de #{number} ouvert et n’y verra pas vos réponses.',
