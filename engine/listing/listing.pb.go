@@ -857,13 +857,15 @@ func (x *Row) GetDurations() *Durations {
 
 // Durations are what the reports have measured of one conversation, in ms. A field is not set if they have no such measurement.
 type Durations struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Wait          *int64                 `protobuf:"varint,1,opt,name=wait,proto3,oneof" json:"wait,omitempty"`                                        // for the first agent
-	Abandoned     *int64                 `protobuf:"varint,2,opt,name=abandoned,proto3,oneof" json:"abandoned,omitempty"`                              // the first wait that ended without an agent
-	FirstResponse *int64                 `protobuf:"varint,3,opt,name=first_response,json=firstResponse,proto3,oneof" json:"first_response,omitempty"` // the first one; a chat that is reopened can have more
-	Handling      *int64                 `protobuf:"varint,4,opt,name=handling,proto3,oneof" json:"handling,omitempty"`                                // the sum of the times in which an agent had it
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state               protoimpl.MessageState `protogen:"open.v1"`
+	Wait                *int64                 `protobuf:"varint,1,opt,name=wait,proto3,oneof" json:"wait,omitempty"`                                                            // for the first agent
+	Abandoned           *int64                 `protobuf:"varint,2,opt,name=abandoned,proto3,oneof" json:"abandoned,omitempty"`                                                  // the first wait that ended without an agent
+	FirstResponse       *int64                 `protobuf:"varint,3,opt,name=first_response,json=firstResponse,proto3,oneof" json:"first_response,omitempty"`                     // the first one; a chat that is reopened can have more
+	Handling            *int64                 `protobuf:"varint,4,opt,name=handling,proto3,oneof" json:"handling,omitempty"`                                                    // the sum of the times in which an agent had it
+	TicketReply         *int64                 `protobuf:"varint,5,opt,name=ticket_reply,json=ticketReply,proto3,oneof" json:"ticket_reply,omitempty"`                           // the first reply time of a ticket
+	TicketReplyBusiness *int64                 `protobuf:"varint,6,opt,name=ticket_reply_business,json=ticketReplyBusiness,proto3,oneof" json:"ticket_reply_business,omitempty"` // its part within business hours
+	unknownFields       protoimpl.UnknownFields
+	sizeCache           protoimpl.SizeCache
 }
 
 func (x *Durations) Reset() {
@@ -920,6 +922,20 @@ func (x *Durations) GetFirstResponse() int64 {
 func (x *Durations) GetHandling() int64 {
 	if x != nil && x.Handling != nil {
 		return *x.Handling
+	}
+	return 0
+}
+
+func (x *Durations) GetTicketReply() int64 {
+	if x != nil && x.TicketReply != nil {
+		return *x.TicketReply
+	}
+	return 0
+}
+
+func (x *Durations) GetTicketReplyBusiness() int64 {
+	if x != nil && x.TicketReplyBusiness != nil {
+		return *x.TicketReplyBusiness
 	}
 	return 0
 }
@@ -1234,17 +1250,21 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\x03key\x18\x98\x02 \x01(\fR\x03key\x12\x17\n" +
 	"\x06missed\x18\xf8\n" +
 	" \x01(\bR\x06missed\x128\n" +
-	"\tdurations\x18\x8c\v \x01(\v2\x19.parley.listing.DurationsR\tdurations\"\xcb\x01\n" +
+	"\tdurations\x18\x8c\v \x01(\v2\x19.parley.listing.DurationsR\tdurations\"\xd7\x02\n" +
 	"\tDurations\x12\x17\n" +
 	"\x04wait\x18\x01 \x01(\x03H\x00R\x04wait\x88\x01\x01\x12!\n" +
 	"\tabandoned\x18\x02 \x01(\x03H\x01R\tabandoned\x88\x01\x01\x12*\n" +
 	"\x0efirst_response\x18\x03 \x01(\x03H\x02R\rfirstResponse\x88\x01\x01\x12\x1f\n" +
-	"\bhandling\x18\x04 \x01(\x03H\x03R\bhandling\x88\x01\x01B\a\n" +
+	"\bhandling\x18\x04 \x01(\x03H\x03R\bhandling\x88\x01\x01\x12&\n" +
+	"\fticket_reply\x18\x05 \x01(\x03H\x04R\vticketReply\x88\x01\x01\x127\n" +
+	"\x15ticket_reply_business\x18\x06 \x01(\x03H\x05R\x13ticketReplyBusiness\x88\x01\x01B\a\n" +
 	"\x05_waitB\f\n" +
 	"\n" +
 	"_abandonedB\x11\n" +
 	"\x0f_first_responseB\v\n" +
-	"\t_handling\"\xb2\x02\n" +
+	"\t_handlingB\x0f\n" +
+	"\r_ticket_replyB\x18\n" +
+	"\x16_ticket_reply_business\"\xb2\x02\n" +
 	"\x04Page\x12'\n" +
 	"\x04rows\x18\x01 \x03(\v2\x13.parley.listing.RowR\x04rows\x12\x12\n" +
 	"\x04more\x18\x02 \x01(\bR\x04more\x12\x14\n" +

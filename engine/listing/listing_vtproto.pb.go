@@ -723,6 +723,16 @@ func (m *Durations) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.TicketReplyBusiness != nil {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(*m.TicketReplyBusiness))
+		i--
+		dAtA[i] = 0x30
+	}
+	if m.TicketReply != nil {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(*m.TicketReply))
+		i--
+		dAtA[i] = 0x28
+	}
 	if m.Handling != nil {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(*m.Handling))
 		i--
@@ -1229,6 +1239,12 @@ func (m *Durations) SizeVT() (n int) {
 	}
 	if m.Handling != nil {
 		n += 1 + protohelpers.SizeOfVarint(uint64(*m.Handling))
+	}
+	if m.TicketReply != nil {
+		n += 1 + protohelpers.SizeOfVarint(uint64(*m.TicketReply))
+	}
+	if m.TicketReplyBusiness != nil {
+		n += 1 + protohelpers.SizeOfVarint(uint64(*m.TicketReplyBusiness))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -3117,6 +3133,46 @@ func (m *Durations) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Handling = &v
+		case 5:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field TicketReply", wireType)
+			}
+			var v int64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.TicketReply = &v
+		case 6:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field TicketReplyBusiness", wireType)
+			}
+			var v int64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.TicketReplyBusiness = &v
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

@@ -127,6 +127,7 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 	case *conv.Event_Started:
 		m.started(b.Started)
 		m.BeganInWidget = beginsInWidget(b.Started, by)
+		m.BeganByAgent = by.IsAgent()
 	case *conv.Event_PrioritySet:
 		return m.classify(b.PrioritySet.Priority, m.Policy)
 	case *conv.Event_KindSet:
@@ -224,6 +225,9 @@ func (m *measuring) replied(by event.Author) {
 		m.add(Kind_PROGRAM_REPLIED, 0).Agent = by.ID.Bytes()
 		m.ProgramReplied = true
 		return
+	}
+	if m.Ticket && len(m.Wrote) == 0 && !m.BeganByAgent {
+		m.add(Kind_TICKET_REPLIED, m.at-m.Began).Agent = by.ID.Bytes()
 	}
 	if !m.hasWritten(by.ID) { // a rating counts for all agents who have written to the customer
 		m.Wrote = append(slices.Clip(m.Wrote), by.ID.Bytes())

@@ -43,6 +43,7 @@ var Metrics = []*Metric{
 		Means: "chats that ended before an agent had them, as a share of these and those that got an agent"},
 	{Name: "first_response", Unit: Duration, counts: Kind_RESPONDED,
 		Means: "how long customers of chats waited for the first message of an agent, since the chat began to wait in a queue or the customer reopened it. Notes and bots do not count. For one agent, the time before the assignment does not count either"},
+	TicketFirstReply,
 	{Name: "handling", Unit: Duration, counts: Kind_HELD,
 		Means: "how long an agent had a conversation, until it ended, was parked, was transferred or went back to the queue. Each time counts by itself"},
 	{Name: "resolution", Unit: Duration, counts: Kind_ENDED,
@@ -136,6 +137,9 @@ func (m *Metric) HasThreshold() bool { return m.within }
 // Since returns the cluster version from which on all nodes understand the query.
 func (x *Query) Since() uint32 {
 	metric := Find(x.Metric)
+	if metric == TicketFirstReply {
+		return ticketsSince
+	}
 	isNew := slices.Contains([]*Metric{RepeatContacts, RatingResponse, Merged}, metric) ||
 		metric.counts.isOfTool()
 	if x.By == By_ATTRIBUTE || len(x.Attributes) > 0 || isNew {

@@ -102,6 +102,9 @@ func (r *recount) measureAssignment(i int) {
 }
 
 func (r *recount) measureReply(i int) {
+	if !r.isChat(i) && r.last(i, r.replies) < 0 && !r.history[0].By.IsAgent() {
+		r.add(i, Kind_TICKET_REPLIED, r.between(r.began(i), i)).Agent = r.history[i].By.ID.Bytes()
+	}
 	asked, held := r.asksSince(i), r.heldSince(i)
 	if asked < 0 || !r.isChat(i) {
 		return
@@ -138,9 +141,15 @@ func (r *recount) measureEnd(i int) {
 		r.add(i, Kind_ABANDONED, r.between(queued, i)).ImportedAt = e.Imported.GetWrittenAt()
 	}
 	if r.last(i, r.assigns) >= 0 && bot == nil {
-		began := r.last(i, func(n int) bool { return r.body(n).GetStarted() != nil || r.reopens(n) || r.handsOver(n) })
-		r.add(i, Kind_ENDED, r.between(began, i)).Messages = r.messages(i)
+		r.add(i, Kind_ENDED, r.between(r.began(i), i)).Messages = r.messages(i)
 	}
+}
+
+// began returns the start, or the last reopening or handover before an event.
+func (r *recount) began(i int) int {
+	return r.last(i, func(n int) bool {
+		return r.body(n).GetStarted() != nil || r.reopens(n) || r.handsOver(n)
+	})
 }
 
 // measureRating replaces an earlier rating, and keeps the time of the first.

@@ -126,6 +126,11 @@ func seconds(all []*report.Measurement, k report.Kind) (out []int64) {
 // Mistakes that other products are known for.
 func TestKnownMistakes(t *testing.T) {
 	bot := event.Author{Kind: event.Actor_BOT, ID: id.ID{0: 9}}
+	ticket := func(by event.Author) *log {
+		start := started()
+		start.GetStarted().Kind = conv.Kind_KIND_TICKET
+		return newLog().after(0, by, start).after(0, by, queued(sales))
+	}
 	for _, c := range []struct {
 		name string
 		log  *log
@@ -155,6 +160,13 @@ func TestKnownMistakes(t *testing.T) {
 		{"a chat does not wait from the time when it was a ticket", newLog().after(0, customer, started()).after(0, customer, queued(sales)).
 			after(60, customer, kindSet(conv.Kind_KIND_TICKET)).after(0, customer, queued(sales)).after(3*86_400, customer, kindSet(conv.Kind_KIND_LIVE)).
 			after(0, customer, queued(sales)).after(20, event.System, assigned(ana)), report.Kind_ANSWERED, false, []int64{20}},
+		{"a ticket has one first reply, which is no note and no automatic one", ticket(customer).
+			after(1, event.System, posted(false)).after(99, event.Agent(ana), posted(true)).
+			after(500, event.Agent(ana), posted(false)).after(5, event.Agent(ana), resolved()).
+			after(60, customer, reopened(true)).after(5, event.Agent(bo), posted(false)),
+			report.Kind_TICKET_REPLIED, false, []int64{600}},
+		{"an agent's own ticket has none", ticket(event.Agent(ana)).after(0, event.Agent(ana), posted(false)),
+			report.Kind_TICKET_REPLIED, false, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			all := same(t, c.log)

@@ -46,6 +46,7 @@ const (
 	Kind_CONTACTED          Kind = 14  // a customer has begun it; queue: its inbox; value: see repeat.go
 	Kind_RATING_ASKED       Kind = 15  // the customer was asked for a rating; value: see rating.go
 	Kind_MERGED             Kind = 16  // it was merged into another conversation; value: 0, or withdrawn after an undo
+	Kind_TICKET_REPLIED     Kind = 17  // value: how long a ticket waited for the first message of an agent
 	Kind_BOT_RESOLVED       Kind = 100 // it has ended while a bot had it; agent: the bot; value: conv.CloseReason
 	Kind_BOT_HANDED_OVER    Kind = 101 // agent: the bot; value: conv.Handover
 	Kind_BOT_RATED          Kind = 102 // only a bot has written; agent: the bot; value: the score
@@ -82,6 +83,7 @@ var (
 		14:  "CONTACTED",
 		15:  "RATING_ASKED",
 		16:  "MERGED",
+		17:  "TICKET_REPLIED",
 		100: "BOT_RESOLVED",
 		101: "BOT_HANDED_OVER",
 		102: "BOT_RATED",
@@ -115,6 +117,7 @@ var (
 		"CONTACTED":          14,
 		"RATING_ASKED":       15,
 		"MERGED":             16,
+		"TICKET_REPLIED":     17,
 		"BOT_RESOLVED":       100,
 		"BOT_HANDED_OVER":    101,
 		"BOT_RATED":          102,
@@ -524,6 +527,7 @@ type Progress struct {
 	Merge          *Measurement           `protobuf:"bytes,2603,opt,name=merge,proto3" json:"merge,omitempty"`                                          // set from a merge into another conversation until it is reopened
 	BeganInWidget  bool                   `protobuf:"varint,2604,opt,name=began_in_widget,json=beganInWidget,proto3" json:"began_in_widget,omitempty"`
 	ToolBot        []byte                 `protobuf:"bytes,2605,opt,name=tool_bot,json=toolBot,proto3" json:"tool_bot,omitempty"` // whose call of a tool is open
+	BeganByAgent   bool                   `protobuf:"varint,28,opt,name=began_by_agent,json=beganByAgent,proto3" json:"began_by_agent,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -815,6 +819,13 @@ func (x *Progress) GetToolBot() []byte {
 		return x.ToolBot
 	}
 	return nil
+}
+
+func (x *Progress) GetBeganByAgent() bool {
+	if x != nil {
+		return x.BeganByAgent
+	}
+	return false
 }
 
 // ContactHistory is what is known of a contact to measure its next event.
@@ -1793,7 +1804,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x0eearlier_queues\x18\x10 \x03(\fR\rearlierQueues\x12\x1f\n" +
 	"\vimported_at\x18\x11 \x01(\x03R\n" +
 	"importedAt\x12\x18\n" +
-	"\x04tool\x18\x12 \x01(\tB\x04\x80\xb5\x18\x01R\x04tool\"\xa8\t\n" +
+	"\x04tool\x18\x12 \x01(\tB\x04\x80\xb5\x18\x01R\x04tool\"\xce\t\n" +
 	"\bProgress\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
@@ -1836,7 +1847,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"ratingSent\x121\n" +
 	"\x05merge\x18\xab\x14 \x01(\v2\x1a.parley.report.MeasurementR\x05merge\x12'\n" +
 	"\x0fbegan_in_widget\x18\xac\x14 \x01(\bR\rbeganInWidget\x12\x1a\n" +
-	"\btool_bot\x18\xad\x14 \x01(\fR\atoolBot\"P\n" +
+	"\btool_bot\x18\xad\x14 \x01(\fR\atoolBot\x12$\n" +
+	"\x0ebegan_by_agent\x18\x1c \x01(\bR\fbeganByAgent\"P\n" +
 	"\x0eContactHistory\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12,\n" +
 	"\x06starts\x18\x02 \x03(\v2\x14.parley.report.StartR\x06starts\"\xac\x01\n" +
@@ -1927,7 +1939,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05value\x18\x03 \x01(\x03R\x05value\x12\x1c\n" +
-	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\x89\x04\n" +
+	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\x9d\x04\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -1949,7 +1961,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\tCONTACTED\x10\x0e\x12\x10\n" +
 	"\fRATING_ASKED\x10\x0f\x12\n" +
 	"\n" +
-	"\x06MERGED\x10\x10\x12\x10\n" +
+	"\x06MERGED\x10\x10\x12\x12\n" +
+	"\x0eTICKET_REPLIED\x10\x11\x12\x10\n" +
 	"\fBOT_RESOLVED\x10d\x12\x13\n" +
 	"\x0fBOT_HANDED_OVER\x10e\x12\r\n" +
 	"\tBOT_RATED\x10f\x12\x0f\n" +

@@ -330,6 +330,18 @@ func (m *Progress) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 			dAtA[i] = 0xb2
 		}
 	}
+	if m.BeganByAgent {
+		i--
+		if m.BeganByAgent {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xe0
+	}
 	if len(m.Attributes) > 0 {
 		for iNdEx := len(m.Attributes) - 1; iNdEx >= 0; iNdEx-- {
 			if vtmsg, ok := interface{}(m.Attributes[iNdEx]).(interface {
@@ -1706,6 +1718,9 @@ func (m *Progress) SizeVT() (n int) {
 			}
 			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
+	}
+	if m.BeganByAgent {
+		n += 3
 	}
 	if len(m.Wrote) > 0 {
 		for _, b := range m.Wrote {
@@ -3355,6 +3370,26 @@ func (m *Progress) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			iNdEx = postIndex
+		case 28:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field BeganByAgent", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.BeganByAgent = bool(v != 0)
 		case 390:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Wrote", wireType)

@@ -57,6 +57,9 @@ func (w *writer) listRow(r *ListRow) {
 	w.nonZero(`,"mail_next":`, r.MailNext)
 	w.nonZero(`,"mail_failed_at":`, r.MailFailedAt)
 	w.text(`,"cursor":`, r.Cursor)
+	if len(r.Attributes) > 0 {
+		w.value(`,"attributes":`, r.Attributes)
+	}
 	if r.Details != nil {
 		w.value(`,"details":`, r.Details)
 	}

@@ -43,6 +43,8 @@ type List struct {
 	CountLimit int    `json:"count_limit,omitempty" doc:"total and counts stop at this number, which keeps the list fast in a long history; default: they are exact"`
 	Backlog    bool   `json:"backlog,omitempty" doc:"also count those that have not ended by queue and inbox"`
 	Details    bool   `json:"details,omitempty" doc:"the rows also have details, as an export needs them; this reads the events of each row, and needs cluster version 6"`
+
+	WithAttributes bool `json:"with_attributes,omitempty" doc:"the rows also have their attributes"`
 }
 
 // ListOK is the answer to list.
@@ -125,6 +127,8 @@ type ListRow struct {
 	MailFailedAt     int64    `json:"mail_failed_at,omitempty" doc:"as in Row"`
 	Cursor           string   `json:"cursor" class:"plain" doc:"send it as after to get the rows that follow"`
 
+	Attributes Values `json:"attributes,omitempty" class:"text" doc:"if they were asked for"`
+
 	Details *ListDetails `json:"details,omitempty" doc:"if they were asked for"`
 }
 
@@ -136,4 +140,7 @@ type ListDetails struct {
 	AbandonedMS     *int64 `json:"abandoned_ms,omitempty" doc:"the wait of a chat that ended without an agent, as in the report abandoned"`
 	FirstResponseMS *int64 `json:"first_response_ms,omitempty" doc:"of a chat, as in the report first_response; the first one, if it was reopened"`
 	HandlingMS      *int64 `json:"handling_ms,omitempty" doc:"the sum of its times in the report handling, each of which counts when it ends"`
+
+	TicketReplyMS         *int64 `json:"ticket_reply_ms,omitempty" doc:"of a ticket, as in the report ticket_first_reply"`
+	TicketReplyBusinessMS *int64 `json:"ticket_reply_business_ms,omitempty" doc:"its part within the present business hours of the queue"`
 }

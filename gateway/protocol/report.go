@@ -2,7 +2,7 @@ package protocol
 
 // Report asks for one figure. docs/reference/reports.md defines the figures.
 type Report struct {
-	Metric   string `json:"metric" enum:"volume,waiting,service_level,abandoned,first_response,handling,resolution,messages,reopened,transfers,overflow_out,overflow_in,satisfaction,rating_response,merged,deflected,program_replies,bot_resolved,bot_handovers,bot_satisfaction,tool_calls,tool_failures,tool_rejections,tool_cancellations,first_reply_target,next_reply_target,resolution_target,sla_attainment,rule_runs,repeat_contacts,occupancy"`
+	Metric   string `json:"metric" enum:"volume,waiting,service_level,abandoned,first_response,ticket_first_reply,handling,resolution,messages,reopened,transfers,overflow_out,overflow_in,satisfaction,rating_response,merged,deflected,program_replies,bot_resolved,bot_handovers,bot_satisfaction,tool_calls,tool_failures,tool_rejections,tool_cancellations,first_reply_target,next_reply_target,resolution_target,sla_attainment,rule_runs,repeat_contacts,occupancy"`
 	By       string `json:"by,omitempty" enum:"queue,agent,team,topic,label,style,hour,reason,inbox,channel,priority,policy,attribute,tool" doc:"one row for each; policy is the SLA policy, hour is that of the day, only the metrics tool_… have a tool, and only bot_resolved, bot_handovers, tool_calls, tool_rejections and tool_cancellations have a reason. volume has no agent and no team, deflected only queue and hour, repeat_contacts only these and inbox, and occupancy only queue, hour, agent and team"`
 	Since    int64  `json:"since" doc:"what happened at that time or later"`
 	Until    int64  `json:"until" doc:"what happened before that time"`

@@ -30,5 +30,5 @@ type OfView struct {
 
 // SetColumns chooses the columns of one's lists.
 type SetColumns struct {
-	Columns []string `json:"columns" required:"false" doc:"name, email, served, started, duration or idle, each once; empty: the default ones"`
+	Columns []string `json:"columns" required:"false" doc:"name, subject, due, email, served, started, duration, idle, rating, comment or attribute.KEY, each once; empty: the default ones"`
 }

@@ -87,6 +87,10 @@ type TableConversation struct {
 	RatedAt        int64  `json:"rated_at,omitempty"`
 	RatingAskedAt  int64  `json:"rating_asked_at,omitempty"`
 
+	TicketReplyAt         int64 `json:"ticket_reply_at,omitempty"`
+	TicketReplyMS         int64 `json:"ticket_reply_ms,omitempty"`
+	TicketReplyBusinessMS int64 `json:"ticket_reply_business_ms,omitempty"`
+
 	Work  TableWork   `json:"work"`
 	Parts []TablePart `json:"parts,omitempty"`
 }

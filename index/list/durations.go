@@ -11,6 +11,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/report"
 	"parley/internal/cpushare"
+	"parley/internal/zone"
 )
 
 // eventsAtOnce bounds the memory that a long conversation takes while it is measured.
@@ -44,12 +45,12 @@ func (x *Index) durations(ctx context.Context, shard uint16, c id.ID, last uint6
 	}
 	d := &listing.Durations{}
 	for _, m := range ledger.Measurements() {
-		addDuration(d, m)
+		x.addDuration(d, m)
 	}
 	return d, nil
 }
 
-func addDuration(d *listing.Durations, m *report.Measurement) {
+func (x *Index) addDuration(d *listing.Durations, m *report.Measurement) {
 	switch m.Kind {
 	case report.Kind_ANSWERED:
 		d.Wait = cmp.Or(d.Wait, &m.Value)
@@ -57,6 +58,11 @@ func addDuration(d *listing.Durations, m *report.Measurement) {
 		d.Abandoned = cmp.Or(d.Abandoned, &m.Value)
 	case report.Kind_RESPONDED:
 		d.FirstResponse = cmp.Or(d.FirstResponse, &m.Value)
+	case report.Kind_TICKET_REPLIED:
+		d.TicketReply = &m.Value
+		if x.opts.Config != nil {
+			d.TicketReplyBusiness = new(m.InBusinessHours(x.opts.Config(), zone.OrUTC))
+		}
 	case report.Kind_HELD:
 		d.Handling = new(d.GetHandling() + m.Value)
 	}

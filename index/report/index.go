@@ -44,7 +44,7 @@ type Options struct {
 const Name = "reports"
 
 // format numbers the keys and values of the store, and the rules by which events are measured. An index of another format is rebuilt.
-const format = 11
+const format = 12
 
 // fileBlockBytes is how much the store reads at once. With its default, each read costs a scan more than its bytes do.
 const fileBlockBytes = 24 << 10

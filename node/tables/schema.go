@@ -125,6 +125,13 @@ var outcomeFields = []field[conversation]{
 	newField("bot_rating", text, func(c *conversation) any { return unlessZero(c.BotRating) }),
 	newField("rating_asked_at", timestamp, func(c *conversation) any { return unlessZero(c.RatingAskedAt) }),
 	newField("merged_into", text, func(c *conversation) any { return unlessZero(c.MergedInto) }),
+	newField("ticket_reply_at", timestamp, func(c *conversation) any { return unlessZero(c.TicketReplyAt) }),
+	newField("ticket_reply_ms", integer, func(c *conversation) any {
+		return when(c.TicketReplyAt != 0, c.TicketReplyMS)
+	}),
+	newField("ticket_reply_business_ms", integer, func(c *conversation) any {
+		return when(c.TicketReplyAt != 0, c.TicketReplyBusinessMS)
+	}),
 }
 
 func attributeField(a protocol.TableAttribute) field[conversation] {

@@ -94,6 +94,9 @@ func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol
 	for _, r := range page.Rows {
 		row := wire.ListRow(r, c, q.Now)
 		row.Cursor = cursor(q, r)
+		if b.WithAttributes {
+			row.Attributes = wire.Values(r.View.Attributes)
+		}
 		if b.Details {
 			row.Details = wire.ListDetails(r)
 		}

@@ -152,6 +152,11 @@ func TestTheDurationsOfAListAreThoseOfTheReports(t *testing.T) {
 		if d := rows[2].Details; d.WaitingMS != nil || d.FirstResponseMS != nil {
 			t.Errorf("still waiting: %+v", d)
 		}
+		row := Do[protocol.ListOK](supervisor, "list", protocol.List{Column: "name", WithAttributes: true}).Rows[0]
+		if row.Attributes["gift"] != true {
+			t.Errorf("with attributes: %+v", row)
+		}
+		Do[protocol.Empty](ana, "set_columns", protocol.SetColumns{Columns: []string{"subject", "due", "attribute.gift"}})
 		if d := Do[protocol.ListOK](supervisor, "list", protocol.List{}).Rows[0].Details; d != nil {
 			t.Errorf("not asked for: %+v", d)
 		}

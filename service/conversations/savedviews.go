@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"parley/engine/answers"
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/ans"
@@ -66,7 +67,7 @@ func deleteView(_ context.Context, x *service.Exec, b *protocol.OfView) (service
 func setColumns(_ context.Context, x *service.Exec, b *protocol.SetColumns) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	for i, c := range b.Columns {
-		if columns[c] == 0 || c == "inbox" || slices.Contains(b.Columns[:i], c) {
+		if !isColumn(x.Backend.Config(), c) || slices.Contains(b.Columns[:i], c) {
 			r.Fail("columns")
 		}
 	}
@@ -83,4 +84,12 @@ func needsForView(who *service.Caller, body any) *service.Permission {
 		return service.QueueManage
 	}
 	return nil
+}
+
+// isColumn reports whether the console can show a column.
+func isColumn(config *centre.Config, name string) bool {
+	if key, ok := strings.CutPrefix(name, "attribute."); ok {
+		return config.Attribute(key) != nil
+	}
+	return columns[name] != 0 && name != "inbox" || name == "subject" || name == "due"
 }

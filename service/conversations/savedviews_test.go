@@ -43,7 +43,7 @@ func TestSavedViews(t *testing.T) {
 		if got := read(agent); len(got.Views) != 1 || !slices.Equal(got.Columns, []string{"idle", "name"}) {
 			t.Errorf("%+v", got)
 		}
-		for _, columns := range [][]string{{"idle", "idle"}, {"phone"}, {""}} {
+		for _, columns := range [][]string{{"idle", "idle"}, {"phone"}, {"attribute.unknown"}, {""}} {
 			if a := agent.Call("set_columns", protocol.SetColumns{Columns: columns}); a.Code() != protocol.Invalid {
 				t.Errorf("columns %q: %s", columns, a.Body)
 			}

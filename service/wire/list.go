@@ -45,6 +45,7 @@ func ListDetails(r *listing.Row) *protocol.ListDetails {
 	if d := r.Durations; d != nil {
 		details.WaitingMS, details.AbandonedMS = d.Wait, d.Abandoned
 		details.FirstResponseMS, details.HandlingMS = d.FirstResponse, d.Handling
+		details.TicketReplyMS, details.TicketReplyBusinessMS = d.TicketReply, d.TicketReplyBusiness
 	}
 	return details
 }

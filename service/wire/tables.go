@@ -10,6 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/report"
 	"parley/gateway/protocol"
+	"parley/internal/zone"
 )
 
 // TableCentre returns what the rows of the tables refer to, without its id, zone and time.
@@ -46,11 +47,9 @@ func TableCentre(c *centre.Config, personal bool) *protocol.TableCentre {
 	return out
 }
 
-// inTables reports whether an attribute, which may be nil, has a column. Texts and links can contain names and
-// addresses.
+// inTables reports whether an attribute, which may be nil, has a column.
 func inTables(a *centre.Attribute, personal bool) bool {
-	freeText := a.GetType() == centre.AttributeType_TEXT || a.GetType() == centre.AttributeType_LINK
-	return a.GetSubject() == centre.Subject_CONVERSATION && (personal || !freeText)
+	return a.GetSubject() == centre.Subject_CONVERSATION && (personal || !a.IsFreeText())
 }
 
 // TableConversation returns the row of a conversation. Only with personal does it have name, address and free text.
@@ -82,6 +81,10 @@ func TableConversation(
 	for _, m := range f.Measurements {
 		addToConversation(&row, m, t)
 		addWork(&row.Work, m, m.Value)
+		if m.Kind == report.Kind_TICKET_REPLIED {
+			row.TicketReplyAt, row.TicketReplyMS = m.At, m.Value
+			row.TicketReplyBusinessMS = m.InBusinessHours(c, zone.OrUTC)
+		}
 	}
 	row.Parts = tableParts(f.Measurements)
 	return row

@@ -10972,6 +10972,8 @@ export interface components {
              * @description started before that time
              */
             until?: number;
+            /** @description the rows also have their attributes */
+            with_attributes?: boolean;
         };
         ListDetails: {
             /**
@@ -10992,6 +10994,16 @@ export interface components {
              * @description the sum of its times in the report handling, each of which counts when it ends
              */
             handling_ms?: number;
+            /**
+             * Format: int64
+             * @description its part within the present business hours of the queue
+             */
+            ticket_reply_business_ms?: number;
+            /**
+             * Format: int64
+             * @description of a ticket, as in the report ticket_first_reply
+             */
+            ticket_reply_ms?: number;
             topic?: string;
             /**
              * Format: int64
@@ -11019,6 +11031,10 @@ export interface components {
              * @description last message of either side
              */
             active_at: number;
+            /** @description if they were asked for */
+            attributes?: {
+                [key: string]: unknown;
+            };
             /** @description as the filter sla selects it */
             breached?: boolean;
             /**
@@ -13801,7 +13817,7 @@ export interface components {
             /** @description with by: only this group; empty: what belongs to none */
             key?: string;
             /** @enum {string} */
-            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "rating_response" | "merged" | "deflected" | "program_replies" | "bot_resolved" | "bot_handovers" | "bot_satisfaction" | "tool_calls" | "tool_failures" | "tool_rejections" | "tool_cancellations" | "first_reply_target" | "next_reply_target" | "resolution_target" | "sla_attainment" | "rule_runs" | "repeat_contacts" | "occupancy";
+            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "ticket_first_reply" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "rating_response" | "merged" | "deflected" | "program_replies" | "bot_resolved" | "bot_handovers" | "bot_satisfaction" | "tool_calls" | "tool_failures" | "tool_rejections" | "tool_cancellations" | "first_reply_target" | "next_reply_target" | "resolution_target" | "sla_attainment" | "rule_runs" | "repeat_contacts" | "occupancy";
             /** @description of service_level, satisfaction, sla_attainment and the targets: name the conversations that are in of and not in count instead */
             missed?: boolean;
             /** @description left out: all queues whose conversations one sees */
@@ -14636,7 +14652,7 @@ export interface components {
             };
         };
         SetColumns: {
-            /** @description name, email, served, started, duration or idle, each once; empty: the default ones */
+            /** @description name, subject, due, email, served, started, duration, idle, rating, comment or attribute.KEY, each once; empty: the default ones */
             columns?: string[];
         };
         SetPassword: {
@@ -15275,6 +15291,12 @@ export interface components {
             targets_met?: number;
             /** Format: int64 */
             targets_missed?: number;
+            /** Format: int64 */
+            ticket_reply_at?: number;
+            /** Format: int64 */
+            ticket_reply_business_ms?: number;
+            /** Format: int64 */
+            ticket_reply_ms?: number;
             topic?: string;
             /** Format: int64 */
             wait_ms?: number;

@@ -70,12 +70,18 @@ const open = { status: 'open', queue: { name: 'Sales' } };
 test('a list has the durations, the topic and the attributes of its conversations', async () => {
   const rows = [
     { waiting_ms: 0, first_response_ms: 7_900, handling_ms: 60_000, topic: 'Billing', attributes: { reason: '=1+1' } },
-    { abandoned_ms: 3_000, attributes: { gift: false, constructor: -1.5 } },
+    {
+      abandoned_ms: 3_000,
+      attributes: { gift: false, constructor: -1.5 },
+      ticket_reply_ms: 9_000,
+      ticket_reply_business_ms: 0,
+    },
   ].map((details, i) => ({ ...open, details, merged_into_number: i === 1 ? 7 : undefined }));
   expect(await exported(async () => ({ rows }))).toEqual([
-    "SLA breached,Wait time (s),Abandoned after (s),First reply (s),Handle time (s),Topic,'=Reason,Gift,Size,Merged into",
-    "0,0,,7,60,Billing,'=1+1,,,",
-    '0,,3,,,,,0,-1.5,7',
+    "SLA breached,Wait time (s),Abandoned after (s),First reply (s),Handle time (s),Topic,'=Reason,Gift,Size,Merged into," +
+      'Ticket first reply (s),"Ticket first reply, business hours (s)"',
+    "0,0,,7,60,Billing,'=1+1,,,,,",
+    '0,,3,,,,,0,-1.5,7,9,0',
   ]);
 });
 

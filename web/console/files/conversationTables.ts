@@ -168,7 +168,7 @@ function lacksDetails(error: unknown): boolean {
   return error instanceof Refusal && (error.code === 'cluster_version' || error.code === 'unknown_field');
 }
 
-/** The durations of the reports, the topic, each attribute of conversations (also archived ones), and a merge. */
+/** The durations of the reports, the topic, each attribute of conversations (also archived ones), and later columns. */
 function detailColumns(attributes: readonly Attribute[]): Column[] {
   const names = list('exportColumns');
   const seconds = (ms: number | undefined) => (ms === undefined ? '' : Math.floor(ms / 1000));
@@ -188,5 +188,7 @@ function detailColumns(attributes: readonly Attribute[]): Column[] {
     [names['topic']!, (r) => r.details?.topic ?? ''],
     ...attributes.filter((a) => a.subject === 'conversation').map(ofAttribute),
     [names['mergedInto']!, (r) => r.merged_into_number ?? ''],
+    [names['ticketReply']!, (r) => seconds(r.details?.ticket_reply_ms)],
+    [names['ticketReplyBusiness']!, (r) => seconds(r.details?.ticket_reply_business_ms)],
   ];
 }

@@ -26,6 +26,8 @@ export const words = {
     mergedInto: 'دُمجت في',
     abandonedAfter: 'متروكة بعد (ث)',
     firstReply: 'الرد الأول (ث)',
+    ticketReply: 'الرد الأول على التذكرة (ث)',
+    ticketReplyBusiness: 'الرد الأول على التذكرة، ساعات العمل (ث)',
     handling: 'وقت المعالجة (ث)',
     topic: 'موضوع المحادثة',
   },

@@ -27,6 +27,8 @@ export const words = {
     mergedInto: 'Zusammengeführt mit',
     abandonedAfter: 'Abgebrochen nach (s)',
     firstReply: 'Erste Antwort (s)',
+    ticketReply: 'Erste Antwort im Ticket (s)',
+    ticketReplyBusiness: 'Erste Antwort im Ticket, Geschäftszeiten (s)',
     handling: 'Bearbeitungszeit (s)',
     topic: 'Thema',
   },

@@ -27,6 +27,8 @@ export const words = {
     mergedInto: 'Merged into',
     abandonedAfter: 'Abandoned after (s)',
     firstReply: 'First reply (s)',
+    ticketReply: 'Ticket first reply (s)',
+    ticketReplyBusiness: 'Ticket first reply, business hours (s)',
     handling: 'Handle time (s)',
     topic: 'Topic',
   } as Record<string, string>,

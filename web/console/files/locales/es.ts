@@ -26,6 +26,8 @@ export const words = {
     mergedInto: 'Fusionada con',
     abandonedAfter: 'Abandonada tras (s)',
     firstReply: 'Primera respuesta (s)',
+    ticketReply: 'Primera respuesta del ticket (s)',
+    ticketReplyBusiness: 'Primera respuesta del ticket, horario laboral (s)',
     handling: 'Tiempo de atención (s)',
     topic: 'Tema',
   },

@@ -26,6 +26,8 @@ export const words = {
     mergedInto: 'Fusionnée dans',
     abandonedAfter: 'Abandonnée après (s)',
     firstReply: 'Première réponse (s)',
+    ticketReply: 'Première réponse au ticket (s)',
+    ticketReplyBusiness: 'Première réponse au ticket, heures ouvrées (s)',
     handling: 'Temps de traitement (s)',
     topic: 'Sujet',
   },

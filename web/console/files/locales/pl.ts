@@ -26,6 +26,8 @@ export const words = {
     mergedInto: 'Scalono z',
     abandonedAfter: 'Porzucona po (s)',
     firstReply: 'Pierwsza odpowiedź (s)',
+    ticketReply: 'Pierwsza odpowiedź w zgłoszeniu (s)',
+    ticketReplyBusiness: 'Pierwsza odpowiedź w zgłoszeniu, godziny pracy (s)',
     handling: 'Czas obsługi (s)',
     topic: 'Temat rozmowy',
   },
