@@ -1,5 +1,5 @@
 import { memory } from '@parley/client';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Drafts } from './drafts';
 
 /** Two tabs that show the conversation c. */
@@ -49,4 +49,23 @@ test('a page that has not shown a draft removes it, as when the start of the pre
   one.set('form', '{"name":"Anna"}');
   open().set('form', '');
   expect(store.names('')).toEqual([]);
+});
+
+test.each([
+  ['replaces', ['O', 'OK'], 'My address'],
+  ['deletes', ['', 'OK'], 'My address'],
+  ['continues', ['My address is new'], ''],
+  ['does not change', [], ''],
+])('a later tab %s the draft of an open one, and sends', (_, edits, left) => {
+  const { one, open, store } = tabs();
+  one.edit('c', 'My address');
+  const set = store.set.bind(store);
+  vi.spyOn(store, 'set').mockImplementation((key, value) => {
+    one.changed(key, value);
+    return set(key, value);
+  });
+  const later = open();
+  for (const text of edits) later.edit('c', text);
+  later.set('c', '');
+  expect(open().get('c')).toBe(left);
 });

@@ -2,7 +2,8 @@ import type { Store } from '@parley/client';
 
 /**
  * What the visitor has typed and not sent, by conversation or form. Tabs share the store, so each replaces only its own
- * text there. A new page gets the newest one; the others wait behind it until it is sent.
+ * text there. A new page gets the newest one; the others wait behind it until it is sent. If the visitor writes
+ * something else in place of that one, a tab that still shows it stores it again.
  */
 export class Drafts {
   #store: Store;
@@ -26,6 +27,25 @@ export class Drafts {
     const others = this.#stored(name).filter((one) => one !== own && one !== text);
     this.#own.set(name, text);
     this.#write(name, text ? [text, ...others] : others);
+  }
+
+  /** Sets a text that the visitor has typed. */
+  edit(name: string, text: string): void {
+    const before = this.get(name);
+    this.set(name, text);
+    // Only the storage event of this entry is needed.
+    if (before && text[0] !== before[0]) {
+      this.#store.set(`${this.#prefix}replaced`, JSON.stringify([name, before]));
+      this.#store.remove(`${this.#prefix}replaced`);
+    }
+  }
+
+  /** Handles a change that another tab has made to the store. */
+  changed(key: string | null, value: string | null): void {
+    if (key !== `${this.#prefix}replaced` || !value) return;
+    const [name, text] = JSON.parse(value) as [string, string];
+    const stored = this.#stored(name);
+    if (this.#own.get(name) === text && !stored.includes(text)) this.#write(name, [...stored, text]);
   }
 
   /** Removes the texts of all tabs. */

@@ -119,7 +119,7 @@ export function Form({ session }: { session: Session }) {
 
   function put(key: string, value: string | boolean): void {
     const now = { ...typed };
-    if (key === TEXT) session.keepDraft('new', String(value));
+    if (key === TEXT) session.editDraft('new', String(value));
     else session.typedForm = Object.assign(now, { [key]: value });
     setTyped(now);
   }

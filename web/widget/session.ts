@@ -306,6 +306,10 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
     this.#drafts.set(conv, text);
   }
 
+  editDraft(conv: string, text: string): void {
+    this.#drafts.edit(conv, text);
+  }
+
   /**
    * The files attached in this tab, as JSON. Other tabs do not get them, because they would not learn that a file was
    * sent.
@@ -493,6 +497,7 @@ export class Session extends Emitter<{ change: null; say: string; forget: null }
         this.#forgetFiles();
         this.reload();
       }
+      this.#drafts.changed(key, newValue);
       if (key !== `${this.#prefix}read` || !newValue) return;
       const [conv, seq] = newValue.split(' ');
       this.#read = { conv: conv!, seq: Number(seq) };
