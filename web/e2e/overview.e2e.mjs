@@ -66,10 +66,11 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
   await shot('occupancy');
   // The second choice is made before the page has drawn the first.
   await page.locator('.rep-choice select').evaluateAll(([period]) => {
-    document.querySelector('.rep-list a[href*=rule_runs]').click();
+    document.querySelector('.rep-list a[href*=bot_resolved]').click();
     period.value = 'week';
     period.dispatchEvent(new Event('change', { bubbles: true }));
   });
+  await page.getByRole('link', { name: /^Rule runs/ }).click();
   await page.getByRole('heading', { name: 'Rule runs' }).waitFor();
   await page.getByLabel('Group by').selectOption({ label: 'Rule' });
   await page.getByRole('link', { name: 'Overview' }).click();

@@ -12,11 +12,15 @@ before(async () => {
 });
 after(() => place.close());
 
-/** Opens a report from the list, and waits until its page is drawn. */
-async function choose(page, name) {
-  const link = page.getByRole('navigation', { name: 'All reports' }).getByRole('link', { name, exact: true });
-  await link.click();
-  await link.and(page.locator('[aria-current]')).waitFor();
+/** Opens a page of the reports and one of its metrics, and waits until they are drawn. */
+async function choose(page, ...names) {
+  for (const [i, name] of names.entries()) {
+    const link = page
+      .locator(i === 0 ? '.rep-list' : '.rep-totals')
+      .getByRole('link', { name: new RegExp(`^${name}`) });
+    await link.click();
+    await link.and(page.locator('[aria-current]')).waitFor();
+  }
 }
 
 test('everyday: figures with their definition, by time and by queue, and as a file', async () => {
@@ -53,7 +57,7 @@ test('everyday: figures with their definition, by time and by queue, and as a fi
     /^\uFEFFQueue,Count,Previous count,.*\r\n(.*\r\n)*Sales,(\d+),0,\2,\r\n/,
   );
 
-  await choose(page, 'Service level');
+  await choose(page, 'Waiting');
   await page.getByRole('combobox', { name: 'Threshold' }).selectOption('20');
   await page.getByLabel('Abandoned chats').selectOption('10');
   await page.getByLabel('Time counted').selectOption('Business hours only');
@@ -67,7 +71,7 @@ test('everyday: figures with their definition, by time and by queue, and as a fi
   await page.getByRole('columnheader', { name: 'Share', exact: true }).waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/limit.png` });
 
-  await choose(page, 'Messages per conversation');
+  await choose(page, 'Outcome', 'Messages per conversation');
   await page.getByLabel('Group by').selectOption('Day');
   const lengths = page.getByRole('region', { name: 'Messages per conversation' });
   await lengths
@@ -87,7 +91,7 @@ test('everyday: figures with their definition, by time and by queue, and as a fi
   assert.match(text, /^\uFEFFDay,Median,Average,90th percentile,Longest,Count,in progress\r\n(.*,0\r\n){6}.*,1\r\n$/);
   assert.match(text, / 00:00,2,2,2,2,1,/);
 
-  await choose(page, 'Wait time');
+  await choose(page, 'Waiting', 'Wait time');
   await page.getByRole('columnheader', { name: 'Median', exact: true }).waitFor();
   await page.getByRole('combobox', { name: 'Period', exact: true }).selectOption('Last 12 months');
   await page.getByLabel('Group by').selectOption('15 minutes');
@@ -146,7 +150,7 @@ test('the conversations behind a figure come in pages, and Back returns to them'
     [names.length, new Set(names).size, await table.getByRole('button', { name: 'Show more' }).count()],
     [59, 59, 0],
   );
-  await choose(page, 'Solved by articles');
+  await choose(page, 'Automation', 'Solved by articles');
   await page.getByText('A solved question begins no conversation').waitFor();
   assert.doesNotMatch(page.url(), /open=|pages=/);
   await page.getByRole('link', { name: 'See which articles solved questions' }).click();

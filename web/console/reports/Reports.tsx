@@ -15,12 +15,14 @@ import { Filters } from './Filters';
 import { loadWithTotal } from './load';
 import { t } from './locales';
 import { Overview } from './Overview';
+import { pageOf } from './pages';
 import { choiceOf, CLOSED, fileName, metricOf, queryOf, scopeOf } from './report';
 import { ReportList } from './ReportList';
 import { SaveButton } from './SaveButton';
 import { FIRST_PAGES } from './sorting';
 import type { States } from './states';
 import { saveStates, StatesOfAgents } from './StatesOfAgents';
+import { Totals } from './Totals';
 import { useReports } from './useReports';
 import { whyNot } from './whyNot';
 import './reports.css';
@@ -30,15 +32,16 @@ export function Reports() {
   const live = useLive();
   const zone = useZone();
   const [search] = useSearchParams();
-  const choice = choiceOf(search, useNow(60_000), zone);
+  const now = useNow(60_000);
+  const choice = choiceOf(search, now, zone);
   const query = queryOf(choice, zone);
   const [states, setStates] = useState<States>();
   useEffect(() => live.watch('queues'), [live]);
   const noAccess = useNoAccess(choice);
   const ofAgents = choice.metric === 'states';
   const overview = choice.metric === 'overview';
-  const { result } = useReports([query, choice.period], async (ask, now) =>
-    ofAgents || overview ? undefined : loadWithTotal(ask, query, previousOf(choice, now, zone)),
+  const { result } = useReports([query, choice.period], async (ask, at) =>
+    ofAgents || overview ? undefined : loadWithTotal(ask, query, previousOf(choice, at, zone)),
   );
   const set = useChange();
   // The figure is that of the browser's address: the page may not have drawn the previous choice yet.
@@ -70,9 +73,10 @@ export function Reports() {
       <Strips />
       <div className="rep-page">
         <ReportList current={choice.metric} />
-        <div key={choice.metric} className="rep" role="region" aria-label={t('reports')} tabIndex={0}>
-          <Filters choice={choice} set={choose} />
+        <div key={pageOf(choice.metric)} className="rep" role="region" aria-label={t('reports')} tabIndex={0}>
+          <Filters key={choice.metric} choice={choice} set={choose} />
           <AccessNote choice={choice} />
+          {!noAccess && !overview && <Totals choice={choice} zone={zone} now={now} />}
           {noAccess ? null : overview ? (
             <Overview choice={choice} zone={zone} />
           ) : ofAgents ? (

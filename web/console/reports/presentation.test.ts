@@ -2,14 +2,13 @@ import { expect, test } from 'vitest';
 import { ticksOf } from './axis';
 import { cellText, columnsOf, csvLines, longestIn, namer } from './columns';
 import { measured } from './CountedFacts';
+import { PAGES } from './pages';
 import { choiceOf, type Counted, METRICS, queryOf, type Report } from './report';
-import { REPORT_GROUPS } from './ReportList';
 import { NAME, sorted, sortOf, toggled } from './sorting';
 
 const choice = (search: string) => choiceOf(new URLSearchParams(search), 0, 'UTC');
 
-test('the list has each report once', () =>
-  expect(['overview', ...Object.values(REPORT_GROUPS).flat()].toSorted()).toEqual(METRICS.toSorted()));
+test('the list has each report once', () => expect(Object.values(PAGES).flat().toSorted()).toEqual(METRICS.toSorted()));
 
 test.each([
   [0, 'count', [0, 1]],

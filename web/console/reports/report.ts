@@ -20,6 +20,7 @@ export const METRICS = [
   'service_level',
   'abandoned',
   'first_response',
+  'ticket_first_reply',
   'handling',
   'resolution',
   'messages',
@@ -85,7 +86,14 @@ const SHORT = [5, 10, 30, 60] as const;
 export const ALL_ABANDONED = 10 * 365 * 86_400;
 
 /** The figures that can be counted in business hours. */
-export const TIMED: readonly Metric[] = ['waiting', 'service_level', 'first_response', 'handling', 'resolution'];
+export const TIMED: readonly Metric[] = [
+  'waiting',
+  'service_level',
+  'first_response',
+  'ticket_first_reply',
+  'handling',
+  'resolution',
+];
 
 /** What a figure can leave out of the abandoned chats. */
 export const shortOf = (metric: Metric): readonly number[] =>

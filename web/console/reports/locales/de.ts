@@ -1,13 +1,24 @@
 export const words = {
   allReports: 'Alle Berichte',
-  reportChosen: 'Kennzahl: {name}',
-  reportGroups: {
-    service: 'Service',
+  reportPages: {
+    overview: 'Übersicht',
+    conversations: 'Aufkommen',
+    waiting: 'Warten',
     sla: 'SLA',
-    conversations: 'Gespräche',
+    outcome: 'Ergebnis',
     agents: 'Agenten',
     automation: 'Automatisierung',
-    tools: 'Tools der Assistenten',
+    tools: 'Tools',
+  },
+  reportQuestions: {
+    overview: 'Wie ist es gelaufen?',
+    conversations: 'Wie viel kommt an, und wo?',
+    waiting: 'Wie lange warten Kunden?',
+    sla: 'Werden die Ziele erreicht?',
+    outcome: 'Wird Kunden geholfen?',
+    agents: 'Wie ausgelastet ist das Team?',
+    automation: 'Was wird ohne Agenten erledigt?',
+    tools: 'Funktionieren die Tools des Assistenten?',
   },
   period: 'Zeitraum',
   firstDay: 'Erster Tag',
@@ -107,6 +118,7 @@ export const words = {
     service_level: 'Servicelevel',
     abandoned: 'Abgebrochen',
     first_response: 'Erste Antwort',
+    ticket_first_reply: 'Erste Antwort bei Tickets',
     handling: 'Bearbeitungszeit',
     resolution: 'Zeit bis zur Lösung',
     messages: 'Nachrichten pro Gespräch',
@@ -145,6 +157,8 @@ export const words = {
       'Chats, die endeten, bevor ein Agent sie hatte, als Anteil an diesen und denen, die einen Agenten bekommen haben.',
     first_response:
       'Wie lange Kunden in Chats auf die erste Nachricht eines Agenten gewartet haben, seit der Chat in einer Warteschlange stand oder der Kunde ihn wieder geöffnet hat. Notizen und Bots zählen nicht. Bei einem einzelnen Agenten zählt auch die Zeit vor der Zuweisung nicht.',
+    ticket_first_reply:
+      'Zeit vom Beginn eines Tickets bis zur ersten Nachricht eines Agenten. Notizen, automatische Antworten und Tickets, die ein Agent begonnen hat, zählen nicht.',
     handling:
       'Wie lange ein Agent ein Gespräch hatte, bis es endete, geparkt oder weitergeleitet wurde oder in die Warteschlange zurückging. Jedes Mal zählt für sich.',
     resolution:

@@ -1,13 +1,24 @@
 export const words = {
   allReports: 'All reports',
-  reportChosen: 'Metric: {name}',
-  reportGroups: {
-    service: 'Service',
+  reportPages: {
+    overview: 'Overview',
+    conversations: 'Volume',
+    waiting: 'Waiting',
     sla: 'SLA',
-    conversations: 'Conversations',
+    outcome: 'Outcome',
     agents: 'Agents',
     automation: 'Automation',
-    tools: 'Tools of assistants',
+    tools: 'Tools',
+  } as Record<string, string>,
+  reportQuestions: {
+    overview: 'How did it go?',
+    conversations: 'How much comes in, and where?',
+    waiting: 'How long do customers wait?',
+    sla: 'Are targets met?',
+    outcome: 'Are customers helped?',
+    agents: 'How busy is the team?',
+    automation: 'What is done without agents?',
+    tools: 'Do the assistant’s tools work?',
   } as Record<string, string>,
   period: 'Period',
   firstDay: 'First day',
@@ -103,6 +114,7 @@ export const words = {
     service_level: 'Service level',
     abandoned: 'Abandoned',
     first_response: 'First reply time',
+    ticket_first_reply: 'First reply time of tickets',
     handling: 'Handle time',
     resolution: 'Resolution time',
     messages: 'Messages per conversation',
@@ -140,6 +152,8 @@ export const words = {
     abandoned: 'The share of answered and abandoned chats that ended before they got an agent.',
     first_response:
       'Time from when a chat entered a queue or was reopened to an agent’s first message. Notes and bots do not count. For a single agent, the time starts at the assignment.',
+    ticket_first_reply:
+      'Time from the start of a ticket to an agent’s first message. Notes, automatic replies and tickets that an agent began do not count.',
     handling:
       'How long an agent had a conversation before it ended, was parked, was transferred or returned to the queue. Each assignment counts separately.',
     resolution:

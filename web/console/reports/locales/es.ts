@@ -1,13 +1,24 @@
 export const words = {
   allReports: 'Todos los informes',
-  reportChosen: 'Indicador: {name}',
-  reportGroups: {
-    service: 'Servicio',
+  reportPages: {
+    overview: 'Resumen',
+    conversations: 'Volumen',
+    waiting: 'Espera',
     sla: 'SLA',
-    conversations: 'Conversaciones',
+    outcome: 'Resultado',
     agents: 'Agentes',
     automation: 'Automatización',
-    tools: 'Herramientas de asistentes',
+    tools: 'Herramientas',
+  },
+  reportQuestions: {
+    overview: '¿Cómo ha ido?',
+    conversations: '¿Cuánto llega y adónde?',
+    waiting: '¿Cuánto esperan los clientes?',
+    sla: '¿Se cumplen los objetivos?',
+    outcome: '¿Se ayuda a los clientes?',
+    agents: '¿Cuánta carga tiene el equipo?',
+    automation: '¿Qué se hace sin agentes?',
+    tools: '¿Funcionan las herramientas del asistente?',
   },
   period: 'Periodo',
   firstDay: 'Primer día',
@@ -104,6 +115,7 @@ export const words = {
     service_level: 'Nivel de servicio',
     abandoned: 'Abandonadas',
     first_response: 'Primera respuesta',
+    ticket_first_reply: 'Primera respuesta en tickets',
     handling: 'Tiempo de atención',
     resolution: 'Tiempo de resolución',
     messages: 'Mensajes por conversación',
@@ -142,6 +154,8 @@ export const words = {
       'Chats que terminaron antes de que los tuviera un agente, como parte de estos y de los que recibieron un agente.',
     first_response:
       'Cuánto esperaron los clientes de los chats el primer mensaje de un agente, desde que el chat entró en una cola o el cliente lo reabrió. Las notas y los bots no cuentan. Para un solo agente tampoco cuenta el tiempo anterior a la asignación.',
+    ticket_first_reply:
+      'Tiempo desde el inicio de un ticket hasta el primer mensaje de un agente. No cuentan las notas, las respuestas automáticas ni los tickets que inició un agente.',
     handling:
       'Cuánto tiempo tuvo un agente una conversación, hasta que terminó, se aparcó, se transfirió o volvió a la cola. Cada vez cuenta por separado.',
     resolution:

@@ -1,13 +1,24 @@
 export const words = {
   allReports: 'Tous les rapports',
-  reportChosen: 'Indicateur : {name}',
-  reportGroups: {
-    service: 'Service',
+  reportPages: {
+    overview: 'Vue d’ensemble',
+    conversations: 'Volume',
+    waiting: 'Attente',
     sla: 'SLA',
-    conversations: 'Conversations',
+    outcome: 'Résultat',
     agents: 'Conseillers',
     automation: 'Automatisation',
-    tools: 'Outils des assistants',
+    tools: 'Outils',
+  },
+  reportQuestions: {
+    overview: 'Quel est le bilan ?',
+    conversations: 'Combien de demandes, et où ?',
+    waiting: 'Combien de temps les clients attendent-ils ?',
+    sla: 'Les objectifs sont-ils atteints ?',
+    outcome: 'Les clients sont-ils aidés ?',
+    agents: 'Quelle est la charge de l’équipe ?',
+    automation: 'Que fait-on sans conseiller ?',
+    tools: 'Les outils de l’assistant fonctionnent-ils ?',
   },
   period: 'Période',
   firstDay: 'Premier jour',
@@ -105,6 +116,7 @@ export const words = {
     service_level: 'Niveau de service',
     abandoned: 'Abandonnées',
     first_response: 'Première réponse',
+    ticket_first_reply: 'Première réponse aux tickets',
     handling: 'Temps de traitement',
     resolution: 'Temps de résolution',
     messages: 'Messages par conversation',
@@ -143,6 +155,8 @@ export const words = {
       'Chats terminés avant qu’un conseiller les ait, en part de ceux-ci et de ceux qui ont obtenu un conseiller.',
     first_response:
       'Temps pendant lequel les clients des chats ont attendu le premier message d’un conseiller, depuis que le chat est en file ou que le client l’a rouvert. Les notes et les bots ne comptent pas. Pour un seul conseiller, le temps avant l’attribution ne compte pas non plus.',
+    ticket_first_reply:
+      'Temps entre le début d’un ticket et le premier message d’un conseiller. Les notes, les réponses automatiques et les tickets créés par un conseiller ne comptent pas.',
     handling:
       'Temps pendant lequel un conseiller a eu une conversation, jusqu’à sa fin, sa mise de côté, son transfert ou son retour en file. Chaque fois compte séparément.',
     resolution:

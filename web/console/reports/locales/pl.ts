@@ -1,13 +1,24 @@
 export const words = {
   allReports: 'Wszystkie raporty',
-  reportChosen: 'Wskaźnik: {name}',
-  reportGroups: {
-    service: 'Obsługa',
+  reportPages: {
+    overview: 'Przegląd',
+    conversations: 'Ruch',
+    waiting: 'Oczekiwanie',
     sla: 'SLA',
-    conversations: 'Rozmowy',
+    outcome: 'Wynik',
     agents: 'Konsultanci',
     automation: 'Automatyzacja',
-    tools: 'Narzędzia asystentów',
+    tools: 'Narzędzia',
+  },
+  reportQuestions: {
+    overview: 'Jak poszło?',
+    conversations: 'Ile spraw wpływa i dokąd?',
+    waiting: 'Jak długo czekają klienci?',
+    sla: 'Czy cele są osiągane?',
+    outcome: 'Czy klienci dostają pomoc?',
+    agents: 'Jak obciążony jest zespół?',
+    automation: 'Co dzieje się bez konsultantów?',
+    tools: 'Czy narzędzia asystenta działają?',
   },
   period: 'Okres',
   firstDay: 'Pierwszy dzień',
@@ -103,6 +114,7 @@ export const words = {
     service_level: 'Poziom obsługi',
     abandoned: 'Porzucone',
     first_response: 'Pierwsza odpowiedź',
+    ticket_first_reply: 'Pierwsza odpowiedź w zgłoszeniach',
     handling: 'Czas obsługi',
     resolution: 'Czas do rozwiązania',
     messages: 'Wiadomości na rozmowę',
@@ -141,6 +153,8 @@ export const words = {
       'Czaty, które skończyły się, zanim miał je konsultant, jako część ich i tych, które dostały konsultanta.',
     first_response:
       'Jak długo klienci czatów czekali na pierwszą wiadomość konsultanta, odkąd czat trafił do kolejki albo klient otworzył go ponownie. Notatki i boty się nie liczą. Dla jednego konsultanta nie liczy się też czas przed przydzieleniem.',
+    ticket_first_reply:
+      'Czas od początku zgłoszenia do pierwszej wiadomości konsultanta. Notatki, odpowiedzi automatyczne i zgłoszenia rozpoczęte przez konsultanta się nie liczą.',
     handling:
       'Jak długo konsultant miał rozmowę, zanim się skończyła, została odłożona, przekazana albo wróciła do kolejki. Każdy raz liczy się osobno.',
     resolution:
