@@ -16,9 +16,6 @@ type Files struct{ JSON, HTML string }
 
 // Check returns an error if a file is a folder or its folder is missing, which would waste a run.
 func (f Files) Check() error {
-	if f.HTML != "" && filepath.Clean(f.HTML) == filepath.Clean(f.JSON) {
-		return fmt.Errorf("--json and --html both name %s", f.HTML)
-	}
 	for _, file := range []string{f.JSON, f.HTML} {
 		_, err := os.Stat(filepath.Dir(file) + string(filepath.Separator)) // with the separator, it must be a folder
 		if info, missing := os.Stat(file); missing == nil && info.IsDir() {
@@ -27,6 +24,9 @@ func (f Files) Check() error {
 		if err != nil {
 			return fmt.Errorf("the report cannot be written to %s: %w", file, err)
 		}
+	}
+	if f.HTML != "" && filepath.Clean(f.HTML) == filepath.Clean(f.JSON) {
+		return fmt.Errorf("--json and --html both name %s", f.HTML)
 	}
 	return nil
 }
