@@ -47,6 +47,7 @@ test('ci: the assistant is set up, answers from an article, and helps the agent'
   await page.getByLabel('Model', { exact: true }).fill('small');
   await page.getByLabel('API key of the server').fill('sk-secret');
   await page.getByLabel('Help agents').check();
+  await page.getByText('More settings').click();
   await page.getByLabel('Tokens in an answer').fill('4000');
   const fields = page.getByLabel('Further fields of each request');
   await fields.fill('reasoning_effort: low');

@@ -104,33 +104,38 @@ export function AssistantFields({ fields, change, hasKey }: Props) {
         </p>
       </div>
       <TextField type="number" label={t('maxTurns')} hint={t('maxTurnsHint')} min={1} max={50} {...text('turns')} />
-      <TextField type="number" label={t('dailyTokens')} hint={t('dailyTokensHint')} min={1} {...text('tokens')} />
-      <TextField
-        type="number"
-        name="model.max_tokens"
-        label={t('maxTokens')}
-        hint={t('maxTokensHint')}
-        placeholder="2048"
-        min={256}
-        max={128_000}
-        {...text('maxTokens')}
-      />
-      <TextField
-        name="model.extra_body"
-        label={t('extraBody')}
-        hint={t('extraBodyHint')}
-        placeholder={JSON.stringify({ reasoning_effort: 'none' })}
-        dir="ltr"
-        spellCheck={false}
-        maxLength={2000}
-        {...text('extraBody')}
-      />
       <div>
         <Tick checked={fields.helpsAgents} change={(helpsAgents) => change({ ...fields, helpsAgents })}>
           {t('helpAgents')}
         </Tick>
         <p className="hint">{t('helpAgentsHint')}</p>
       </div>
+      <details>
+        <summary>{t('modelMore')}</summary>
+        <div className="form-rows" style={{ marginTop: 12 }}>
+          <TextField type="number" label={t('dailyTokens')} hint={t('dailyTokensHint')} min={1} {...text('tokens')} />
+          <TextField
+            type="number"
+            name="model.max_tokens"
+            label={t('maxTokens')}
+            hint={t('maxTokensHint')}
+            placeholder="2048"
+            min={256}
+            max={128_000}
+            {...text('maxTokens')}
+          />
+          <TextField
+            name="model.extra_body"
+            label={t('extraBody')}
+            hint={t('extraBodyHint')}
+            placeholder={JSON.stringify({ reasoning_effort: 'none' })}
+            dir="ltr"
+            spellCheck={false}
+            maxLength={2000}
+            {...text('extraBody')}
+          />
+        </div>
+      </details>
     </>
   );
 }

@@ -26,6 +26,7 @@ export const words = {
     'Beschreiben Sie Ihr Unternehmen und den Ton. Schreiben Sie nichts Vertrauliches hinein: Kunden können ein Modell dazu bringen, es zu wiederholen.',
   maxTurns: 'Antworten pro Gespräch',
   maxTurnsHint: 'Von 1 bis 50. Die nächste Frage geht in die Warteschlange.',
+  modelMore: 'Weitere Einstellungen',
   dailyTokens: 'Tokens pro Tag',
   dailyTokensHint: 'Sind sie verbraucht, kommen Kunden bis Mitternacht in die Warteschlange.',
   maxTokens: 'Tokens pro Antwort',

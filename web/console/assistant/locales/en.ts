@@ -26,6 +26,7 @@ export const words = {
     'Describe your company and the tone. Write no secrets here: customers can get a model to repeat them.',
   maxTurns: 'Answers in a conversation',
   maxTurnsHint: 'From 1 to 50. The next question goes to the queue.',
+  modelMore: 'More settings',
   dailyTokens: 'Tokens in a day',
   dailyTokensHint: 'When they are used, customers go to the queue until midnight.',
   maxTokens: 'Tokens in an answer',

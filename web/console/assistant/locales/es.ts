@@ -25,6 +25,7 @@ export const words = {
     'Describe tu empresa y el tono. No escribas secretos: un cliente puede hacer que el modelo los repita.',
   maxTurns: 'Respuestas por conversación',
   maxTurnsHint: 'De 1 a 50. La siguiente pregunta pasa a la cola.',
+  modelMore: 'Más ajustes',
   dailyTokens: 'Tokens al día',
   dailyTokensHint: 'Cuando se agotan, los clientes pasan a la cola hasta medianoche.',
   maxTokens: 'Tokens por respuesta',

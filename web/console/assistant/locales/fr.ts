@@ -26,6 +26,7 @@ export const words = {
     'Décrivez votre entreprise et le ton. N’y mettez aucun secret : un client peut amener un modèle à le répéter.',
   maxTurns: 'Réponses par conversation',
   maxTurnsHint: 'De 1 à 50. La question suivante va dans la file d’attente.',
+  modelMore: 'Autres réglages',
   dailyTokens: 'Jetons par jour',
   dailyTokensHint: 'Une fois épuisés, les clients vont dans la file d’attente jusqu’à minuit.',
   maxTokens: 'Jetons par réponse',

@@ -25,6 +25,7 @@ export const words = {
     'Opisz firmę i ton wypowiedzi. Nie wpisuj tu tajemnic: klienci mogą skłonić model do ich powtórzenia.',
   maxTurns: 'Odpowiedzi w jednej rozmowie',
   maxTurnsHint: 'Od 1 do 50. Następne pytanie trafia do kolejki.',
+  modelMore: 'Więcej ustawień',
   dailyTokens: 'Tokeny na dzień',
   dailyTokensHint: 'Po ich wykorzystaniu klienci do północy trafiają do kolejki.',
   maxTokens: 'Tokeny w jednej odpowiedzi',
