@@ -26,11 +26,6 @@ const AllPage = lazyPage(
   () => import('./lists/AllPage'),
   (m) => m.AllPage,
 );
-const MentionsPage = lazyPage(
-  'lists',
-  () => import('./lists/MentionsPage'),
-  (m) => m.MentionsPage,
-);
 const HomePage = lazyPage(
   'lists',
   () => import('./lists/HomePage'),
@@ -294,7 +289,7 @@ function Signed({
           <Route path="/search" element={<SearchPage />} />
           <Route path="/views/:id" element={<ViewPage />} />
           <Route path="/home" element={<HomePage />} />
-          <Route path="/mentions" element={<MentionsPage />} />
+          <Route path="/mentions" element={<Navigate to="/home" replace />} />
           <Route path="/queues" element={<QueuesPage />} />
           <Route path="/queues/:id" element={<QueuePage />} />
           <Route path="/contacts" element={<ContactsPage />} />

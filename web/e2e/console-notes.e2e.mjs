@@ -38,9 +38,9 @@ test('ci: a note mentions a colleague, who finds it and answers', async () => {
   await box.waitFor();
   await Ines.call('note', { conv: anna, text: `Yes, @${centre.agents.Marta.id}` });
   await page.locator('.toast', { hasText: 'Ines' }).waitFor();
-  await page.getByRole('link', { name: /^Mentions/ }).click();
-  const row = page.locator('.arow', { hasText: 'mentioned you' });
-  await row.locator('b').waitFor();
+  await page.getByRole('link', { name: /^Waiting for you/ }).click();
+  const row = page.locator('.arow', { hasText: /mention.* you/i });
+  await row.waitFor();
   await accessible(one, 'mentions');
   await narrow(one, 'mentions');
   await row.click();

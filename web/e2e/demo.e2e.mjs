@@ -37,7 +37,7 @@ test('ci: the first minute: one line reaches the agent, and the bot knows an ord
   await chat.getByRole('textbox').fill('Is the tent waterproof?');
   await chat.getByRole('textbox').press('Enter');
   await desk.locator('section.offer', { hasText: 'Is the tent waterproof?' }).waitFor();
-  assert.equal(await desk.locator('a[href$="/mentions"]').count(), 0);
+  assert.equal(await desk.locator('a[href$="/home"] .t-warn').count(), 0);
 
   const anna = await own.visitor({ url: own.demo.bot_url });
   await anna.open();

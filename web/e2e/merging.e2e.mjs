@@ -85,7 +85,10 @@ test('ci: the chat goes on after an undo', async () => {
 test('ci: the agent of the target is told of a colleague’s merge', async () => {
   await marta.box.fill('Half a sentence');
   await admin.call('merge_conversations', { conv: second.conv, into: first.conv });
-  await marta.page.getByRole('link', { name: /^Mentions\s*1/ }).waitFor();
+  await marta.page
+    .getByRole('link', { name: /^Waiting for you/ })
+    .locator('.t-warn')
+    .waitFor();
   await button(`Open #${first.number}`).click();
   await frameOf(second).getByText('Back with you').waitFor();
   assert.equal(await marta.box.inputValue(), 'Half a sentence');

@@ -180,8 +180,12 @@ test('in notes to a colleague: invitations, transfers and mentions', async () =>
   }
   for (const text of packed(9000, 40)) await admin.call('note', { conv, text: `@${agent} ${text}` });
   await admin.call('note', { conv, text: `@${agent} The last note` });
-  await jonas.page.getByRole('link', { name: /^Mentions/ }).click();
-  await jonas.page.getByRole('region', { name: 'Mentions' }).getByRole('link').first().click();
+  await jonas.page.getByRole('link', { name: /^Waiting for you/ }).click();
+  await jonas.page
+    .getByRole('region', { name: 'Waiting for you' })
+    .getByRole('link', { name: /mention/i })
+    .first()
+    .click();
   await jonas.page.locator('.log .nt', { hasText: 'The last note' }).waitFor();
   await readAll(jonas);
 });

@@ -78,7 +78,7 @@ test('the terms of other products are found in every language, beside its own', 
 
 test('people find only what they may open', async () => {
   const ids = async (role: string) => (await palette(role)).all.map((one) => one.id);
-  expect((await ids('agent')).filter((id) => !/^\/(me|all|contacts)/.test(id))).toEqual([]);
+  expect((await ids('agent')).filter((id) => !/^\/(me|home|all|contacts)/.test(id))).toEqual([]);
   const supervisor = await ids('supervisor');
   expect(supervisor).toContain('queue.hours');
   expect(supervisor.filter((id) => /^(inbox|settings)\.|webhooks/.test(id))).toEqual([]);

@@ -11,7 +11,7 @@ import { TERMS } from './terms';
 const PAGES: readonly [path: string, name: Key, icon: string, command?: string, needs?: SupervisorPage][] = [
   ['/all', 'allConversations', 'list', 'goAll'],
   ['/contacts', 'customers', 'user'],
-  ['/mentions', 'mentions', 'at'],
+  ['/home', 'waitsForYou', 'clock'],
   ['/me', 'mySettings', 'settings', 'goMe'],
   ['/wall', 'wall', 'wall', 'goWall', '/wall'],
   ['/reports', 'reports', 'chart', 'goReports', '/reports'],

@@ -16,6 +16,7 @@ import { useSubscription } from '../session/useSubscription';
 import { Avatar } from '../ui/Avatar';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { When } from '../ui/When';
+import { EarlierMentions } from './EarlierMentions';
 import { owns } from './groups';
 import type { ListQuery, ListRow } from './listTypes';
 import { t } from './locales';
@@ -49,6 +50,7 @@ export function HomePage() {
       </div>
       <div className="grow" style={{ overflow: 'auto' }} role="region" aria-label={main('waitsForYou')} tabIndex={0}>
         <Lines {...useWaits()} empty />
+        <EarlierMentions />
       </div>
     </>
   );

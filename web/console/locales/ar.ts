@@ -743,7 +743,6 @@ export const words = {
   gaveYou: 'أسند إليك {name} {conv}',
   mentionedYou: 'أشار إليك {name}',
   ticketForYou: 'أنشأ {name} تذكرة لك',
-  mentions: 'الإشارات',
   newForYou: 'محادثة جديدة لك: {conv}',
   wrapUp: 'أعمال ما بعد المحادثة',
   wrapUpDone: 'تم',

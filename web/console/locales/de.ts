@@ -749,7 +749,6 @@ export const words = {
   gaveYou: '{name} hat Ihnen {conv} zugewiesen',
   mentionedYou: '{name} hat Sie erwähnt',
   ticketForYou: '{name} hat ein Ticket für Sie erstellt',
-  mentions: 'Erwähnungen',
   newForYou: 'Neues Gespräch für Sie: {conv}',
   wrapUp: 'Nachbearbeitung',
   wrapUpDone: 'Fertig',

@@ -605,7 +605,6 @@ export const words = {
   gaveYou: '{name} assigned you {conv}',
   mentionedYou: '{name} mentioned you',
   ticketForYou: '{name} created a ticket for you',
-  mentions: 'Mentions',
   newForYou: 'New conversation for you: {conv}',
   wrapUp: 'Wrap-up',
   wrapUpDone: 'Done',

@@ -737,7 +737,6 @@ export const words = {
   gaveYou: '{name} te ha asignado {conv}',
   mentionedYou: '{name} te ha mencionado',
   ticketForYou: '{name} ha creado un ticket para ti',
-  mentions: 'Menciones',
   newForYou: 'Nueva conversación para ti: {conv}',
   wrapUp: 'Trabajo posterior',
   wrapUpDone: 'Listo',

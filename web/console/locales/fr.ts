@@ -743,7 +743,6 @@ export const words = {
   gaveYou: '{name} vous a attribué {conv}',
   mentionedYou: '{name} vous a mentionné',
   ticketForYou: '{name} a créé un ticket pour vous',
-  mentions: 'Mentions',
   newForYou: 'Nouvelle conversation pour vous : {conv}',
   wrapUp: 'Post-traitement',
   wrapUpDone: 'Terminé',

@@ -752,7 +752,6 @@ export const words = {
   gaveYou: '{name}: {conv} przypisano do Ciebie',
   mentionedYou: '{name} wspomina o Tobie',
   ticketForYou: '{name} tworzy zgłoszenie dla Ciebie',
-  mentions: 'Wzmianki',
   newForYou: 'Nowa rozmowa dla Ciebie: {conv}',
   wrapUp: 'Praca po rozmowie',
   wrapUpDone: 'Gotowe',

@@ -5,6 +5,7 @@ import { perform } from '../keyboard/KeyListener';
 import { type Bucket, BUCKETS, filtered, listPath } from '../lists/buckets';
 import type { Group } from '../lists/groups';
 import { useFull } from '../lists/listHooks';
+import { useWaitingCount } from '../lists/waitingForAgent';
 import { useLive, useLiveState, useOwnName } from '../session/context';
 import { presenceGlyph, presenceWord, waitingIn } from '../session/me';
 import { opens } from '../session/role';
@@ -111,7 +112,7 @@ function More({ close }: { close: () => void }) {
   const name = useOwnName();
   const scheme = useColorScheme();
   const then = (run: () => void) => () => (close(), run());
-  const fresh = me?.mentions?.filter((m) => m.unread).length ?? 0;
+  const waits = useWaitingCount();
   return (
     <Sheet label={t('more')} close={close} className="below tabs-under">
       <h2 dir="auto">{name}</h2>
@@ -134,9 +135,9 @@ function More({ close }: { close: () => void }) {
         <Action icon="check" run={then(() => void navigate('/work/done'))}>
           {t('doneToday')}
         </Action>
-        <Action icon="note" run={then(() => void navigate('/mentions'))}>
-          {t('mentions')}
-          {fresh > 0 && ` (${fresh})`}
+        <Action icon="clock" run={then(() => void navigate('/home'))}>
+          {t('waitsForYou')}
+          {waits > 0 && ` (${waits})`}
         </Action>
         <Action icon="list" run={then(() => void navigate('/all'))}>
           {t('allConversations')}

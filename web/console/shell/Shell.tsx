@@ -203,7 +203,6 @@ const TITLES: Partial<Record<string, Key>> = {
   queues: 'queue',
   all: 'allConversations',
   search: 'searchTexts',
-  mentions: 'mentions',
   home: 'waitsForYou',
   contacts: 'customer',
   bans: 'bans',
@@ -416,8 +415,7 @@ function WorkLinks() {
   const all = grouped(rows, live.session.agent.id, me, useToday());
   const full = useFull(me, rows);
   const n = (name: string) => all.find((g) => g.name === name)?.rows.length ?? 0;
-  const mentions = me?.mentions ?? [];
-  const fresh = mentions.filter((m) => m.unread).length;
+  const mentioned = me?.mentions?.some((m) => m.unread);
   const waits = useWaitingCount();
   const doneCount = n('done') + useLiveState((s) => unloaded(s).length);
   const beside = new URLSearchParams(search).get('in');
@@ -463,19 +461,10 @@ function WorkLinks() {
       <NavLink className="nav" to="/home">
         <Icon name="clock" />
         <span>{t('waitsForYou')}</span>
-        <span key={waits} className="count">
+        <span key={waits} className={`count ${mentioned ? 't-warn' : ''}`}>
           {waits}
         </span>
       </NavLink>
-      {mentions.length > 0 && (
-        <NavLink className="nav" to="/mentions">
-          <Icon name="note" />
-          <span>{t('mentions')}</span>
-          <span key={fresh} className={`count ${fresh > 0 ? 't-warn' : ''}`}>
-            {fresh}
-          </span>
-        </NavLink>
-      )}
       <Link
         className="nav"
         to="/all"
