@@ -154,12 +154,9 @@ export function Header({
         <Icon name="cleft" className="lg" />
       </button>
       <div className="ttl">
-        <div className="row">
-          <h1 className="cut" dir="auto" title={name}>
-            {name}
-          </h1>
-          {late && !phone && <Due row={row} />}
-        </div>
+        <h1 className="cut" dir="auto" title={name}>
+          {name}
+        </h1>
         <div className="sub">
           <StatusMark row={row} />
           {row.verified && (
@@ -186,7 +183,7 @@ export function Header({
           </span>
           {row.owner && !own && <span className="cut">{keeper(row.owner, self, ended)}</span>}
           {ended && row.ended_at && <When at={row.ended_at} />}
-          {late && phone && <Due row={row} bare />}
+          {late && <Due row={row} bare={phone} />}
           <InboxTag id={row.inbox} />
         </div>
       </div>
@@ -250,7 +247,7 @@ function keeper({ id, name }: Named, self: string, ended: boolean): ReactNode {
   return rich(t(ended ? 'wasWithName' : 'withName'), { name: <bdi>{name}</bdi> });
 }
 
-/** Time left until the answer is late, or how late it is. bare omits the frame, for the line under the name. */
+/** Time left until the answer is late, or how late it is. bare omits the frame and the policy. */
 function Due({ row, bare = false }: { row: Row; bare?: boolean }) {
   const now = useNow(1_000);
   const { warn, due } = replyDue(row);

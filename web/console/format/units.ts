@@ -17,5 +17,6 @@ export function lasted(ms: number): string {
   const [minutes, hours] = [Math.floor(seconds / 60), Math.floor(seconds / 3600)];
   const text = (n: number, unit: string) => number(n, { style: 'unit', unit });
   if (minutes === 0) return text(seconds, 'second');
+  if (hours >= 48) return text(Math.floor(hours / 24), 'day');
   return hours === 0 ? text(minutes, 'minute') : `${text(hours, 'hour')} ${text(minutes % 60, 'minute')}`;
 }

@@ -1,21 +1,23 @@
 import { useState } from 'react';
 import { useSearchParams } from 'react-router';
+import { useProperties } from '../conversation/properties/Labels';
 import { t as main } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
-import { masksContacts } from '../session/role';
 import { Icon } from '../ui/Icon';
 import { Sheet } from '../ui/Sheet';
 import { useChange } from '../ui/useTyped';
-import { type Column, COLUMNS, columnsIn, columnsOf } from './columns';
+import { availableColumns, type Column, columnsIn, columnsOf, isSortable } from './columns';
 import { t } from './locales';
 
 /** The columns of the list that the address stands for. */
 export function useColumns(): readonly Column[] {
   const [search] = useSearchParams();
   const saved = useLiveState((s) => s.saved);
-  return columnsOf(columnsIn(search), saved?.columns ?? []);
+  return columnsOf(search, saved?.columns ?? [], useProperties().attributes);
 }
+
+const headingOf = ({ name }: Column): string => (typeof name === 'string' ? t(name) : name.name);
 
 /** The names of the columns. Pressing one sorts by it, and then in the opposite order. */
 export function ColumnHeads({ columns }: { columns: readonly Column[] }) {
@@ -25,8 +27,17 @@ export function ColumnHeads({ columns }: { columns: readonly Column[] }) {
   const by = search.get('by');
   return (
     <div className="arow heads" role="group" aria-label={t('columns')}>
-      {columns.map(({ id, name, area }) => {
-        const text = `${t(name)}${by === id ? ' ↑' : by === `-${id}` ? ' ↓' : ''}`;
+      {columns.map((column) => {
+        const { id, area } = column;
+        const text = `${headingOf(column)}${by === id ? ' ↑' : by === `-${id}` ? ' ↓' : ''}`;
+        if (!isSortable(column))
+          return (
+            <bdi key={id} className="sub cut" style={{ gridArea: area }} title={text}>
+              {text}
+            </bdi>
+          );
+        // The most time left is no useful order.
+        const reversed = id === 'due' ? '' : `-${id}`;
         return (
           <button
             key={id}
@@ -35,7 +46,7 @@ export function ColumnHeads({ columns }: { columns: readonly Column[] }) {
             style={{ gridArea: area }}
             aria-label={t('sortBy', { name: text })}
             title={text}
-            onClick={() => change({ by: by === id ? `-${id}` : id })}
+            onClick={() => change({ by: by === id ? reversed : id })}
           >
             {text}
           </button>
@@ -82,38 +93,33 @@ function Choose({ columns: initial, close }: { columns: readonly Column[]; close
     });
   };
   const up = (i: number) => set(columns.toSpliced(i - 1, 2, columns[i]!, columns[i - 1]!));
-  const toggle = (c: Column) => set(columns.includes(c) ? columns.filter((other) => other !== c) : [...columns, c]);
+  const isShown = (c: Column) => columns.some(({ id }) => id === c.id);
+  const toggle = (c: Column) => set(isShown(c) ? columns.filter(({ id }) => id !== c.id) : [...columns, c]);
+  const others = availableColumns(useProperties().attributes).filter((c) => !isShown(c));
   return (
     <Sheet label={t('columns')} close={close}>
       <h2>{t('columns')}</h2>
       {!inAddress && <p className="meta">{t('columnsMean')}</p>}
       <ul className="colpick">
-        {[...columns, ...COLUMNS.filter((c) => !columns.includes(c) && !(c.id === 'email' && masksContacts()))].map(
-          (c, i) => (
-            <li key={c.id}>
-              <label className="grow">
-                <input
-                  type="checkbox"
-                  checked={columns.includes(c)}
-                  disabled={c.id === 'name'}
-                  onChange={() => toggle(c)}
-                />
-                {t(c.name)}
-              </label>
-              {i > 0 && i < columns.length && (
-                <button
-                  type="button"
-                  className="ib"
-                  aria-label={t('moveNameUp', { name: t(c.name) })}
-                  title={t('moveUp')}
-                  onClick={() => up(i)}
-                >
-                  <Icon name="up" />
-                </button>
-              )}
-            </li>
-          ),
-        )}
+        {[...columns, ...others].map((c, i) => (
+          <li key={c.id}>
+            <label className="grow">
+              <input type="checkbox" checked={isShown(c)} disabled={c.id === 'name'} onChange={() => toggle(c)} />
+              {headingOf(c)}
+            </label>
+            {i > 0 && i < columns.length && (
+              <button
+                type="button"
+                className="ib"
+                aria-label={t('moveNameUp', { name: headingOf(c) })}
+                title={t('moveUp')}
+                onClick={() => up(i)}
+              >
+                <Icon name="up" />
+              </button>
+            )}
+          </li>
+        ))}
       </ul>
       <button type="button" className="btn" onClick={close}>
         {main('close')}

@@ -15,7 +15,7 @@ import { useChange, useTyped } from '../ui/useTyped';
 import { allPath } from './buckets';
 import { CHANNELS } from './channels';
 import { Choice } from './Choice';
-import { COLUMNS } from './columns';
+import { SORTABLE } from './columns';
 import { queryOf } from './filterQuery';
 import { type Counts, shownCount } from './listing';
 import type { ListQuery } from './listTypes';
@@ -190,7 +190,7 @@ export function Filters({ beside, children }: { beside: boolean; children: React
           of={[
             { id: 'due', name: t('timeLeftFirst') },
             ...(inboxes.length > 0 || search.get('by') === 'inbox' ? [{ id: 'inbox', name: t('groupByInbox') }] : []),
-            ...COLUMNS.flatMap(({ id, name }) => [
+            ...SORTABLE.flatMap(({ id, name }) => [
               { id, name: `${t(name)} ↑` },
               { id: `-${id}`, name: `${t(name)} ↓` },
             ]),

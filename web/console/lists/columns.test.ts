@@ -1,23 +1,25 @@
 import { expect, test } from 'vitest';
+import type { Attribute } from '../settings/model/config';
 import { columnsIn, columnsOf, gridOf } from './columns';
 
+const attributes = [{ key: 'order', name: 'Order', subject: 'conversation' }] as Attribute[];
+
 test.each([
-  [null, [], 'name,email,served,started,duration,idle'],
-  [null, ['idle', 'name'], 'idle,name'],
-  ['started,idle', ['email'], 'name,started,idle'],
-  ['idle,phone,idle,name', [], 'idle,name'],
-  ['', ['idle'], 'name,email,served,started,duration,idle'],
+  ['', [], 'name,email,served,started,duration,idle'],
+  ['', ['idle', 'name'], 'idle,name'],
+  ['columns=started,idle', ['email'], 'name,started,idle'],
+  ['columns=idle,phone,idle,name', [], 'idle,name'],
+  ['columns=', ['idle'], 'name,email,served,started,duration,idle'],
+  ['kind=ticket', [], 'name,subject,due,served,idle'],
+  ['kind=ticket', ['attribute.order', 'attribute.gone'], 'name,attribute.order'],
 ])('address %s, chosen %j: %s', (address, chosen, want) => {
-  expect(
-    columnsOf(address, chosen)
-      .map((c) => c.id)
-      .join(),
-  ).toBe(want);
+  const columns = columnsOf(new URLSearchParams(address), chosen, attributes);
+  expect(columns.map((c) => c.id).join()).toBe(want);
 });
 
 test('the columns stand in a row in their order', () => {
-  expect(gridOf(columnsOf('idle,name', []))).toBe(
-    '"av id name st" auto "av id last st" auto / 32px 84px minmax(160px, 1fr) 110px',
+  expect(gridOf(columnsOf(new URLSearchParams(), ['idle', 'name'], []))).toBe(
+    '"av id name st" auto "av id last st" auto / 32px 84px minmax(200px, 1fr) 110px',
   );
 });
 

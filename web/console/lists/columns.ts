@@ -1,18 +1,22 @@
 import { masksContacts } from '../session/role';
+import type { Attribute } from '../settings/model/config';
 import type { Key } from './locales';
 
 /** A column of the list of all conversations. */
-export interface Column {
+export interface Column<Name = Key | Attribute> {
   /** Its name in commands and addresses. */
   id: string;
-  name: Key;
+  /** The key of its heading, or the attribute that it shows. */
+  name: Name;
   /** The part of a row that shows it (lists/all.css). */
   area: string;
   width: string;
 }
 
-export const COLUMNS: readonly Column[] = [
-  { id: 'name', name: 'colCustomer', area: 'name', width: 'minmax(160px, 1fr)' },
+const BUILT_IN: readonly Column<Key>[] = [
+  { id: 'name', name: 'colCustomer', area: 'name', width: 'minmax(200px, 1fr)' },
+  { id: 'subject', name: 'colSubject', area: 'sj', width: 'minmax(0, 1.5fr)' },
+  { id: 'due', name: 'colDue', area: 'due', width: '148px' },
   { id: 'email', name: 'colEmail', area: 'em', width: 'minmax(0, 190px)' },
   { id: 'served', name: 'colServed', area: 'who', width: 'minmax(0, 190px)' },
   { id: 'started', name: 'colStarted', area: 'su', width: '96px' },
@@ -22,7 +26,21 @@ export const COLUMNS: readonly Column[] = [
   { id: 'comment', name: 'colComment', area: 'cm', width: 'minmax(0, 1.5fr)' },
 ];
 
-const USUAL = COLUMNS.filter((c) => c.id !== 'rating' && c.id !== 'comment');
+const USUAL = ['name', 'email', 'served', 'started', 'duration', 'idle'];
+const OF_TICKETS = ['name', 'subject', 'due', 'served', 'idle'];
+
+/** The columns that can be chosen. attributes are those of the centre. */
+export function availableColumns(attributes: readonly Attribute[]): Column[] {
+  const ofAttributes = attributes
+    .filter(({ subject, archived }) => subject === 'conversation' && !archived)
+    .map((name, i) => ({ id: `attribute.${name.key}`, name, area: `a${i}`, width: 'minmax(0, 140px)' }));
+  return [...BUILT_IN.filter(({ id }) => id !== 'email' || !masksContacts()), ...ofAttributes];
+}
+
+/** The columns by which a list can be sorted in both directions. */
+export const SORTABLE = BUILT_IN.filter(({ id }) => id !== 'subject' && id !== 'due');
+
+export const isSortable = ({ id }: Column): boolean => id === 'due' || SORTABLE.some((c) => c.id === id);
 
 /** Whether an address filters its list by ratings or their comments. */
 export const isByRating = (at: URLSearchParams): boolean =>
@@ -34,13 +52,15 @@ export function columnsIn(at: URLSearchParams): string | null {
 }
 
 /**
- * The columns of a list: those of its address, or those that the agent has chosen. The customer is always among them.
+ * The columns of a list: those of its address, else those that the agent has chosen, else the usual ones for its kind
+ * of conversation. The customer is always among them.
  */
-export function columnsOf(address: string | null, chosen: readonly string[]): readonly Column[] {
-  const ids = address === null ? chosen : address.split(',');
-  const found = [...new Set(ids)].flatMap((id) => COLUMNS.find((c) => c.id === id) ?? []);
-  const all = found.length === 0 ? USUAL : found.some((c) => c.id === 'name') ? found : [COLUMNS[0]!, ...found];
-  return masksContacts() ? all.filter((c) => c.id !== 'email') : all;
+export function columnsOf(at: URLSearchParams, chosen: readonly string[], attributes: readonly Attribute[]): Column[] {
+  const available = availableColumns(attributes);
+  const find = (ids: readonly string[]) => [...new Set(ids)].flatMap((id) => available.find((c) => c.id === id) ?? []);
+  const found = find(columnsIn(at)?.split(',') ?? chosen);
+  if (found.length === 0) return find(at.get('kind') === 'ticket' ? OF_TICKETS : USUAL);
+  return found.some(({ id }) => id === 'name') ? found : [BUILT_IN[0]!, ...found];
 }
 
 /** The grid of a row with these columns. The customer has two lines, and the status comes last. */
