@@ -11,6 +11,7 @@ import './wall/wall.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { createBrowserRouter, RouterProvider } from 'react-router';
+import { respectInputMethods } from '../kit/keys';
 import { retryStyles } from '../kit/styles';
 import { App } from './app';
 import { ready } from './language';
@@ -21,6 +22,7 @@ import { Crashed } from './shell/Crashed';
 import { guardDoubleClicks } from './ui/guardDoubleClicks';
 import { trackFocus } from './ui/focus';
 
+respectInputMethods();
 followColorScheme();
 trackFocus();
 guardDoubleClicks();

@@ -94,7 +94,7 @@ test('ci: an agent forwards a message, answers the carrier, and replies with cop
   await marta.say('The poles come soon.');
   await errorAt('Cc', 'Allowed domains');
   await field('Cc').fill('store@shop.example');
-  await marta.box.press('Enter');
+  await marta.box.press('Control+Enter');
   await page.locator('.m', { hasText: 'claims@shop.example' }).getByText('Sent', { exact: true }).waitFor();
   await field('Bcc').waitFor({ state: 'detached' });
   await centre.pass(20_000); // after which replies to tickets are sent

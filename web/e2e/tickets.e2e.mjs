@@ -31,6 +31,10 @@ test('ci: a ticket with three fields is found when an agent signs in, and answer
   await jonas.page.getByRole('link', { name: new RegExp(`#${number}`) }).click();
   await jonas.page.getByText('Ticket: Boots in 43').waitFor();
   await jonas.page.getByRole('button', { name: 'Pick', exact: true }).click();
+  await jonas.page.getByRole('tab', { name: 'Reply' }).click();
+  await jonas.box.fill('Dear Anna,');
+  await jonas.box.press('Enter');
+  assert.equal(await jonas.box.inputValue(), 'Dear Anna,\n', 'Enter begins a line');
   await jonas.say('Yes, they do.');
   await jonas.line('Yes, they do.').waitFor();
   // The page shows the reply before the server has stored it.
@@ -49,6 +53,8 @@ test('ci: a ticket with three fields is found when an agent signs in, and answer
   await jonas.page.waitForURL(`**/c/${next.number}?id=${next.conv}`);
   await jonas.line('Twelve pegs?').waitFor();
   await jonas.resolve();
+  await jonas.page.goto(`${place.demo.base}/all?kind=ticket`);
+  await jonas.page.locator('.arow .subject', { hasText: 'Boots in 43' }).waitFor();
 });
 
 test('an agent creates a ticket from a chat; each shows the other', async () => {

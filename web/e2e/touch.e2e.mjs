@@ -85,6 +85,23 @@ for (const [name, device] of [
   });
 }
 
+test('keys belong to an input method in every field, and shortcuts work with a Russian layout', async () => {
+  const one = await place.open('/search');
+  const { page } = one;
+  const press = (init) =>
+    page.evaluate((more) => {
+      const event = new KeyboardEvent('keydown', { bubbles: true, cancelable: true, ...more });
+      return document.activeElement.dispatchEvent(event);
+    }, init);
+  const field = page.locator('.finder input').first();
+  await field.fill('返品 ');
+  for (const key of ['Escape', 'ArrowDown']) assert.equal(await press({ key, keyCode: 229, isComposing: true }), true);
+  assert.equal(await field.inputValue(), '返品 ');
+  await press({ key: 'л', code: 'KeyK', keyCode: 75, ctrlKey: true });
+  await page.getByRole('dialog').getByRole('combobox').waitFor();
+  await one.leave();
+});
+
 test('Enter that confirms the word of an input method sends nothing, also in Safari', async () => {
   const one = await place.open(talk('anna'));
   await one.box.fill('にほん');

@@ -3,6 +3,7 @@ import { memory } from '@parley/client';
 import { render } from 'preact';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { settle, World } from '../client/fake';
+import { respectInputMethods } from '../kit/keys';
 import { App } from './app';
 import { Host } from './host';
 import { Session } from './session';
@@ -148,6 +149,7 @@ test('"Today" is "Yesterday" from midnight on', async () => {
 });
 
 test('Enter sends, but not the one that confirms the word of an input method', async () => {
+  respectInputMethods();
   const { peer, drawn } = await chat();
   const box = document.querySelector<HTMLTextAreaElement>('.tx textarea')!;
   const enter = async (init: object) => {

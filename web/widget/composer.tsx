@@ -1,7 +1,6 @@
 import { NEW } from '@parley/client';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { blank } from '../kit/blank';
-import { composes } from '../kit/composition';
 import { clip, smile } from '../kit/conversationIcons';
 import { oct, refresh, up, x } from '../kit/icons';
 import { useEffectEvent } from '../kit/useEffectEvent';
@@ -65,7 +64,7 @@ export function Composer({ session, hint, begin }: { session: Session; hint: str
 
   function write(value: string): void {
     setText(value);
-    session.keepDraft(conv, value);
+    session.editDraft(conv, value);
     session.typed(value);
   }
 
@@ -91,7 +90,7 @@ export function Composer({ session, hint, begin }: { session: Session; hint: str
   }
 
   function keyDown(event: KeyboardEvent): void {
-    if (event.key !== 'Enter' || event.shiftKey || composes(event) || matchMedia('(pointer: coarse)').matches) return;
+    if (event.key !== 'Enter' || event.shiftKey || matchMedia('(pointer: coarse)').matches) return;
     event.preventDefault();
     send();
   }

@@ -2,6 +2,7 @@ import '../kit/tokens.css';
 import '../kit/base.css';
 import './widget.css';
 import { render } from 'preact';
+import { respectInputMethods } from '../kit/keys';
 import { pick } from '../kit/locale';
 import { retryStyles } from '../kit/styles';
 import { allowTranslation } from '../kit/translation';
@@ -21,6 +22,7 @@ const host = new Host(window, parent === window || query.has('full'), query.get(
 /** How long to wait before trying again to load a language. */
 const AGAIN_MS = 5_000;
 
+respectInputMethods();
 retryStyles();
 
 /**

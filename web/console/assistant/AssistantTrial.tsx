@@ -1,7 +1,6 @@
 import type { AnswerOf } from '@parley/client';
 import { createElement, Fragment, type ReactElement, useId, useState } from 'react';
 import { blank } from '../../kit/blank';
-import { composes } from '../../kit/composition';
 import { markup } from '../../kit/markup';
 import { withSeconds } from '../format/clock';
 import { number } from '../i18n';
@@ -83,7 +82,7 @@ export function AssistantTrial({ id, hasTools }: { id: string; hasTools: boolean
         label={t('trialQuestion')}
         value={text}
         change={setText}
-        onKeyDown={(e) => e.key === 'Enter' && !composes(e.nativeEvent) && ask()}
+        onKeyDown={(e) => e.key === 'Enter' && ask()}
       />
       <div className="assist">
         <button type="button" className="btn sm" aria-disabled={!ready} onClick={ask}>

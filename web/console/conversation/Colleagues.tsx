@@ -1,6 +1,5 @@
 import type { Named, Refusal, Row } from '@parley/client';
 import { type KeyboardEvent, type ReactNode, Suspense, useRef, useState } from 'react';
-import { composes } from '../../kit/composition';
 import { SummaryButton, useAssisted } from '../assistant/lazyAssistant';
 import { compareNames } from '../format/names';
 import { fold } from '../format/text';
@@ -76,7 +75,7 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
       ...people.map((a) => ({ ...a, kind: 'agent' as const })),
       ...queues.map((q) => ({ ...q, kind: 'queue' as const })),
     ];
-    if (e.key !== 'Enter' || composes(e.nativeEvent) || !only || more || only.id === chosen?.id) return;
+    if (e.key !== 'Enter' || !only || more || only.id === chosen?.id) return;
     e.preventDefault();
     if (known.loaded) choose(only);
   };

@@ -87,7 +87,7 @@ export function IntegrationForm<F>({ isNew, draft, put, question, children }: Pr
     return !question && save();
   };
   const onKeyDown = (e: KeyboardEvent) => {
-    if (e.key === 'Enter' && !e.nativeEvent.isComposing && e.target instanceof HTMLInputElement) void submit();
+    if (e.key === 'Enter' && e.target instanceof HTMLInputElement) void submit();
   };
   return (
     <div

@@ -1,10 +1,9 @@
 import { useCallback, useEffect, useRef, useSyncExternalStore } from 'react';
-import { composes } from '../../kit/composition';
 import { useLive } from '../session/context';
 import type { Prefs } from '../session/prefs';
 import { allowsCommand } from '../session/role';
 import { Keys, MAC } from '../ui/Keys';
-import { caps, single, stroke } from './keymap';
+import { caps, single } from './keymap';
 import { Letters } from './letters';
 
 /** Runs a command; `false` passes it on to the handler registered before. */
@@ -105,8 +104,8 @@ export function KeyListener() {
     };
     const press = (e: KeyboardEvent) => {
       if (e.defaultPrevented && e.key.length > 1) letters.end(); // for example Enter in the palette
-      if (e.defaultPrevented || composes(e) || (e.repeat && before !== '')) return;
-      const now = stroke(e, MAC);
+      if (e.defaultPrevented || (e.repeat && before !== '')) return;
+      const now = keymap.stroke(e, MAC);
       if (now === null) return;
       const time = performance.now();
       const typing = inText(e.target);

@@ -1,6 +1,5 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { type NavigateFunction, useNavigate } from 'react-router';
-import { composes } from '../../kit/composition';
 import { ArticleSheet, useArticles } from '../conversation/ArticleSheet';
 import type { Article } from '../conversation/useArticleSearch';
 import { assignTo } from '../conversation/Assignees';
@@ -131,7 +130,7 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
               : (to + found.length) % found.length,
         )
       );
-    else if (e.key === 'Enter' && !composes(e.nativeEvent)) void (e.preventDefault(), run(found[at]));
+    else if (e.key === 'Enter') void (e.preventDefault(), run(found[at]));
     else if (e.key === 'Backspace' && typed === '') setObjects(undefined);
   };
   if (reading) return <ArticleSheet article={reading} field={inserts ? 'reply' : undefined} close={close} />;

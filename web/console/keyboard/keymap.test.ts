@@ -7,12 +7,18 @@ const none = { ctrlKey: false, metaKey: false, shiftKey: false, altKey: false };
 const graph = (name: string) => name === 'AltGraph';
 const map = (change: Partial<Prefs> = {}) => new Keymap(() => ({ ...DEFAULTS, ...change }));
 const id = (e: Press, keys = map(), before = '') => {
-  const s = stroke(e, false);
+  const s = keys.stroke(e, false);
   return s === null ? undefined : keys.find(s, before).command?.id;
 };
 
 test.each([
   ['a lone letter', { ...none, key: 'e' }, 'resolve'],
+  ['an Arabic layout', { ...none, key: 'ث', code: 'KeyE' }, 'resolve'],
+  ['a Russian layout', { ...none, key: 'л', code: 'KeyK', ctrlKey: true }, 'palette'],
+  ['a Hindi vowel sign', { ...none, key: 'ा', code: 'KeyE' }, 'resolve'],
+  ['the Arabic question mark', { ...none, key: '؟', code: 'Slash', shiftKey: true }, '?'],
+  ['Dvorak', { ...none, key: 'e', code: 'KeyD' }, 'resolve'],
+  ['a Latin letter with an accent', { ...none, key: 'ü', code: 'BracketRight' }, undefined],
   ['with the caps lock on', { ...none, key: 'E' }, 'resolve'],
   ['with Shift it is another key', { ...none, key: 'E', shiftKey: true }, undefined],
   ['Shift and X', { ...none, key: 'X', shiftKey: true }, 'markTo'],
@@ -88,3 +94,7 @@ test.each([
   ['Mod+Enter', ['Ctrl', '↵']],
   ['', []],
 ])('caps of %s', (key, want) => expect(caps(key, false)).toEqual(want));
+
+test('a key of another script that an agent has assigned stays assigned', () => {
+  expect(id({ ...none, key: 'у', code: 'KeyE' }, map({ keys: { resolve: 'У' } }))).toBe('resolve');
+});

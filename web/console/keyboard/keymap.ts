@@ -1,3 +1,4 @@
+import { shortcutKey } from '../../kit/keys';
 import { t } from '../i18n';
 import type { Prefs } from '../session/prefs';
 import { type Command, command, COMMANDS } from './commands';
@@ -5,6 +6,7 @@ import { type Command, command, COMMANDS } from './commands';
 /** The relevant properties of a key event. */
 export interface Press {
   key: string;
+  code?: string;
   ctrlKey: boolean;
   metaKey: boolean;
   shiftKey: boolean;
@@ -26,17 +28,17 @@ const NAMES: Record<string, string> = {
 /**
  * A key event in the notation of the registry, such as `Mod+Shift+Y`; null if it cannot be a command. Alt produces
  * letters on many layouts and AltGr on all, so neither is a modifier. Shift counts only for letters and named keys,
- * because `?` needs it on some layouts only.
+ * because `?` needs it on some layouts only. key is the character that counts.
  */
-export function stroke(e: Press, mac: boolean): string | null {
-  const letter = /^\p{L}$/u.test(e.key);
+export function stroke(e: Press, mac: boolean, key = shortcutKey(e)): string | null {
+  const letter = /^\p{L}$/u.test(key);
   const graph = e.getModifierState?.('AltGraph') ?? false;
-  if (e.altKey && (!graph || letter || e.key.length > 1)) return null;
+  if (e.altKey && (!graph || letter || key.length > 1)) return null;
   const mod = !graph && (mac ? e.metaKey : e.ctrlKey);
   if (!graph && (mac ? e.ctrlKey : e.metaKey)) return null;
-  if (/^(Shift|Control|Meta|Alt|AltGraph|CapsLock|Dead|Process|Unidentified)$/.test(e.key)) return null;
-  const name = NAMES[e.key] ?? (e.key.length === 1 ? e.key.toLocaleUpperCase() : e.key);
-  const shift = e.shiftKey && (letter || e.key.length > 1);
+  if (/^(Shift|Control|Meta|Alt|AltGraph|CapsLock|Dead|Process|Unidentified)$/.test(key)) return null;
+  const name = NAMES[key] ?? (key.length === 1 ? key.toUpperCase() : key);
+  const shift = e.shiftKey && (letter || key.length > 1);
   return `${mod ? 'Mod+' : ''}${shift ? 'Shift+' : ''}${name}`;
 }
 
@@ -85,6 +87,12 @@ export class Keymap {
   /** The current key of a command; '' = none. */
   keyOf(id: string): string {
     return this.#prefs().keys[id] ?? command(id).key;
+  }
+
+  /** The notation of a key event. A character of another script counts as itself if the agent has assigned it. */
+  stroke(e: Press, mac: boolean): string | null {
+    const typed = stroke(e, mac, e.key);
+    return typed !== null && Object.values(this.#prefs().keys).includes(typed) ? typed : stroke(e, mac);
   }
 
   /** The command of a key, or of the previous key and this one; `more`: it starts a sequence. */

@@ -75,7 +75,7 @@ export function ApiKeyForm({ permissions, close }: { permissions: Permission[]; 
           aria-describedby="apikey-name-hint"
           value={name}
           onChange={(e) => setName(e.target.value)}
-          onKeyDown={(e) => e.key === 'Enter' && !e.nativeEvent.isComposing && !busy && void create()}
+          onKeyDown={(e) => e.key === 'Enter' && !busy && void create()}
         />
       </div>
       <label>

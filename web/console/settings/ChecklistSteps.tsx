@@ -1,6 +1,5 @@
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
-import { composes } from '../../kit/composition';
 import { ROOT } from '../root';
 import { useLive } from '../session/context';
 import { setPresence } from '../shell/Presence';
@@ -144,7 +143,7 @@ function Named(props: { label: string; usual: string; action: string; create: (n
         disabled={saving}
         value={name}
         onChange={(e) => setName(e.target.value)}
-        onKeyDown={(e) => e.key === 'Enter' && !composes(e.nativeEvent) && create()}
+        onKeyDown={(e) => e.key === 'Enter' && create()}
       />
       <button type="button" className="btn pri" disabled={saving} onClick={create}>
         {props.action}

@@ -1,6 +1,7 @@
 import type { BodyOf, Centre } from '@parley/client';
 import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
+import { shortcutKey } from '../../kit/keys';
 import { lasted } from '../format/units';
 import { count, t } from '../i18n';
 import { inText, perform, useCommand, useTip } from '../keyboard/KeyListener';
@@ -96,8 +97,10 @@ export function Presence({ pill = false }: { pill?: boolean }) {
     else if (stands.current) setRefused({ why, choice });
     else notChanged(live, choice, why);
   };
-  const digit = (e: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'preventDefault'>) => {
-    const choice = list[Number(e.key) - 1];
+  const digit = (
+    e: Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'preventDefault'>,
+  ) => {
+    const choice = list[Number(shortcutKey(e)) - 1];
     if (choice && !e.ctrlKey && !e.metaKey && !e.altKey) void (e.preventDefault(), choose(choice));
   };
   // A digit that follows the key of this menu at once comes before the menu has the focus.
@@ -105,7 +108,7 @@ export function Presence({ pill = false }: { pill?: boolean }) {
     (e: globalThis.KeyboardEvent) => stands.current && !e.defaultPrevented && !inText(e.target) && digit(e),
   );
   useEffect(() => {
-    const press = (e: globalThis.KeyboardEvent) => void (/^\d$/.test(e.key) && setTimeout(() => early(e)));
+    const press = (e: globalThis.KeyboardEvent) => void (/^\d$/.test(shortcutKey(e)) && setTimeout(() => early(e)));
     window.addEventListener('keydown', press);
     return () => window.removeEventListener('keydown', press);
   }, []);

@@ -1,5 +1,4 @@
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useId, useReducer } from 'react';
-import { composes } from '../../kit/composition';
 import { Icon } from '../ui/Icon';
 
 interface Props {
@@ -22,7 +21,7 @@ export function Field({ name, label, value, set, error, hint, first, children }:
   const id = useId();
   const addresses = name !== 'subject' && name !== 'text';
   const onKeyDown = (e: KeyboardEvent) => {
-    if (e.key === 'Enter' && name === 'subject' && !composes(e.nativeEvent)) e.preventDefault();
+    if (e.key === 'Enter' && name === 'subject') e.preventDefault();
   };
   return (
     <div className={`side-field is-${name}`}>

@@ -1,7 +1,6 @@
 import type { Row } from '@parley/client';
 import { type ClipboardEvent, type DragEvent, type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { Link } from 'react-router';
-import { composes } from '../../kit/composition';
 import { FileInput } from '../conversation/composer/FileInput';
 import { Tray } from '../conversation/composer/Tray';
 import { useLive } from '../session/context';
@@ -63,7 +62,7 @@ function Editor({ row, request, close }: Props) {
   const send = () => void forward.send().then((done) => done || focusProblem());
 
   const onKeyDown = (e: KeyboardEvent) => {
-    if (e.key !== 'Enter' || !(MAC ? e.metaKey : e.ctrlKey) || composes(e.nativeEvent)) return;
+    if (e.key !== 'Enter' || !(MAC ? e.metaKey : e.ctrlKey)) return;
     e.preventDefault();
     send();
   };

@@ -2,7 +2,6 @@ import type { HTMLAttributes, KeyboardEvent, ReactNode } from 'react';
 import { Link } from 'react-router';
 import { MailPeople } from '../conversation/timeline/MailPeople';
 import type { Line } from '../conversation/timeline/timelineItems';
-import { stroke } from '../keyboard/keymap';
 import { useLive } from '../session/context';
 import { Icon } from '../ui/Icon';
 import { MAC } from '../ui/Keys';
@@ -30,7 +29,7 @@ export function SideMessage({ line, conv, corner, children, ...handlers }: Props
   const write = (again?: number) => store.set({ forwarding: { conv, side: thread.id, again } });
   // On this message, the key for replying must not lead to the customer's composer.
   const onKeyDown = (e: KeyboardEvent) => {
-    const id = keymap.find(stroke(e.nativeEvent, MAC) ?? '', '').command?.id;
+    const id = keymap.find(keymap.stroke(e.nativeEvent, MAC) ?? '', '').command?.id;
     if (!canForward || (id !== 'reply' && id !== 'sideReply') || (e.target as Element).closest('dialog')) return;
     e.preventDefault();
     write();

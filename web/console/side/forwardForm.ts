@@ -59,6 +59,23 @@ export function withMessages({ messages, files }: Selection, more: readonly Mess
   };
 }
 
+/**
+ * Returns a message with the rest of its e-mail. The files of a ticket's first e-mail, and those beyond the limit of a
+ * message, follow in messages without text. An automatic reply can come in between.
+ */
+export function wholeMessage(messages: readonly Message[], seq: number | undefined): Message[] {
+  const first = messages.find((message) => message.seq === seq);
+  if (first?.body.via !== 'email') return first ? [first] : [];
+  const whole = [first];
+  for (const message of messages.slice(messages.indexOf(first) + 1)) {
+    const { from, via, text, people } = message.body;
+    if (from.kind !== 'customer' && from.kind !== 'agent') continue;
+    if (via !== 'email' || text !== '' || people?.to?.length) break;
+    whole.push(message);
+  }
+  return whole;
+}
+
 /** Returns the form before the agent has changed it. */
 export function initialForm(row: Row, { side, again, quote }: Forwarding, events: readonly Event[]): ForwardForm {
   const messages = events.filter((e) => e.ev === 'message');
@@ -77,10 +94,7 @@ export function initialForm(row: Row, { side, again, quote }: Forwarding, events
     text: failed?.body.text ?? '',
     hold: false,
     sources,
-    ...withMessages(
-      earlier,
-      messages.filter(({ seq }) => seq === quote),
-    ),
+    ...withMessages(earlier, wholeMessage(messages, quote)),
   };
 }
 

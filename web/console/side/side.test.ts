@@ -64,6 +64,18 @@ test('notes and side messages are never selected for the agent, and are in no tr
   expect(transcript('', row, events).match(/text \d/g)).toEqual(['text 1']);
 });
 
+test('the arrow selects an e-mail with its files, and not the next e-mail', () => {
+  const mail = { via: 'email', from: { kind: 'customer' } };
+  const ticket = [
+    message(1, mail),
+    message(2, { from: { kind: 'system' } }),
+    message(3, { ...mail, text: '', files: [file('report')] }),
+    message(4, { ...mail, files: [file('later')] }),
+  ];
+  const form = initialForm(row, { conv: 'c', quote: 1 }, ticket);
+  expect(form).toMatchObject({ messages: [1], files: [{ seq: 3, hash: 'report' }] });
+});
+
 test('of the notes that a merge has relayed, only those of the customer are selected', () => {
   const relayed = { note: true, merged_from_conv: 'source', from: { kind: 'customer' } };
   const notes = [

@@ -5,7 +5,16 @@ import type { SideSlot } from '../conversation/composer/drafts';
 import { useTray } from '../conversation/composer/useTray';
 import { available } from '../keyboard/KeyListener';
 import { useLive } from '../session/context';
-import { type Errors, errorsOf, type ForwardForm, initialForm, readForm, seqsOf, withMessages } from './forwardForm';
+import {
+  type Errors,
+  errorsOf,
+  type ForwardForm,
+  initialForm,
+  readForm,
+  seqsOf,
+  wholeMessage,
+  withMessages,
+} from './forwardForm';
 import { t } from './locales';
 import { copyFiles, readSources } from './sources';
 import type { Forwarding } from './threads';
@@ -27,13 +36,7 @@ export function useForward(row: Row, request: Forwarding, close: () => void) {
   const canHold = available('hold');
 
   const addQuoteToDraft = useEffectEvent(() => {
-    if (live.drafts.get(conv, slot) !== '')
-      store(
-        withMessages(
-          form,
-          history.list.filter(({ seq }) => seq === quote),
-        ),
-      );
+    if (live.drafts.get(conv, slot) !== '') store(withMessages(form, wholeMessage(history.list, quote)));
   });
   useEffect(() => addQuoteToDraft(), []);
   useEffect(() => setErrors((old) => ({ ...old, files: undefined })), [tray.busy, tray.entries.length]);

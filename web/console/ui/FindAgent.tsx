@@ -1,6 +1,5 @@
 import type { Named } from '@parley/client';
 import { type ReactNode, useState } from 'react';
-import { composes } from '../../kit/composition';
 import { agentsFor } from '../conversation/mentions';
 import { t } from '../i18n';
 import { useLiveState } from '../session/context';
@@ -50,7 +49,7 @@ export function FindAgent({
           value={typed}
           onChange={(e) => setTyped(e.target.value)}
           onKeyDown={(e) => {
-            if (e.key !== 'Enter' || composes(e.nativeEvent)) return;
+            if (e.key !== 'Enter') return;
             e.preventDefault();
             if (loaded && found.length === 1) pick(found[0]!);
           }}

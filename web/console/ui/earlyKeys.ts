@@ -1,4 +1,3 @@
-import { composes } from '../../kit/composition';
 import { t } from '../i18n';
 
 let held: { field: HTMLInputElement; before: HTMLElement | null } | undefined;
@@ -14,7 +13,7 @@ export function holdKeys(cancel: () => void): void {
   field.setAttribute('aria-label', t('notLoadedYet'));
   field.addEventListener('keydown', (e) => {
     e.stopPropagation();
-    if (e.key === 'Escape' && !composes(e)) cancel();
+    if (e.key === 'Escape') cancel();
   });
   held = { field, before: document.activeElement as HTMLElement | null };
   (document.querySelector('main') ?? document.body).append(field);

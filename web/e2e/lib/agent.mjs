@@ -32,12 +32,12 @@ export async function agent(browser, url, { url: _, context, ...options } = {}) 
     async say(text) {
       await page.getByRole('tab', { name: 'Reply' }).click();
       await one.box.fill(text);
-      await one.box.press('Enter');
+      await one.box.press('Control+Enter');
     },
     async note(text) {
       await page.getByRole('tab', { name: 'Note' }).click();
       await one.box.fill(text);
-      await one.box.press('Enter');
+      await one.box.press('Control+Enter');
     },
     resolve: () => page.getByRole('button', { name: 'Resolve', exact: true }).click(),
     /** The texts of both sides as they stand on the screen, without notes; long ones unfolded or not. */

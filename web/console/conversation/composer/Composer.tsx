@@ -13,7 +13,6 @@ import {
 } from 'react';
 import { useLocation, useNavigationType } from 'react-router';
 import { blank } from '../../../kit/blank';
-import { composes } from '../../../kit/composition';
 import { ComposerTools, useAssisted } from '../../assistant/lazyAssistant';
 import { ReplyBlocked, TimeLeft } from '../../channels/lazyChannel';
 import { useReplyBlocked } from '../../channels/useReplyBlocked';
@@ -41,6 +40,7 @@ import { useAwaited } from '../useReturning';
 import { whisper } from '../whisper';
 import type { Mode } from './drafts';
 import { EmojiButton } from './EmojiButton';
+import { enterSends } from './enterSends';
 import { FileInput } from './FileInput';
 import type { Inserts } from './InsertLists';
 import { usePublishReplyTarget } from './replyTarget';
@@ -107,7 +107,8 @@ interface Props {
 export function Composer({ row, own, ref }: Props) {
   const live = useLive();
   const phone = usePhone();
-  const prefs = usePrefs();
+  const sendsOnEnter = enterSends(usePrefs(), row);
+  const sendKeys = sendsOnEnter ? ['↵'] : [MAC ? '⌘' : 'Ctrl', '↵'];
   const tip = useTip();
   const filter = useFilter();
   const assisted = useAssisted();
@@ -240,7 +241,7 @@ export function Composer({ row, own, ref }: Props) {
   );
 
   const keys = (e: KeyboardEvent) => {
-    if (composes(e.nativeEvent) || lists.current?.keys(e)) return;
+    if (lists.current?.keys(e)) return;
     const mod = MAC ? e.metaKey : e.ctrlKey;
     const enter = e.key === 'Enter' && !e.altKey;
     // The canned responses are not loaded yet; once they are, they decide what Enter does.
@@ -249,7 +250,7 @@ export function Composer({ row, own, ref }: Props) {
       void (e.preventDefault(), (early.current = true));
     else if (enter && !mod && !lists.current && note && /^@\S*$/.test(draft.text)) e.preventDefault();
     else if (enter && mod && !e.shiftKey) void (e.preventDefault(), submit());
-    else if (enter && !mod && !e.shiftKey && prefs.enterSends && !matchMedia('(pointer: coarse)').matches)
+    else if (enter && !mod && !e.shiftKey && sendsOnEnter && !matchMedia('(pointer: coarse)').matches)
       void (e.preventDefault(), submit());
     else if (e.key === 'Escape') focusPane(e.currentTarget);
     else if (e.key === 'PageUp' || e.key === 'PageDown')
@@ -476,10 +477,10 @@ export function Composer({ row, own, ref }: Props) {
             <span className="end">
               {note ? (
                 <button type="button" className="btn note" disabled={!ready} onClick={press}>
-                  {t('addNote')} <Keys keys={prefs.enterSends ? ['↵'] : [MAC ? '⌘' : 'Ctrl', '↵']} />
+                  {t('addNote')} <Keys keys={sendKeys} />
                 </button>
               ) : (
-                <Send ready={ready} submit={press} after={resolves ? sendResolve : undefined} />
+                <Send keys={sendKeys} ready={ready} submit={press} after={resolves ? sendResolve : undefined} />
               )}
             </span>
           </div>
@@ -599,13 +600,19 @@ function Unsent({ text, drop }: { text: string; drop: () => void }) {
   );
 }
 
+interface SendProps {
+  keys: string[];
+  ready: boolean;
+  submit: () => void;
+  after?: () => void;
+}
+
 /** The Send button and a menu of what to do after sending. Each item has a keyboard shortcut. */
-function Send({ ready, submit, after }: { ready: boolean; submit: () => void; after?: () => void }) {
-  const { enterSends } = usePrefs();
+function Send({ keys, ready, submit, after }: SendProps) {
   const [open, setOpen] = useState(false);
   const send = (
     <button type="button" className="btn pri" disabled={!ready} onClick={submit}>
-      {t('send')} <Keys keys={enterSends ? ['↵'] : [MAC ? '⌘' : 'Ctrl', '↵']} />
+      {t('send')} <Keys keys={keys} />
     </button>
   );
   if (!after) return send;

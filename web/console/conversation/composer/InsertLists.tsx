@@ -29,6 +29,7 @@ import { useDrawn } from '../../ui/useDrawn';
 import { MentionedReaders } from '../NewReaders';
 import { firstName, fullName, givenName } from '../firstName';
 import { type Article, useArticleSearch } from '../useArticleSearch';
+import { enterSends } from './enterSends';
 import type { Draft } from './useDraft';
 import { useEmoji } from './useEmoji';
 import { Colleagues, useMention } from './useMention';
@@ -343,7 +344,7 @@ function useCanned(row: Row, box: RefObject<HTMLTextAreaElement | null>, draft: 
   const options = list.length + articles.length;
   const open = active && options > 0;
   const unmatched = active && matches !== null && !pending && options === 0;
-  const sends = usePrefs().enterSends && !touch();
+  const sends = enterSends(usePrefs(), row) && !touch();
   const keys = (e: KeyboardEvent): boolean => {
     const modEnter = e.key === 'Enter' && (e.ctrlKey || e.metaKey);
     const chooses = modEnter || ((e.key === 'Enter' || e.key === 'Tab') && !e.shiftKey);

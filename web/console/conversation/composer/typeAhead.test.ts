@@ -21,6 +21,7 @@ function enter() {
 
 const post = vi.fn();
 const toast = vi.fn();
+const rows = new Map<string, { kind: string }>();
 const begin = (from?: string) =>
   typeAhead(
     {
@@ -29,7 +30,7 @@ const begin = (from?: string) =>
       toast,
       trays: { of: () => [] },
       prefs: { value: { enterSends: true } },
-      store: { state: { current: 'cnv_1', limits: { text: 40 } } },
+      store: { state: { current: 'cnv_1', rows, limits: { text: 40 } } },
     } as never,
     'cnv_2',
     from,
@@ -37,6 +38,7 @@ const begin = (from?: string) =>
 
 beforeEach(() => {
   vi.clearAllMocks();
+  rows.clear();
   vi.useFakeTimers();
   drafts = new Drafts(memory(), 'agt_1');
   previous = field();
@@ -174,4 +176,17 @@ test.each([
     `${draft}${text}${text.startsWith('/') ? '' : '\n'}`,
     1,
   ]);
+});
+
+test.each(['before', 'after'])('Enter sends no e-mail, if it is known %s it that this is a ticket', (when) => {
+  const ahead = begin();
+  if (when === 'before') rows.set('cnv_2', { kind: 'ticket' });
+  type('Dear Greta,');
+  enter();
+  type('thank you');
+  rows.set('cnv_2', { kind: 'ticket' });
+  ahead.opens();
+  vi.runAllTimers();
+  expect(post).not.toHaveBeenCalled();
+  expect(drafts.get('cnv_2', 'reply')).toBe('Dear Greta,\nthank you');
 });

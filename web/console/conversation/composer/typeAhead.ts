@@ -1,6 +1,5 @@
 import type { Outbox } from '@parley/client';
 import { blank, trimmed } from '../../../kit/blank';
-import { composes } from '../../../kit/composition';
 import { missingVariables } from '../../canned/variables';
 import { length, oneLine } from '../../format/text';
 import { t } from '../../i18n';
@@ -8,6 +7,7 @@ import type { PrefStore } from '../../session/prefs';
 import type { Store, Toast } from '../../session/store';
 import { focusPane } from '../../ui/focus';
 import type { Drafts } from './drafts';
+import { enterSends } from './enterSends';
 import type { Trays } from './trays';
 
 /** If the conversation does not open, the field is removed after this time without typing. */
@@ -44,8 +44,8 @@ export interface Ahead {
  * Gives the focus to a temporary field until the reply field of a conversation takes it. What is typed meanwhile is
  * added to the draft of that conversation. It would otherwise go to the previous customer, or be read as commands.
  * A message that is finished with Enter is sent as soon as the conversation is the agent's. It stays in the draft if
- * the agent has to see the composer first: with an earlier draft or files, with the short name of a canned response, or
- * if it is too long. Returns undefined on touch screens, where the field would open the keyboard.
+ * the agent has to see the composer first: in a ticket, with an earlier draft or files, with the short name of a
+ * canned response, or if it is too long. Returns undefined on touch screens, where the field would open the keyboard.
  *
  * from is the open conversation if the agent has not chosen the next one. The text may then be meant for either, so it
  * is never sent, and it stays with that conversation if the next one does not open.
@@ -74,8 +74,9 @@ export function typeAhead(live: TypeAheadContext, conv: string, from?: string): 
   let kept = false;
   /** The conversation whose draft gets what is not sent. */
   let draftOf = conv;
+  const row = () => live.store.state.rows.get(conv);
   const send = () => {
-    if (own) for (const text of finished.splice(0)) live.outbox.post(conv, { text });
+    if (own && row()?.kind !== 'ticket') for (const text of finished.splice(0)) live.outbox.post(conv, { text });
   };
   const enter = (e: KeyboardEvent) => {
     const text = field.value;
@@ -84,7 +85,7 @@ export function typeAhead(live: TypeAheadContext, conv: string, from?: string): 
       (['reply', 'note', 'copies'] as const).some((kind) => drafts.get(conv, kind) !== '') ||
       live.trays.of(conv).length > 0;
     const short = /(^|\s)\/\S*$/.test(text);
-    kept ||= from !== undefined;
+    kept ||= from !== undefined || row()?.kind === 'ticket';
     kept ||= begun || short || missingVariables(text, false).length > 0 || length(text) > live.store.state.limits.text;
     // Behind a line break, the reply field would not offer the canned response, and would send its short name.
     if (short) e.preventDefault();
@@ -136,12 +137,12 @@ export function typeAhead(live: TypeAheadContext, conv: string, from?: string): 
   field.addEventListener('keydown', (e) => {
     // Commands would apply to the conversation that is still shown.
     e.stopPropagation();
-    if (composes(e)) return;
     if (e.key === 'Escape') {
       escape = { conv, at: Date.now() };
       leave();
-    } else if (e.key === 'Enter' && !e.altKey && !e.shiftKey && (e.ctrlKey || e.metaKey || live.prefs.value.enterSends))
-      enter(e);
+    }
+    const sends = e.ctrlKey || e.metaKey || enterSends(live.prefs.value, row());
+    if (e.key === 'Enter' && !e.altKey && !e.shiftKey && sends) enter(e);
   });
   (document.querySelector('main') ?? document.body).append(field);
   field.focus({ preventScroll: true });

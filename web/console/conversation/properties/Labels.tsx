@@ -1,6 +1,5 @@
 import type { Row } from '@parley/client';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
-import { composes } from '../../../kit/composition';
 import { compareNames } from '../../format/names';
 import { search } from '../../keyboard/paletteSearch';
 import { t } from '../../lists/locales';
@@ -163,7 +162,7 @@ function LabelSheet({
   const keys = (e: KeyboardEvent) => {
     const to = { ArrowDown: at + 1, ArrowUp: at - 1 }[e.key];
     if (to !== undefined) void (e.preventDefault(), setAt((to + found.length) % Math.max(1, found.length)));
-    else if (e.key === 'Enter' && !composes(e.nativeEvent)) {
+    else if (e.key === 'Enter') {
       e.preventDefault();
       found[at]?.run();
       if (e.shiftKey) e.currentTarget.querySelector('input')?.select();

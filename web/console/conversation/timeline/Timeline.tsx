@@ -13,6 +13,7 @@ import {
 } from 'react';
 import { Virtualizer, type VirtualizerHandle } from 'virtua';
 import { copyText } from '../../../kit/copy';
+import { shortcutKey } from '../../../kit/keys';
 import { count, t } from '../../i18n';
 import { useCommand, useTip } from '../../keyboard/KeyListener';
 import { MergedSource } from '../../merging/lazyMerging';
@@ -284,7 +285,7 @@ function lineKeys(e: KeyboardEvent<HTMLElement>, find: (key: string) => Timeline
   const all = [...e.currentTarget.querySelectorAll<HTMLElement>('[data-line]')];
   if (e.key === 'ArrowUp' || e.key === 'ArrowDown') all[all.indexOf(at) + (e.key === 'ArrowUp' ? -1 : 1)]?.focus();
   else if (e.key === 'Escape') at.closest('.conv')?.querySelector<HTMLElement>('.comp textarea')?.focus();
-  else if (e.key.toLowerCase() === 'c') {
+  else if (shortcutKey(e).toLowerCase() === 'c') {
     const item = find(key);
     if (item?.kind !== 'line') return;
     void copyText(item.text).then(

@@ -10,7 +10,7 @@ export const words = {
   light: 'فاتح',
   dark: 'داكن',
   rowHeight: 'تباعد القوائم',
-  enterSends: 'مفتاح Enter يرسل',
+  enterSends: 'مفتاح Enter يرسل في الدردشات',
   shiftBreaks: 'Shift + Enter لبدء سطر جديد',
   enterBreaks: 'Enter لبدء سطر جديد، و{key} + Enter للإرسال',
   offerSound: 'نغمتان كل 5 ثوانٍ حتى ترد',

@@ -10,7 +10,7 @@ export const words = {
   light: 'Hell',
   dark: 'Dunkel',
   rowHeight: 'Abstand in Listen',
-  enterSends: 'Enter sendet',
+  enterSends: 'Enter sendet in Chats',
   shiftBreaks: 'Umschalt + Enter beginnt eine neue Zeile',
   enterBreaks: 'Enter beginnt eine neue Zeile, {key} + Enter sendet',
   offerSound: 'Zwei Töne, alle 5 s wiederholt, bis Sie antworten',

@@ -10,7 +10,7 @@ export const words = {
   light: 'Light',
   dark: 'Dark',
   rowHeight: 'Spacing of lists',
-  enterSends: 'Enter sends',
+  enterSends: 'Enter sends in chats',
   shiftBreaks: 'Shift + Enter starts a new line',
   enterBreaks: 'Enter starts a new line, {key} + Enter sends',
   offerSound: 'Two notes, repeated every 5 s until you answer',

@@ -10,7 +10,7 @@ export const words = {
   light: 'Claro',
   dark: 'Oscuro',
   rowHeight: 'Espaciado de las listas',
-  enterSends: 'Enter envía',
+  enterSends: 'Enter envía en los chats',
   shiftBreaks: 'Mayús + Enter empieza una línea nueva',
   enterBreaks: 'Enter empieza una línea nueva, {key} + Enter envía',
   offerSound: 'Dos notas, cada 5 s hasta que respondas',

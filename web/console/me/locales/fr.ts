@@ -10,7 +10,7 @@ export const words = {
   light: 'Clair',
   dark: 'Sombre',
   rowHeight: 'Espacement des listes',
-  enterSends: 'Entrée envoie',
+  enterSends: 'Entrée envoie dans les chats',
   shiftBreaks: 'Maj + Entrée commence une nouvelle ligne',
   enterBreaks: 'Entrée commence une nouvelle ligne, {key} + Entrée envoie',
   offerSound: 'Deux notes, toutes les 5 s jusqu’à votre réponse',

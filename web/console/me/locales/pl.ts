@@ -10,7 +10,7 @@ export const words = {
   light: 'Jasne',
   dark: 'Ciemne',
   rowHeight: 'Odstępy na listach',
-  enterSends: 'Enter wysyła',
+  enterSends: 'Enter wysyła w czatach',
   shiftBreaks: 'Shift + Enter zaczyna nowy wiersz',
   enterBreaks: 'Enter zaczyna nowy wiersz, {key} + Enter wysyła',
   offerSound: 'Dwa dźwięki, co 5 s aż do odpowiedzi',
