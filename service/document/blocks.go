@@ -16,6 +16,7 @@ const maxDepth = 20
 var (
 	bulletLine   = regexp.MustCompile(`^[-*][ \t]+\S`)
 	numberedLine = regexp.MustCompile(`^(?:0|[1-9]\d{0,2})[.)][ \t]+\S`)
+	wideItem     = regexp.MustCompile(`^(?:- {3}|\d+\. {2})\S`)
 	itemNumber   = regexp.MustCompile(`^\d+`)
 	quoteLine    = regexp.MustCompile(`^> (?:[^\d\s]|1\. )`)        // "> 5 kg" is a comparison
 	noHeading    = regexp.MustCompile(`^(?:# +\d+|[#\s]+)\s*$`)     // "# 4711" is a number
@@ -65,7 +66,8 @@ func opensCode(p position) bool {
 	return m != nil && bytes.Contains(p.below, bytes.Join(m[1:], nil))
 }
 
-// opensList takes a single line, such as "- Anna" or "3. Dezember", for text.
+// opensList takes a single line, such as "- Anna" or "3. Dezember", for text, unless further spaces
+// follow its marker.
 func opensList(p position) bool {
 	item := bulletLine
 	if !item.Match(p.line) {
@@ -76,6 +78,8 @@ func opensList(p position) bool {
 	}
 	previous := p.parent.LastChild()
 	switch {
+	case wideItem.Match(p.line):
+		return true
 	case p.parent.Kind() == ast.KindListItem:
 		return previous != nil // "- 3. Dezember" is one item
 	case p.parent.Kind() == ast.KindBlockquote:

@@ -27,6 +27,7 @@ var markdown = parser.NewParser(
 		util.Prioritized(codeParser{parser.NewCodeSpanParser()}, 2),
 		util.Prioritized(linkParser{parser.NewLinkParser()}, 3),
 		util.Prioritized(emphasisParser{}, 4),
+		util.Prioritized(cellBreakParser{}, 5),
 	),
 	parser.WithParagraphTransformers(util.Prioritized(tableFinder{}, 1)),
 	parser.WithASTTransformers(util.Prioritized(extension.NewTableASTTransformer(), 1)),

@@ -31,6 +31,15 @@ func TestHTML(t *testing.T) {
 		{"nested list", "1. a\n   - b\n2. c", "<ol><li>a<ul><li>b</li></ul></li><li>c</li></ol>"},
 		{"nested by two spaces", "1. a\n  - b\n2. c", "<ol><li>a<ul><li>b</li></ul></li><li>c</li></ol>"},
 		{"dates", "1. Mai\n3. Oktober", `<ol><li>Mai</li><li value="3">Oktober</li></ol>`},
+		{"one step", "2.  a\n\nb\n\n-   c", `<ol start="2"><li>a</li></ol><p>b</p><ul><li>c</li></ul>`},
+		{"no list", "-  5 °C\n\nb\n\n*   c", "<p>-  5 °C</p><p>b</p><p>*   c</p>"},
+		{"labels", "- a) b\n- (iv) c", `<ul class="labelled"><li><span class="item-label">a) </span>b` +
+			`</li><li><span class="item-label">(iv) </span>c</li></ul>`},
+		{"an item without a label", "- A. Smith\n- Bo", "<ul><li>A. Smith</li><li>Bo</li></ul>"},
+		{"lines of a cell", "|*a*<br>*b*|<br>|c <br> d\\<br>e|\n|-|-|-|\n\nf<br>g",
+			`<div class="table" tabindex="0"><table><thead><tr><th><em>a</em><br><em>b</em></th>` +
+				`<th>&lt;br&gt;</th><th>c &lt;br&gt; d&lt;br&gt;e</th></tr></thead></table></div>` +
+				`<p>f&lt;br&gt;g</p>`},
 		{"line after a list", "- a\n- b\nBye", "<ul><li>a</li><li>b</li></ul><p>Bye</p>"},
 		{"line after a quote", "> a\nBye", "<blockquote><p>a</p></blockquote><p>Bye</p>"},
 		{"rule", "a\n---\nb", "<p>a</p><hr><p>b</p>"},
@@ -65,7 +74,7 @@ var (
 	anyTag = regexp.MustCompile(`<[^>]*>`)
 	// safeTag matches every tag that an article may have.
 	safeTag = regexp.MustCompile(`^</?(?:p|br|hr|h[2-6]|[uo]l|li|em|strong|del|code|pre|blockquote|` +
-		`div|table|thead|tbody|t[rhd]|a|img)(?: (?:id|class|dir|tabindex|align|start|value|alt|loading)=` +
+		`span|div|table|thead|tbody|t[rhd]|a|img)(?: (?:id|class|dir|tabindex|align|start|value|alt|loading)=` +
 		`"[^"]*"| src="/p/a.png"| href="(?i:https?://|mailto:|tel:|#)[^"]*")*>$`)
 )
 
@@ -126,6 +135,19 @@ func TestFormatsOtherThanHTML(t *testing.T) {
 	}
 }
 
+func TestLabelsAndLinesOfCellsInOtherFormats(t *testing.T) {
+	const text = "- a) One\n- b) Two\n\n| Box |\n|---|\n| 10<br>100 |"
+	for _, c := range []struct{ got, want string }{
+		{document.Text(text), "a) One\nb) Two\n\nBox\n10 / 100"},
+		{document.Message(text), "a) One\nb) Two\n\n- Box: 10 / 100"},
+		{document.Prompt(text), text},
+	} {
+		if c.got != c.want {
+			t.Errorf("got  %q\nwant %q", c.got, c.want)
+		}
+	}
+}
+
 func TestExcerpt(t *testing.T) {
 	filler := strings.Repeat("The rules apply. ", 10)
 	const mixed = "![A parcel](picture:a)\n## Prices\nTo|Cost\n-|-\nPeru|9\n\n## Tax\nNo cost to you."
@@ -174,6 +196,7 @@ func TestAnyTextIsSafeAndLosesNoWord(t *testing.T) {
 		"Ω", "Ω", " Ω ", "\n", "\n", "\n\n", " ", "  ", "    ", "\t", "\r", "- ", "\n- ", "\n1. ", "+ ", "> ",
 		"## ", "*", "**", "_", "~~", "`", "\n```\n", `\`, "|", "\n|-|-|\n", "\n|-|\n", "---", "[", "![", "]",
 		"](javascript:a)", "](picture:a.png)", `](https://a.example/"x)`, "](#a)", "<script>", `"`, "。",
+		"<br>", "a) ", "\n-   ",
 	})
 	rapid.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOfN(piece, 10, 40).Draw(t, "pieces"), "")

@@ -28,6 +28,7 @@ type Options struct {
 func HTML(text string, o Options) string {
 	root, source := parse(text)
 	placeHeadings(root, source)
+	placeLabels(root)
 	// The policy of the pages forbids style attributes.
 	alignment := extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)
 	r := renderer.NewRenderer(renderer.WithNodeRenderers(
@@ -49,6 +50,7 @@ type elements struct {
 
 func (e *elements) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 	r.Register(ast.KindString, leaf(e.text))
+	r.Register(kindLabel, leaf(e.label))
 	r.Register(ast.KindImage, leaf(e.picture))
 	r.Register(ast.KindFencedCodeBlock, leaf(e.code))
 	r.Register(ast.KindLink, container(e.link))
@@ -95,6 +97,10 @@ func (e *elements) text(n ast.Node) string {
 		lines[i] = visibleIndent.Replace(line[:indent]) + format(line[indent:])
 	}
 	return strings.Join(lines, "<br>\n")
+}
+
+func (e *elements) label(n ast.Node) string {
+	return `<span class="item-label">` + html.EscapeString(n.(*labelNode).text) + "</span>"
 }
 
 // table can be scrolled by keyboard, like code.

@@ -121,10 +121,10 @@ func (emphasisParser) Parse(block ast.Node, r text.Reader, pc parser.Context) as
 	line, segment := r.PeekLine()
 	n := runLength(line)
 	left, right := r.PrecendingCharacter(), ' '
-	if !block.HasChildren() {
-		left = ' ' // not the bar of a table
+	if !block.HasChildren() || isCellBreak(block, r.Source(), segment.Start-len(CellBreak)) {
+		left = ' ' // not the bar of a table, or the end of the tag
 	}
-	if n < len(line) {
+	if n < len(line) && !isCellBreak(block, r.Source(), segment.Start+n) {
 		right, _ = utf8.DecodeRune(line[n:])
 	}
 	opens, closes := flanking(string(line[:n]), left, right)

@@ -104,6 +104,9 @@ func (w writer) list(list *ast.List) string {
 	if w.format == message && (multiline || list.Parent().Kind() == ast.KindListItem) {
 		bullet, dot = "• ", ") "
 	}
+	if w.format == message && labelsOf(list) != nil {
+		bullet = ""
+	}
 	for i, item := range children(list) {
 		marker := w.mark(bullet)
 		if typed, ok := item.AttributeString("value"); ok {
@@ -134,11 +137,15 @@ func (w writer) indent(item string) string {
 const maxColumnName = 100
 
 func (w writer) table(table *extast.Table) string {
+	lineBreak := " / "
+	if w.format == prompt {
+		lineBreak = CellBreak
+	}
 	var rows [][]string
 	for _, row := range children(table) {
 		var cells []string
 		for _, cell := range children(row) {
-			cells = append(cells, w.inlines(cell))
+			cells = append(cells, strings.ReplaceAll(w.inlines(cell), "\n", lineBreak))
 		}
 		rows = append(rows, cells)
 	}
