@@ -74,7 +74,8 @@ var (
 	anyTag = regexp.MustCompile(`<[^>]*>`)
 	// safeTag matches every tag that an article may have.
 	safeTag = regexp.MustCompile(`^</?(?:p|br|hr|h[2-6]|[uo]l|li|em|strong|del|code|pre|blockquote|` +
-		`span|div|table|thead|tbody|t[rhd]|a|img)(?: (?:id|class|dir|tabindex|align|start|value|alt|loading)=` +
+		`span|div|table|thead|tbody|t[rhd]|a|img)` +
+		`(?: (?:id|class|dir|tabindex|align|start|value|alt|loading)=` +
 		`"[^"]*"| src="/p/a.png"| href="(?i:https?://|mailto:|tel:|#)[^"]*")*>$`)
 )
 

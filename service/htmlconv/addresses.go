@@ -36,22 +36,28 @@ func DecodeDataURL(address string) (content []byte, ok bool) {
 	return content, err == nil
 }
 
-func rewriteAddresses(root *html.Node, o Options, anchors Anchors) {
+func rewriteAddresses(root *html.Node, o Options, anchors Anchors, lost *losses) {
 	for _, n := range elements(root, "iframe", "video", "audio") {
-		linkToMedia(n)
+		linkToMedia(n, lost)
 	}
 	for _, n := range elements(root, "img") {
 		// A page that loads its pictures late has a placeholder in src.
 		src := rewrite(cmp.Or(attribute(n, "data-src"), attribute(n, "src")), o.Picture, IsWebURL)
-		alt := strings.Join(strings.Fields(attribute(n, "alt")), " ")
-		if src == "" {
+		alt, generated := description(n)
+		if src == "" && generated {
+			dom.RemoveNode(n)
+		} else if src == "" {
 			dom.ReplaceNode(n, newText(alt))
 		}
 		n.Attr = []html.Attribute{{Key: "src", Val: src}, {Key: "alt", Val: alt}}
 	}
 	for _, n := range elements(root, "a") {
-		href := linkTarget(withoutRedirect(attribute(n, "href")), o, anchors)
+		original := withoutRedirect(attribute(n, "href"))
+		href := linkTarget(original, o, anchors)
 		if href == "" {
+			if original != "" && original[0] != '#' && hasText(n) {
+				lost.add(LostLink, n)
+			}
 			rename(n, "span")
 			continue
 		}
@@ -88,13 +94,16 @@ func rewrite(address string, replace func(string) string, keep func(string) bool
 }
 
 // linkToMedia replaces an embedded player with a link.
-func linkToMedia(n *html.Node) {
+func linkToMedia(n *html.Node, lost *losses) {
 	src := attribute(n, "src")
 	for _, source := range elements(n, "source") {
 		src = cmp.Or(src, attribute(source, "src"))
 	}
 	if strings.HasPrefix(src, "data:") || strings.HasPrefix(src, "about:") {
 		src = ""
+	}
+	if src == "" {
+		lost.add(LostObject, n)
 	}
 	link := newElement("a")
 	setAttribute(link, "href", src)

@@ -31,39 +31,6 @@ func mainContent(root *html.Node) *html.Node {
 	return root
 }
 
-// removeHidden removes what is no text for a reader. The attribute hidden does not count, because
-// the closed tabs and answers of a page have it.
-func removeHidden(root *html.Node) {
-	for _, n := range elements(root) {
-		switch {
-		case is(n, "head", "title", "script", "style", "template", "noscript", "svg", "select", "xml"),
-			style(n, "display") == "none" && !isCollapsed(n),
-			style(n, "mso-element") == "comment-list", dom.HasClass(n, "MsoCommentReference"):
-			dom.RemoveNode(n)
-		case isPermalink(n):
-			target := newElement("span") // links may name its id
-			target.Attr = n.Attr
-			dom.ReplaceNode(n, target)
-		}
-	}
-}
-
-// isCollapsed reports whether a hidden element follows what opens it, as an answer in a list
-// of questions does. The title of the page opens nothing.
-func isCollapsed(n *html.Node) bool {
-	opener := dom.PrevSiblingElement(n)
-	if opener == nil || is(opener, "h1") {
-		return false
-	}
-	return is(opener, headings...) || is(opener, "button", "dt") || attribute(opener, "aria-expanded") != ""
-}
-
-// isPermalink reports whether a node is the sign that sites put beside a heading.
-func isPermalink(n *html.Node) bool {
-	return is(n, "a") && is(n.Parent, headings...) && len(elements(n, "img")) == 0 &&
-		strings.Trim(dom.CollectText(n), "#¶§ \n\u200b\uf0c1") == ""
-}
-
 // rewriteBlocks gives blocks the elements that the converter knows.
 func rewriteBlocks(root *html.Node) {
 	for _, n := range elements(root) {
@@ -76,31 +43,20 @@ func rewriteBlocks(root *html.Node) {
 		case is(n, "dt", "summary"):
 			rename(n, "p")
 			setAttribute(n, "style", "font-weight:bold")
-		case is(n, "sup"):
-			raise(n)
+		case is(n, "v:imagedata"): // Word may write a picture only as a shape
+			picture := newElement("img")
+			setAttribute(picture, "src", attribute(n, "src"))
+			n.Parent.InsertBefore(picture, n)
+		case isRaised(n):
+			superscript.apply(n)
+		case isLowered(n):
+			subscript.apply(n)
 		case is(n, "input") && attribute(n, "type") == "checkbox":
 			box := "☐ "
 			if _, checked := dom.GetAttribute(n, "checked"); checked {
 				box = "☑ "
 			}
 			dom.ReplaceNode(n, newText(box))
-		case is(n, "span") && style(n, "vertical-align") == "super":
-			raise(n)
-		}
-	}
-}
-
-var superscripts = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴",
-	"5", "⁵", "6", "⁶", "7", "⁷", "8", "⁸", "9", "⁹", "-", "⁻")
-
-// raise keeps raised digits apart, so that a price of 19 with the footnote 1 does not become 191.
-func raise(sup *html.Node) {
-	if strings.Trim(dom.CollectText(sup), "0123456789-,) ") != "" {
-		return
-	}
-	for n := range sup.Descendants() {
-		if n.Type == html.TextNode {
-			n.Data = superscripts.Replace(n.Data)
 		}
 	}
 }

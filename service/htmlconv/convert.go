@@ -1,7 +1,8 @@
 // Package htmlconv converts the HTML of web pages and word processors to the Markdown of articles.
 //
 // A library writes the Markdown. It needs semantic HTML, so this package first rewrites what word
-// processors express by styles, and what Markdown cannot express. It fetches nothing.
+// processors express by styles, and what Markdown cannot express. Whatever may change
+// the meaning is reported as a Loss. It fetches nothing.
 package htmlconv
 
 import (
@@ -52,6 +53,7 @@ type Result struct {
 	Language string // of the html element
 	URL      string // the canonical address that the page names
 	Anchors  Anchors
+	Losses   []Loss // what the text could not keep, in one entry for each kind
 }
 
 // Convert returns the Markdown for HTML in UTF-8. Errors: ErrTooLarge.
@@ -81,11 +83,15 @@ func Convert(source string, o Options) (Result, error) {
 	if o.Page {
 		root = mainContent(root)
 	}
-	removeHidden(root)
+	var lost losses
+	decodeSymbols(root, nil)
+	removeHidden(root, &lost)
 	rebuildLists(root)
 	if utf8.RuneCountInString(plainText(root)) > maxCharacters || indentOf(root) > maxIndent {
 		return Result{}, ErrTooLarge
 	}
+	findLosses(root, false, &lost)
+	numberLists(root, &lost)
 	rewriteBlocks(root)
 	if heading := titleHeading(root); heading != nil && o.Title != nil && o.Title(plainText(heading)) {
 		for _, picture := range elements(heading, "img") {
@@ -95,10 +101,11 @@ func Convert(source string, o Options) (Result, error) {
 		dom.RemoveNode(heading)
 	}
 	result.Anchors = findAnchors(root)
-	rewriteAddresses(root, o, result.Anchors)
-	simplifyTables(root)
+	rewriteAddresses(root, o, result.Anchors, &lost)
+	simplifyTables(root, &lost)
 	rebuildEmphasis(root)
 	joinTexts(root)
+	result.Losses = lost
 	result.Text, err = markdown(root)
 	return result, err
 }

@@ -30,14 +30,14 @@ func TestConvert(t *testing.T) {
 		{"video", "<iframe src=//video.example/1 title=Tour></iframe>", "[Tour](https://video.example/1)"},
 		{"Word", wordItem("1", "1.", "Pack") + wordItem("2", "o", "Box") + wordItem("1", "2.", "Send") +
 			"<p><o:p>&nbsp;</o:p></p><p>Then</p>" + wordItem("1", "3.", "Wait"),
-			"1. Pack\n   - Box\n2. Send\n\nThen\n\n3. Wait"},
+			"1. Pack\n   - Box\n2. Send\n\nThen\n\n3.  Wait"},
 		{"Word for the web", "<div class=ListContainerWrapper><ul><li data-aria-level=1><p>a</ul></div>" +
 			"<div class=ListContainerWrapper><ul><li data-aria-level=2><p>b</ul></div>", "- a\n  - b"},
 		{"Google Docs", "<b style='font-weight:normal'><ul><li><p><span style='font-weight:700'>a</span>" +
 			"<span style='font-weight:700'>b</span></p></li><ul><li><p>c</p></li></ul></ul></b>", "- **ab**\n  - c"},
 		{"a file of Google Docs", "<style>.c1{color:red;font-style:italic}</style><span class=c1>a</span>", "*a*"},
 		{"blocks in cells", "<table><tr><td colspan=2><h3>a</h3><tr><td><p>b|</p><p>c<td><ul><li><code>d|e</code>",
-			"| a |  |\n|---|---|\n| b\\| c | • `d\\|e` |"},
+			"| a |  |\n|---|---|\n| b\\|<br>c | • `d\\|e` |"},
 		{"addresses", "https://a.example/_a_b?c=1&d first_last@a.example", "https://a.example/_a_b?c=1&d first_last@a.example"},
 		{"inside a word", "a<b><i>b</i></b>c", "a**b**c"},
 		{"bold around code", "<b>a <code>b</code>, c <code>d</code>.</b>", "**a** `b`, **c** `d`."},

@@ -2,6 +2,7 @@ package htmlconv
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -12,6 +13,10 @@ import (
 )
 
 var inlineCode = []string{"code", "kbd", "samp", "tt", "var"}
+
+// inlineStyles are the elements of which at most an emphasis remains.
+var inlineStyles = strings.Fields(
+	"span font u o:p b strong i em s del strike ins mark small big sup sub abbr cite time wbr")
 
 // emphasis is how a text looks, as far as Markdown can say it.
 type emphasis struct {
@@ -47,7 +52,7 @@ func (e emphasis) within(n *html.Node) emphasis {
 // tags returns the elements for an emphasis, the outermost first.
 func (e emphasis) tags() (names []string) {
 	if e.struck {
-		names = append(names, "del")
+		return []string{"del"} // further marks would often be shown as text
 	}
 	if e.bold && !e.heading {
 		names = append(names, "strong")
@@ -66,8 +71,17 @@ func rebuildEmphasis(root *html.Node) {
 			dom.UnwrapNode(n) // articles have no italics inside a word
 			continue
 		}
-		freePunctuation(n)
+		if !is(n, "del") { // the sign of a struck price stays struck
+			freePunctuation(n)
+		}
 	}
+	for _, n := range slices.Backward(elements(root, "del", "strong", "em")) {
+		if !hasText(n) {
+			dom.UnwrapNode(n)
+		}
+	}
+	joinTexts(root)
+	avoidVisibleMarks(root)
 	for _, n := range elements(root, "strong", "em") {
 		if is(n.PrevSibling, "strong", "em") { // the converter would give both the style of the first
 			n.Parent.InsertBefore(newElement("wbr"), n)
@@ -94,8 +108,11 @@ func restyle(from, to *html.Node, e emphasis) {
 			appendText(to, n, e)
 		case n.Type != html.ElementNode:
 		case is(n, "pre"), is(n, inlineCode...):
+			if e.struck { // code can have no marks
+				strikeCharacters(n)
+			}
 			to.AppendChild(n)
-		case is(n, "span", "font", "u", "o:p", "b", "strong", "i", "em", "s", "del", "strike"):
+		case is(n, inlineStyles...):
 			restyle(n, to, e.within(n))
 		default:
 			to.AppendChild(n)

@@ -15,6 +15,7 @@ func FuzzConvert(f *testing.F) {
 		`<ol start=9><li>a<ul><li><code>b</code></ul></ol><blockquote><pre>c</pre></blockquote><hr>`,
 		`<p style="mso-list:l0 level2"><![if !supportLists]>1.<![endif]>a<video src=//a.example></video>`,
 		`<table><tr><th colspan=2>a<tr><td rowspan=2>b|<td><ul><li>c</ul></table><svg><title>d</svg>`,
+		`<ol type=i reversed><li value=4><s>a</s>b<sub>2</sub><li><font face=Symbol>m</font></ol>`,
 	}
 	limit := fuzztest.Limit{Fixed: 4 << 20, PerByte: 5000}
 	fuzztest.Run(f, limit, seeds, func(t *testing.T, page string) {

@@ -11,8 +11,10 @@ import (
 
 var (
 	wordLevel = regexp.MustCompile(`^l\d+\s+level([1-9])`)
-	// numbering matches "1", "2.3.", "a)" and "(iv)", but not the letter "o" that is a bullet.
-	numbering = regexp.MustCompile(`(\d+)\W*$|\pL[.)]$`)
+	decimal   = regexp.MustCompile(`^(\d+)[.)]?$`)
+	// bullet matches the markers that say nothing, unlike "a)", "2.3" and a tick. A single letter is
+	// the "o" of Word, or a sign whose font is not named.
+	bullet    = regexp.MustCompile(`^(?:\p{Latin}?|[^\pL\pN✓✔✗✘☐☑☒]+)$`)
 	docsLevel = regexp.MustCompile(`\blst-kix_\w+-(\d)\b`)
 )
 
@@ -37,11 +39,7 @@ func rebuildLists(root *html.Node) {
 			dom.UnwrapNode(n)
 		}
 	}
-	for _, n := range elements(root, "ul", "ol") {
-		for is(dom.FirstChildElement(n), "ul", "ol") { // Markdown cannot skip a level
-			dom.UnwrapNode(dom.FirstChildElement(n))
-		}
-	}
+	closeSkippedLevels(root)
 	var open []openList
 	for _, n := range elements(root, "p", "ul", "ol") {
 		items := flatItems(n)
@@ -60,6 +58,27 @@ func rebuildLists(root *html.Node) {
 	}
 }
 
+// closeSkippedLevels moves up the lists that are nested below no text, because Markdown cannot skip
+// a level. The items keep their numbers.
+func closeSkippedLevels(root *html.Node) {
+	for _, list := range elements(root, "ul", "ol") {
+		if is(list.Parent, "li") && previousContent(list) == nil {
+			item := list.Parent
+			dom.RemoveNode(list)
+			item.Parent.InsertBefore(list, item)
+		}
+	}
+	for _, list := range elements(root, "ul", "ol") {
+		if is(dom.FirstChildElement(list), "ul", "ol") {
+			pinNumbers(list)
+		}
+		for is(dom.FirstChildElement(list), "ul", "ol") {
+			pinNumbers(dom.FirstChildElement(list))
+			dom.UnwrapNode(dom.FirstChildElement(list))
+		}
+	}
+}
+
 // appendItem adds an item to the open lists, or to a new one before place.
 func appendItem(open []openList, item flatItem, place *html.Node) []openList {
 	for len(open) > 0 {
@@ -72,7 +91,6 @@ func appendItem(open []openList, item flatItem, place *html.Node) []openList {
 	}
 	if len(open) == 0 || open[len(open)-1].level < item.level {
 		list := newElement(item.list)
-		setAttribute(list, "start", item.start)
 		if len(open) == 0 {
 			place.Parent.InsertBefore(list, place)
 		} else {
@@ -81,6 +99,9 @@ func appendItem(open []openList, item flatItem, place *html.Node) []openList {
 		open = append(open, openList{list, item.level})
 	}
 	rename(item.node, "li")
+	if item.start != "" {
+		setAttribute(item.node, "value", item.start)
+	}
 	move(item.node, open[len(open)-1].node)
 	return open
 }
@@ -101,6 +122,7 @@ func flatItems(n *html.Node) []flatItem {
 		return wordItem(n)
 	}
 	var items []flatItem
+	inherited := listStyle(n)
 	match := docsLevel.FindStringSubmatch(attribute(n, "class"))
 	for _, child := range dom.AllChildElements(n) {
 		level, _ := strconv.Atoi(attribute(child, "data-aria-level"))
@@ -110,6 +132,7 @@ func flatItems(n *html.Node) []flatItem {
 		if level < 1 || !is(child, "li") {
 			return nil
 		}
+		inheritListStyle(child, inherited)
 		items = append(items, flatItem{node: child, level: level, list: n.Data})
 	}
 	if len(items) > 0 && is(n, "ol") {
@@ -119,14 +142,20 @@ func flatItems(n *html.Node) []flatItem {
 }
 
 // wordItem returns a paragraph of Word as an item if it is one, and removes its marker.
+// A marker that Markdown cannot write becomes a label.
 func wordItem(p *html.Node) []flatItem {
 	level := wordLevel.FindStringSubmatch(style(p, "mso-list"))
 	if level == nil || is(p.Parent, "li") {
 		return nil
 	}
 	item := flatItem{node: p, level: int(level[1][0] - '0'), list: "ul"}
-	if number := numbering.FindStringSubmatch(takeMarker(p)); number != nil {
+	marker := takeMarker(p)
+	number := decimal.FindStringSubmatch(marker)
+	switch {
+	case number != nil:
 		item.list, item.start = "ol", number[1]
+	case !bullet.MatchString(marker):
+		prependLabel(p, marker)
 	}
 	return []flatItem{item}
 }
@@ -138,8 +167,10 @@ func takeMarker(p *html.Node) string {
 	ignored := map[*html.Node]bool{} // elements whose text is the marker
 	for n := range p.Descendants() {
 		switch {
+		case is(n, "img") && (conditional || ignored[n.Parent]):
+			rename(n, "span") // a picture as the bullet
 		case n.Type == html.ElementNode:
-			ignored[n] = style(n, "mso-list") == "ignore"
+			ignored[n] = ignored[n.Parent] || style(n, "mso-list") == "ignore"
 		case n.Type == html.CommentNode:
 			conditional = strings.Contains(n.Data, "!supportLists")
 		case n.Type == html.TextNode && (conditional || ignored[n.Parent]):

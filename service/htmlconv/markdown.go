@@ -2,7 +2,9 @@ package htmlconv
 
 import (
 	"bytes"
+	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/JohannesKaufmann/html-to-markdown/v2/converter"
@@ -12,6 +14,8 @@ import (
 	"github.com/JohannesKaufmann/html-to-markdown/v2/plugin/strikethrough"
 	"github.com/JohannesKaufmann/html-to-markdown/v2/plugin/table"
 	"golang.org/x/net/html"
+
+	"parley/service/document"
 )
 
 // markdown renders a tree. It writes no HTML, which an article would show as text.
@@ -44,9 +48,48 @@ func render(ctx converter.Context, w converter.Writer, n *html.Node) converter.R
 		_, _ = w.WriteString("\n") // it is a buffer
 	case is(n, "li") && is(n.Parent, "ul", "ol"):
 		_, _ = w.Write(renderItem(ctx, n))
+	case is(n, "td", "th"):
+		_, _ = w.WriteString(renderCell(ctx, n))
+	case is(n, "ul", "ol"):
+		return renderSingleItem(ctx, w, n)
 	default:
 		return converter.RenderTryNext
 	}
+	return converter.RenderSuccess
+}
+
+// renderCell puts the lines of a cell into one line of Markdown.
+func renderCell(ctx converter.Context, cell *html.Node) string {
+	var content bytes.Buffer
+	ctx.RenderChildNodes(ctx, &content, cell)
+	var lines []string
+	for line := range strings.Lines(content.String()) {
+		line = strings.TrimSpace(line)
+		if line != "" {
+			lines = append(lines, line)
+		}
+	}
+	return strings.Join(lines, document.CellBreak)
+}
+
+// renderSingleItem writes a list of one line with further spaces after its marker. An article would
+// take it for a paragraph otherwise.
+func renderSingleItem(
+	ctx converter.Context, w converter.Writer, list *html.Node,
+) converter.RenderStatus {
+	items := slices.DeleteFunc(itemsOf(list), isBlank)
+	if len(items) != 1 || is(list.Parent, "li") || len(elements(list, "ul", "ol", "pre")) > 0 {
+		return converter.RenderTryNext
+	}
+	line := bytes.TrimSpace(renderItem(ctx, items[0]))
+	if len(line) == 0 || bytes.ContainsRune(line, '\n') {
+		return converter.RenderTryNext
+	}
+	prefix := "-   "
+	if is(list, "ol") {
+		prefix = cmp.Or(attribute(list, "start"), "1") + ".  "
+	}
+	_, _ = w.WriteString("\n\n" + prefix + string(ctx.UnEscapeContent(line)) + "\n\n")
 	return converter.RenderSuccess
 }
 
@@ -70,7 +113,9 @@ func renderItem(ctx converter.Context, item *html.Node) []byte {
 
 // The converter writes < and > as entities, which an article shows as they are typed. The ampersands
 // of the text are protected before that, and all three signs are restored afterwards.
-var signs = strings.NewReplacer("&lt;", "<", "&gt;", ">", "&amp;", "&")
+// A typed <br> is escaped, because it would divide a cell.
+var signs = strings.NewReplacer(
+	"&lt;br&gt;", `\`+document.CellBreak, "&lt;", "<", "&gt;", ">", "&amp;", "&")
 
 func protectAmpersands(_ converter.Context, text string) string {
 	return strings.ReplaceAll(text, "&", "&amp;")

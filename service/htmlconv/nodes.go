@@ -1,7 +1,6 @@
 package htmlconv
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -100,27 +99,18 @@ func style(n *html.Node, property string) string {
 	return strings.ToLower(strings.TrimSpace(found))
 }
 
-var (
-	classRule    = regexp.MustCompile(`^\s*(?:span|p)?\.([\w-]+)\s*\{([^{]{0,1000})$`)
-	emphasisRule = regexp.MustCompile(`(font-weight|font-style|text-decoration)\s*:[^;]{0,40}`)
-)
+func hasClass(n *html.Node, names ...string) bool {
+	return slices.ContainsFunc(dom.GetClasses(n), func(class string) bool {
+		return slices.Contains(names, class)
+	})
+}
 
-// applyClasses copies the emphasis of plain class rules to their elements. The files that word
-// processors save have it only there.
-func applyClasses(root *html.Node) {
-	classes := map[string]string{}
-	for _, sheet := range elements(root, "style") {
-		for rule := range strings.SplitSeq(dom.CollectText(sheet), "}") {
-			if match := classRule.FindStringSubmatch(rule); match != nil {
-				classes[match[1]] = strings.Join(emphasisRule.FindAllString(match[2], 3), ";")
-			}
+// hasText reports whether there is more than white space below a node.
+func hasText(parent *html.Node) bool {
+	for n := range parent.Descendants() {
+		if isText(n) && strings.TrimSpace(n.Data) != "" {
+			return true
 		}
 	}
-	for _, n := range elements(root, "span", "p") {
-		var declarations []string
-		for _, class := range dom.GetClasses(n) {
-			declarations = append(declarations, classes[class])
-		}
-		setAttribute(n, "style", strings.Join(append(declarations, attribute(n, "style")), ";"))
-	}
+	return false
 }

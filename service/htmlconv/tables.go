@@ -2,6 +2,7 @@ package htmlconv
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,10 +17,10 @@ const maxCells = 100_000
 // maxColumns bounds the width of a table. The converter's time grows with its square.
 const maxColumns = 200
 
-// simplifyTables turns tables for layout into paragraphs, and puts each cell of the others on one
-// line, as Markdown requires.
-func simplifyTables(root *html.Node) {
-	room := maxCells
+// simplifyTables turns tables for layout into paragraphs, and leaves only lines in the cells of
+// the others, as Markdown requires.
+func simplifyTables(root *html.Node, lost *losses) {
+	room, copied := maxCells, 0
 	for _, table := range elements(root, "table") {
 		cells := elements(table, "td", "th")
 		layout := len(cells) < 2 || len(elements(table, "table", "pre")) > 0 ||
@@ -31,6 +32,9 @@ func simplifyTables(root *html.Node) {
 			layout = columns > maxColumns
 		}
 		if layout || room < 0 {
+			if hasColumns(table) && attribute(table, "role") != "presentation" {
+				lost.add(LostTable, table)
+			}
 			dissolve(table)
 			continue
 		}
@@ -42,6 +46,7 @@ func simplifyTables(root *html.Node) {
 			}
 			flatten(cell)
 		}
+		copied += divideMergedCells(table, maxCopied-copied, lost)
 	}
 }
 
@@ -56,6 +61,22 @@ func isGrid(table *html.Node) bool {
 	}
 	return len(rows) > 1
 }
+
+// hasColumns reports whether several rows of a table itself have text in several cells.
+func hasColumns(table *html.Node) bool {
+	rows := 0
+	for section := range table.ChildNodes() {
+		for row := range section.ChildNodes() {
+			cells := slices.DeleteFunc(dom.AllChildElements(row), isEmpty)
+			if is(row, "tr") && len(cells) > 1 {
+				rows++
+			}
+		}
+	}
+	return rows > 1
+}
+
+func isEmpty(n *html.Node) bool { return !hasText(n) }
 
 // limitSpans keeps merged cells within their table, and returns how large the table is at most.
 func limitSpans(table *html.Node) (height, widest int) {
@@ -76,7 +97,10 @@ func limitSpans(table *html.Node) (height, widest int) {
 }
 
 func limitSpan(cell *html.Node, key string, limit int) int {
-	span, _ := strconv.Atoi(attribute(cell, key))
+	span := numberOr(attribute(cell, key), 1)
+	if span == 0 && key == "rowspan" { // all remaining rows
+		span = limit
+	}
 	span = min(max(span, 1), limit)
 	setAttribute(cell, key, strconv.Itoa(span))
 	return span
@@ -94,15 +118,25 @@ func dissolve(n *html.Node) {
 func flatten(cell *html.Node) {
 	setAttribute(cell, "align", cmp.Or(attribute(cell, "align"), style(cell, "text-align")))
 	for _, list := range elements(cell, "ul", "ol") {
-		for i, item := range dom.AllChildElements(list) {
-			marker := "• "
+		start := numberOr(attribute(list, "start"), 1)
+		for i, item := range itemsOf(list) {
 			if is(list, "ol") {
-				marker = "(" + strconv.Itoa(i+1) + ") "
+				prependLabel(item, strconv.Itoa(start+i)+".")
+			} else if !hasLabel(item) {
+				prependLabel(item, "•")
 			}
-			item.InsertBefore(newText(marker), item.FirstChild)
 		}
 	}
-	joinLines(cell)
+	for _, code := range elements(cell, inlineCode...) {
+		joinLines(code)
+	}
+	for _, n := range elements(cell) {
+		if dom.NameIsBlockNode(n.Data) {
+			rename(n, "span")
+			n.InsertBefore(newElement("br"), n.FirstChild)
+			n.AppendChild(newElement("br"))
+		}
+	}
 	for _, n := range elements(cell) {
 		switch {
 		case is(n, inlineCode...): // the converter escapes a bar only in plain text
