@@ -153,5 +153,12 @@ func TestPastedPicturesAreStored(t *testing.T) {
 			t.Errorf("%+v", got)
 		}
 		must[protocol.OfArticle](t, r.call(boss, "put_article", protocol.Article{Title: "Map", Text: got.Text}))
+
+		hidden := protocol.ConvertArticle{HTML: "Fees <span style=display:none>for staff</span>"}
+		losses := must[protocol.ConvertArticleOK](t, r.call(boss, "convert_article", hidden)).Losses
+		want := protocol.ConversionLoss{Kind: "hidden_text", Count: 1, Example: "for staff"}
+		if len(losses) != 1 || losses[0] != want {
+			t.Errorf("losses: %+v", losses)
+		}
 	})
 }

@@ -29,4 +29,13 @@ type ConvertArticleOK struct {
 	Text    string `json:"text" class:"text" doc:"may be empty, or longer than an article"`
 	LeftOut int    `json:"left_out" doc:"how many pictures are left out, because the HTML does not contain them or they were refused"`
 	Linked  int    `json:"linked" doc:"how many pictures are at other hosts; they keep their addresses and are not fetched"`
+
+	Losses []ConversionLoss `json:"losses,omitempty" doc:"what else the text could not keep; show it to the author before saving"`
+}
+
+// ConversionLoss counts the places at which converted text differs from its source in one way.
+type ConversionLoss struct {
+	Kind    string `json:"kind" class:"plain" enum:"symbol,tracked_change,comment,hidden_text,merged_cell,table,numbering,formula,object,link,colour"`
+	Count   int    `json:"count"`
+	Example string `json:"example" class:"text" doc:"up to 60 characters of the first place; may be empty"`
 }

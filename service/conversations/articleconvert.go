@@ -51,5 +51,10 @@ func (svc *Service) convertArticle(
 		return nil, htmlTooLarge()
 	}
 	ok.Text = converted.Text
+	for _, loss := range converted.Losses {
+		ok.Losses = append(ok.Losses, protocol.ConversionLoss{
+			Kind: string(loss.Kind), Count: loss.Count, Example: loss.Example,
+		})
+	}
 	return ok, nil
 }

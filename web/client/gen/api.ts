@@ -6731,6 +6731,14 @@ export interface components {
         ConvPush: {
             conv: components["schemas"]["Conv"];
         };
+        ConversionLoss: {
+            /** Format: int64 */
+            count: number;
+            /** @description up to 60 characters of the first place; may be empty */
+            example: string;
+            /** @enum {string} */
+            kind: "symbol" | "tracked_change" | "comment" | "hidden_text" | "merged_cell" | "table" | "numbering" | "formula" | "object" | "link" | "colour";
+        };
         ConvertArticle: {
             /** @description from a web page or a word processor; up to 20 MiB with its pictures */
             html: string;
@@ -6746,6 +6754,8 @@ export interface components {
              * @description how many pictures are at other hosts; they keep their addresses and are not fetched
              */
             linked: number;
+            /** @description what else the text could not keep; show it to the author before saving */
+            losses?: components["schemas"]["ConversionLoss"][];
             /** @description may be empty, or longer than an article */
             text: string;
         };
