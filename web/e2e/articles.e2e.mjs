@@ -241,6 +241,27 @@ function transfer(field, type, { png, ...texts }) {
   return field.evaluate(dispatch, { type, png, texts });
 }
 
+test('the editor names what pasted text has lost, until the author has checked it', async () => {
+  const { one, page, button, text } = await openAsEditor('/new');
+  const preview = page.getByRole('group', { name: 'Preview' });
+  const paste = (html) => transfer(text, 'paste', { 'text/plain': 'plain', 'text/html': html });
+  await paste('25 <span style="font-family:Symbol">m</span>g <span class=msoDel>or 50</span>');
+  await preview.getByText('25 µg').waitFor();
+  await paste(`<ol type=a><li>unused goods<li>faulty goods</ol>
+    <table><tr><td>Box<td>Pieces<tr><td>S<td rowspan=2>10<br>100<tr><td>M</table>`);
+  await preview.getByText('b. faulty goods').waitFor();
+  const losses = page.getByRole('status').getByRole('listitem');
+  assert.deepEqual(await losses.allTextContents(), [
+    'Tracked changes that were accepted: 1. or 50',
+    'Merged cells whose content is now in each cell: 1. 10 100',
+  ]);
+  await accessible(one, 'the losses of pasted text');
+  await shot(page, 'article-losses');
+  await button('Done').click();
+  assert.equal(await losses.count(), 0);
+  await one.context.close();
+});
+
 test('ci: the editor formats text, takes pasted documents and pictures, and loses nothing', async () => {
   const { one, page, button, text } = await openAsEditor('/new');
   const preview = page.getByRole('group', { name: 'Preview' });

@@ -9,6 +9,7 @@ import { LengthHint } from './LengthHint';
 import { articleAddress, linkEdit } from './links';
 import { t } from './locales';
 import { block, hasRemotePicture } from './markdown';
+import { PasteLosses } from './PasteLosses';
 import { PICTURE_TYPES, PictureSheet } from './PictureSheet';
 import { Toolbar } from './Toolbar';
 import { usePaste } from './usePaste';
@@ -33,7 +34,7 @@ export function TextEditor({ box, text, inbox, language, direction, readOnly, on
   const id = useId();
   const chooser = useRef<HTMLInputElement>(null);
   const [pictures, setPictures] = useState<File[]>([]);
-  const { onPaste, status } = usePaste(setPictures, onConverting);
+  const { onPaste, status, losses, dismissLosses } = usePaste(setPictures, onConverting);
   const [linking, setLinking] = useState(false);
   const firstInbox = activeInboxes(useEditorState().config)[0]?.id;
 
@@ -41,6 +42,11 @@ export function TextEditor({ box, text, inbox, language, direction, readOnly, on
     flushSync(() => setLinking(false));
     const url = articleAddress(target.inbox || inbox || firstInbox!, target.article);
     replaceText(box.current!, linkEdit(box.current!, { title: target.title, url }));
+  }
+
+  function endCheck() {
+    dismissLosses();
+    box.current!.focus();
   }
 
   function onDrop(event: DragEvent) {
@@ -89,6 +95,7 @@ export function TextEditor({ box, text, inbox, language, direction, readOnly, on
       </p>
       <LengthHint text={text} limit={MAX_TEXT} />
       <div role="status">
+        <PasteLosses losses={losses} dismiss={endCheck} />
         {status && <p className="article-notice">{status}</p>}
         {hasRemotePicture(text) && <p className="article-notice">{t('remotePicture')}</p>}
       </div>

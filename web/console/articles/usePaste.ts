@@ -2,14 +2,19 @@ import { post } from '@parley/client';
 import { type ClipboardEvent, useRef, useState } from 'react';
 import { blank } from '../../kit/blank';
 import { replaceText } from '../conversation/composer/replaceText';
-import { number } from '../i18n';
 import { useLive } from '../session/context';
 import { refusal } from '../session/errorText';
 import { t } from './locales';
+import { addLosses, type Loss } from './losses';
 import { inCodeBlock, movedTo, pasted } from './markdown';
 
 /** Code editors also copy HTML, but only coloured spans. Their text may be Markdown already. */
-const FORMATTED = 'h1, h2, h3, h4, h5, h6, p, a, b, strong, i, em, li, table, img, code, blockquote';
+const FORMATTED = [
+  'h1, h2, h3, h4, h5, h6, p, a, b, strong, i, em, li, table, img, code, blockquote',
+  // A part of a line has no paragraph, but its plain text may say something else.
+  'sup, sub, s, strike, del, math, font[face], .TextRun, [style*="mso-"], [style*="dings" i]',
+  '[style*="family:Symbol" i], [style*="family: Symbol" i]',
+].join();
 
 /**
  * Returns the paste handler of the text field. Formatted text is inserted as plain text first,
@@ -19,6 +24,7 @@ const FORMATTED = 'h1, h2, h3, h4, h5, h6, p, a, b, strong, i, em, li, table, im
 export function usePaste(addPictures: (files: File[]) => void, onConverting: (on: boolean) => void) {
   const { access } = useLive();
   const [status, setStatus] = useState('');
+  const [losses, setLosses] = useState<Loss[]>([]);
   const pending = useRef(0);
 
   async function convert(field: HTMLTextAreaElement, html: string, from: number, to: number) {
@@ -31,7 +37,8 @@ export function usePaste(addPictures: (files: File[]) => void, onConverting: (on
       const start = movedTo(before, field.value, from, to);
       if (start < 0) return setStatus(t('pasteEdited'));
       if (!blank(answer.text)) replacePasted(field, start, start + to - from, answer.text);
-      setStatus(answer.left_out ? t('pasteLeftOut', { n: number(answer.left_out) }) : '');
+      setLosses((earlier) => addLosses(earlier, answer));
+      setStatus('');
     } catch (failure) {
       setStatus(t('pastePlain', { why: refusal(failure).said }));
     } finally {
@@ -60,7 +67,7 @@ export function usePaste(addPictures: (files: File[]) => void, onConverting: (on
     void convert(field, html, from, from + text.length);
   }
 
-  return { onPaste, status };
+  return { onPaste, status, losses, dismissLosses: () => setLosses([]) };
 }
 
 /** Keeps the focus and the caret where they are if the author has moved on. */
