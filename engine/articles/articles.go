@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 
+	"golang.org/x/text/collate"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"parley/engine/centre"
@@ -48,7 +49,7 @@ type article struct {
 	counts  art.Counts
 	version string // a hash of the fields
 	title   string // folded
-	key     string // title and id: the order of lists, and the cursor
+	key     string // from sortKey: the order of lists, and the cursor
 	gist    string // of the title
 	written string // its language, as locale.Written returns it
 	slot    slot   // in State.index
@@ -62,6 +63,7 @@ type State struct {
 	reviewed   reviews
 	categories []*art.Category // in their order
 	pictures   pictures
+	collator   *collate.Collator
 }
 
 // Prefixes of the rows of articles, of their counts, and of all categories.
@@ -73,7 +75,7 @@ const (
 
 // New returns a knowledge base without articles.
 func New() *State {
-	s := &State{all: map[id.ID]*article{}, index: newIndex()}
+	s := &State{all: map[id.ID]*article{}, index: newIndex(), collator: newCollator()}
 	s.Store = rows.NewStore("articles",
 		rows.TableOf(rowPicture, s.pictures.get, s.pictures.put),
 		rows.TableOf(rowArticle, s.articleRow, func(_ id.ID, a *art.Article) { s.put(a) }),
@@ -146,7 +148,7 @@ func (s *State) put(a *art.Article) {
 	s.unindex(known)
 	known.Article, known.version = a, versionOf(a)
 	known.title, known.gist = spelling.Search(a.Title), gist(split(a.Title))
-	known.key = known.title + "\x00" + string(a.Id)
+	known.key = s.sortKey(known.title, a.Id)
 	known.written = locale.Written(a.Language)
 	known.slot = s.index.add(a.Title, a.Text, a.Language, a.Questions...)
 }

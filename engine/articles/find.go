@@ -134,5 +134,3 @@ func (s *State) readable(may func(*article) bool) []*article {
 	}
 	return all
 }
-
-func byTitle(a, b *article) int { return strings.Compare(a.key, b.key) }

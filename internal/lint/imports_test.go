@@ -88,7 +88,7 @@ var generatedOnly = []string{"reflect", "sync", "unsafe"}
 // engineModules may be imported by the engine beside the standard library.
 var engineModules = []string{
 	"google.golang.org/protobuf", "github.com/planetscale/vtprotobuf/protohelpers", "golang.org/x/text/unicode/norm", "golang.org/x/net/idna",
-	"golang.org/x/text/language",
+	"golang.org/x/text/language", "golang.org/x/text/collate",
 }
 
 // breaches lists the imports of the file that the rules above refuse.
