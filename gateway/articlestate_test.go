@@ -56,7 +56,7 @@ func TestWhoReadsWhichArticles(t *testing.T) {
 			{"suggestions for a program", suggest(editor), "published"},
 			{"the public list", page(""), "published"},
 			{"the public search", page("?q=refunds"), "published"},
-			{"the public pages", each(func(m string) answer { return page("/" + ids[m]) }), "published"},
+			{"the public pages", each(func(m string) answer { return page("/" + ids[m] + "-refunds") }), "published"},
 			{"a program that knows no states", find(editor), "published"},
 			{"an agent", find(agent, "published", "internal"), "published internal"},
 			{"an agent in an inbox", r.call(agent, "articles", protocol.FindArticles{Query: "refunds", Inbox: inbox, States: all[:2]}), "published internal"},
@@ -93,8 +93,9 @@ func TestWhoReadsWhichArticles(t *testing.T) {
 			}
 		}
 
-		if a := page("/" + ids["published"]); a.status != http.StatusOK { // it is cached from now on
-			t.Fatalf("a published article: %d", a.status)
+		published := page("/" + ids["published"] + "-refunds") // it is cached from now on
+		if published.status != http.StatusOK {
+			t.Fatalf("a published article: %d", published.status)
 		}
 		put("published", "draft")
 		unknown := page("/" + id.Format(id.Articles, id.ID{9}))

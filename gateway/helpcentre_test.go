@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"os"
+	"path"
 	"regexp"
 	"strings"
 	"testing"
@@ -51,6 +52,9 @@ func (h *helpReader) follow(href string) *helpReader {
 	req := h.rig.request("GET", strings.TrimPrefix(next.RequestURI(), "/proxy"), "", nil)
 	req.Header.Set("Accept-Language", "en-GB")
 	h.at, h.page = next, h.rig.do(req)
+	if h.page.status == http.StatusMovedPermanently {
+		return h.follow(h.page.header.Get("Location"))
+	}
 	return h
 }
 
@@ -150,11 +154,11 @@ func TestHelpCentreHasCategoriesPagesAndASitemap(t *testing.T) {
 		h.click("Orders").shows("Parcel 49").hides("Parcel 50").click("Next page").hides("Parcel 49")
 		h.click("Parcel 50").shows("More articles", "Parcel 00").click("Orders").hides("Invoices")
 		h.open("?q=parcel").click("Next page").shows("Search results", "First page")
-		h.open("/sitemap.xml").shows("<urlset", invoices+"</loc>", *billing).hides(draft).hides(*secret)
+		h.open("/sitemap.xml").shows("<urlset", invoices+"-invoices</loc>", *billing).hides(draft).hides(*secret)
 		// A sitemap covers only its own folder (sitemaps.org), and this one lists the home page.
 		h.open("").shows(`rel="sitemap" type="application/xml" href="` + inbox + `.xml"`)
-		h.open(".xml").shows("<urlset", inbox+"</loc>", invoices+"</loc>")
-		h.follow(h.open("/?q=invoices").page.header.Get("Location")).shows("Search results", "Invoices")
+		h.open(".xml").shows("<urlset", inbox+"</loc>", invoices+"-invoices</loc>")
+		h.open("/?q=invoices").shows("Search results", "Invoices")
 
 		deleted := h.rig.call(h.editor, "delete_article_category", map[string]string{"category": *billing})
 		must[protocol.Empty](t, deleted)
@@ -163,6 +167,39 @@ func TestHelpCentreHasCategoriesPagesAndASitemap(t *testing.T) {
 			h.open("?category=" + category).shows("This category is not available")
 			if h.page.status != http.StatusNotFound {
 				t.Errorf("category %s: status %d", category, h.page.status)
+			}
+		}
+	})
+}
+
+func TestHelpCentreHasReadableAddresses(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		h := newHelpReader(t)
+		isAt := func(want string) {
+			t.Helper()
+			if h.page.status != http.StatusOK || path.Base(h.at.RequestURI()) != want {
+				t.Errorf("status %d at %s, want %s", h.page.status, h.at, want)
+			}
+		}
+		first := h.put(protocol.Article{Title: "¿Cómo pago?", Text: "By card."})
+		h.open("").click(`¿Cómo pago\?`).shows(`rel="canonical" href="` + first + `-como-pago"`)
+		isAt(first + "-como-pago")
+		second := h.put(protocol.Article{Title: "¿Cómo pago?", Text: "By invoice."})
+		h.open("/" + second + "?lang=es").shows("By invoice.")
+		isAt(second + "-como-pago?lang=es")
+
+		renamed := protocol.PutArticle{ID: first, Article: protocol.Article{Title: "支付", Text: "Text"}}
+		must[protocol.OfArticle](t, h.rig.call(h.editor, "put_article", renamed))
+		name := first + "-%E6%94%AF%E4%BB%98"
+		h.open("/" + first + "-como-pago").shows(`rel="canonical" href="` + name + `"`)
+		h.open("/" + first)
+		isAt(name)
+		h.open(".xml").shows(name + "</loc>")
+
+		draft := h.put(protocol.Article{Title: "Strike", Text: "Text", State: "draft"})
+		for _, missing := range []string{draft, draft + "-strike", "-como-pago", "como-pago"} {
+			if h.open("/"+missing).hides("Strike").page.status != http.StatusNotFound {
+				t.Errorf("%s: status %d", missing, h.page.status)
 			}
 		}
 	})
@@ -189,7 +226,7 @@ func TestHelpCentreCountsAVoteOnce(t *testing.T) {
 		for range 1000 {
 			vote(article, "127.0.0.1", "yes", "")
 		}
-		vote(article, "192.0.2.1", "yes", "same-origin")
+		vote(article+"-returns", "192.0.2.1", "yes", "same-origin")
 		next := vote(article, "192.0.2.2", "no", "").header.Get("Location")
 		h.open("/" + article).follow(next).shows("Danke für Ihre Rückmeldung.")
 		h.follow(vote(draft, "192.0.2.2", "no", "").header.Get("Location")).shows("nicht verfügbar")
@@ -217,6 +254,7 @@ func TestHelpCentreBelowClusterVersion6(t *testing.T) {
 		h := &helpReader{t: t, rig: r, editor: r.as(service.Supervisor), at: &url.URL{}}
 		article := h.put(protocol.Article{Title: "Returns", Text: "Text"})
 		h.open("/" + article).shows("Returns").hides(`name="helpful"`)
+		h.open("").hides(article + "-returns") // an older node would not find it
 
 		vote := r.request("POST", "/articles/"+inbox+"/"+article, "", []byte("helpful=yes"))
 		vote.Header.Set("Content-Type", "application/x-www-form-urlencoded")

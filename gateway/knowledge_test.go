@@ -44,7 +44,7 @@ func TestArticlesAnswerFirst(t *testing.T) {
 		if list := page("/articles/" + inbox); !strings.Contains(list, "Returning an *item*") || !strings.Contains(list, "Invoices") || !strings.Contains(list, returns.Article) {
 			t.Errorf("the list: %s", list)
 		}
-		one := page("/articles/" + inbox + "/" + returns.Article)
+		one := page("/articles/" + inbox + "/" + returns.Article + "-returning-an-item")
 		if !strings.Contains(one, "<strong>30 days</strong>") || strings.Contains(one, "<script") || strings.Contains(one, `="javascript`) {
 			t.Errorf("the article: %s", one)
 		}

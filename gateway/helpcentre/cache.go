@@ -22,6 +22,7 @@ type pageVersion struct{ config, articles uint64 }
 type renderedPage struct {
 	body []byte
 	etag string
+	name string // of an article, the last part of its canonical address
 }
 
 func newRenderedPage(body []byte) *renderedPage {

@@ -1,7 +1,10 @@
 package helpcentre
 
+import "parley/service"
+
 // links makes the relative addresses of a page. Each of them keeps the reader's choice of language.
 type links struct {
+	env    *service.Env
 	root   string // the path from the page to the server's base URL
 	inbox  string
 	Chosen string // the language; empty if the browser decides
@@ -20,8 +23,8 @@ func (l links) HomeURL() string    { return withQuery(l.Base(), "lang", l.Chosen
 func (l links) ChatURL() string    { return withQuery(l.root+"/chat/"+l.inbox, "lang", l.Chosen) }
 func (l links) SitemapURL() string { return l.Base() + sitemapSuffix }
 
-func (l links) ArticleURL(article string) string {
-	return withQuery(l.Base()+"/"+article, "lang", l.Chosen)
+func (l links) ArticleURL(article, title string) string {
+	return withQuery(l.Base()+"/"+pageName(l.env, article, title), "lang", l.Chosen)
 }
 
 // LanguageURL returns the address of the home page, or of a search, in another language.

@@ -62,9 +62,9 @@ type article struct {
 	TakesVotes   bool
 }
 
-// render returns the body for a request. For an article or a category that customers cannot read,
+// render returns the page for a request. For an article or a category that customers cannot read,
 // it returns a page with the search together with the error.
-func render(ctx context.Context, env *service.Env, req request) ([]byte, *protocol.Error) {
+func render(ctx context.Context, env *service.Env, req request) (*renderedPage, *protocol.Error) {
 	config := env.Backend.Config()
 	key, err := id.Parse(id.Inbox, req.inbox)
 	inbox := config.Inbox(key)
@@ -74,8 +74,8 @@ func render(ctx context.Context, env *service.Env, req request) ([]byte, *protoc
 	if req.article == sitemapName {
 		return sitemap(ctx, env, key)
 	}
-	b := &builder{env: env, inbox: inbox, req: req}
-	b.links = links{root: "..", inbox: id.Format(id.Inbox, key), Chosen: req.chosen}
+	b := &builder{inbox: inbox, req: req}
+	b.links = links{env: env, root: "..", inbox: id.Format(id.Inbox, key), Chosen: req.chosen}
 	b.Brand = brandOf(config, inbox)
 	b.setLanguage("")
 	build := b.list
@@ -94,13 +94,16 @@ func render(ctx context.Context, env *service.Env, req request) ([]byte, *protoc
 	if err := templates.Execute(&html, &b.page); err != nil {
 		return nil, service.Fault(err)
 	}
-	return html.Bytes(), failed
+	rendered := newRenderedPage(html.Bytes())
+	if b.Article != nil {
+		rendered.name = b.Canonical
+	}
+	return rendered, failed
 }
 
 // builder fills a page.
 type builder struct {
 	page
-	env   *service.Env
 	inbox *centre.Inbox
 	req   request
 }
@@ -205,7 +208,7 @@ func (b *builder) article(ctx context.Context) *protocol.Error {
 	name := id.Format(id.Articles, id.FromBytes(a.Id))
 	others := slices.DeleteFunc(b.Articles, func(s protocol.ArticleSummary) bool { return s.ID == name })
 	b.Articles = others[:min(len(others), relatedLength)]
-	b.Kind, b.Title, b.Canonical = "article", a.Title, name
+	b.Kind, b.Title, b.Canonical = "article", a.Title, pageName(b.env, name, a.Title)
 	text := document.WithoutTitle(a.Text, a.Title)
 	b.Description = document.Excerpt(text, "", descriptionLength)
 	b.Article = &article{

@@ -22,6 +22,10 @@ type request struct {
 
 func requestOf(r *http.Request) request {
 	req := request{inbox: clean(r.PathValue("inbox")), article: clean(r.PathValue("article"))}
+	article, _, _ := strings.Cut(req.article, "-")
+	if article != "" {
+		req.article = clean(article) // the slug decides nothing
+	}
 	inbox, isSitemap := strings.CutSuffix(req.inbox, sitemapSuffix)
 	if isSitemap && req.article == "" {
 		req.inbox, req.article = inbox, sitemapName

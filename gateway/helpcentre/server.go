@@ -10,6 +10,7 @@ import (
 	"net/netip"
 	"net/url"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -86,6 +87,13 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s.answers.WithLabelValues(result).Inc()
+	// An outdated slug is not redirected. For some seconds after a change of the title, two nodes
+	// would send the reader back and forth.
+	if r.PathValue("article") == req.article && strings.HasPrefix(page.name, req.article+"-") {
+		h.Set("Location", strings.TrimSuffix(page.name+"?"+r.URL.RawQuery, "?"))
+		w.WriteHeader(http.StatusMovedPermanently)
+		return
+	}
 	h.Set("ETag", page.etag)
 	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(page.body))
 }
@@ -147,11 +155,8 @@ func (s *server) load(
 		if page != nil { // another request has rendered it meanwhile
 			return
 		}
-		var body []byte
-		body, err = render(ctx, s.svc.Env, req)
-		if body != nil {
-			page, result = newRenderedPage(body), "rendered"
-		}
+		page, err = render(ctx, s.svc.Env, req)
+		result = "rendered"
 		if err == nil {
 			s.cache.put(req, version, page)
 		}

@@ -36,7 +36,7 @@ type sitemapURL struct {
 }
 
 // sitemap lists the home page, the categories and the articles of an inbox in all languages.
-func sitemap(ctx context.Context, env *service.Env, inbox id.ID) ([]byte, *protocol.Error) {
+func sitemap(ctx context.Context, env *service.Env, inbox id.ID) (*renderedPage, *protocol.Error) {
 	all, failed := conversations.AllPublicArticles(ctx, env.Backend, inbox)
 	if failed != nil {
 		return nil, failed
@@ -48,7 +48,8 @@ func sitemap(ctx context.Context, env *service.Env, inbox id.ID) ([]byte, *proto
 		category := id.Format(id.Category, id.FromBytes(f.Category))
 		urls[withQuery(home, "lang", language)] = true
 		urls[withQuery(home, "lang", language, "category", category)] = true
-		urls[home+"/"+id.Format(id.Articles, id.FromBytes(f.Article.Id))] = true
+		article := id.Format(id.Articles, id.FromBytes(f.Article.Id))
+		urls[home+"/"+pageName(env, article, f.Article.Title)] = true
 	}
 	var set urlSet
 	for _, url := range slices.Sorted(maps.Keys(urls)) {
@@ -58,5 +59,5 @@ func sitemap(ctx context.Context, env *service.Env, inbox id.ID) ([]byte, *proto
 	if err != nil {
 		return nil, service.Fault(err)
 	}
-	return append([]byte(xml.Header), body...), nil
+	return newRenderedPage(append([]byte(xml.Header), body...)), nil
 }

@@ -1,6 +1,7 @@
 package helpcentre
 
 import (
+	"cmp"
 	"net/http"
 	"sync"
 	"time"
@@ -61,8 +62,9 @@ func (s *server) vote(w http.ResponseWriter, r *http.Request) {
 	if failed == nil && s.voters.add(voter{from.As16(), article}, s.svc.Now()) {
 		s.svc.CountVote(article, req.voted == "yes")
 	}
+	name := cmp.Or(page.name, req.article)
 	// http.Redirect would make the address absolute, without the path of a proxy.
-	w.Header().Set("Location", withQuery(req.article, "lang", req.chosen, "voted", req.voted)+"#vote")
+	w.Header().Set("Location", withQuery(name, "lang", req.chosen, "voted", req.voted)+"#vote")
 	w.WriteHeader(http.StatusSeeOther)
 }
 

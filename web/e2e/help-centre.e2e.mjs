@@ -18,6 +18,18 @@ ${'| 104 '.repeat(9)}|
 
 ## Gloves
 
+1. We refund
+   - a) unused goods, if they come back in the box in which we have sent them,
+   - b) faulty goods.
+     - viii. also these
+2. In case b) we pay.
+
+-   Only one
+
+| Box | Pieces |
+|---|---|
+| S | 10<br>100 |
+
 See https://shop.example/${'long'.repeat(30)}`;
 
 test('ci: a customer searches, reads and votes on a phone', async (t) => {
@@ -52,6 +64,7 @@ test('ci: a customer searches, reads and votes on a phone', async (t) => {
   await page.getByRole('link', { name: 'Sizes' }).click();
   await page.getByRole('link', { name: 'How to measure' }).waitFor();
   await check('the article');
+  assert.match(page.url(), /\/art_\w+-sizes\b/);
   await page.getByRole('button', { name: 'Yes' }).click();
   await page.getByText('Thank you for your feedback.').waitFor();
 });

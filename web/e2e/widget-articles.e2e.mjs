@@ -197,7 +197,7 @@ test('ci: an agent finds an article with a slash, and sends it as a card', async
 test('ci: a link to another article opens in the chat', async () => {
   const inbox = await newInbox('Linked', {}, []);
   const { article } = await admin.call('put_article', { inbox, title: 'Customs', text: 'We pay the duty.' });
-  const text = `See [the fees](${place.demo.base}/articles/${inbox}/${article}).`;
+  const text = `See [the fees](${place.demo.base}/articles/${inbox}/${article}-fees).`;
   await admin.call('put_article', { inbox, title: 'Abroad', text });
   const { page, context } = await visit(inbox);
   await button(page, 'Search for help').click();

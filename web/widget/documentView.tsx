@@ -4,7 +4,7 @@ import { type ArticleDocument, showDocument } from '../kit/document';
 import { baseURL } from './host';
 
 /** The end of the address of an article. One that names a heading opens the public page. */
-const ARTICLE_URL = /\/articles\/(inb_\w+)\/(art_\w+)(\?[^#]*)?$/;
+const ARTICLE_URL = /\/articles\/(inb_\w+)\/(art_\w+)(-[^/?#]*)?(\?[^#]*)?$/;
 
 interface Props {
   article: ArticleDocument;
