@@ -97,6 +97,7 @@ test('ci: breaches of waiting chats show at once, and inboxes that share a queue
   await feed.getByText('SLA breached: VIP').nth(1).waitFor();
   await page.locator('.kpi.is-bad', { hasText: /^SLA breached[23]/ }).waitFor();
   await support.locator('.chip', { hasText: 'SLA breached' }).waitFor();
+  assert.match(await page.locator('.wallq .q-name').first().textContent(), /Support/);
   await accessible(one, 'the live dashboard with breaches');
 
   await page.getByRole('button', { name: 'By inbox' }).click();

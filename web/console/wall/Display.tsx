@@ -11,7 +11,7 @@ import { Empty, Skeleton, UNKNOWN } from '../ui/Placeholders';
 import { StatusName } from './cells';
 import { followDisplay } from './followDisplay';
 import { t } from './locales';
-import { statusOf, waitTone } from './status';
+import { statusOf, waitTone, worstFirst } from './status';
 import { TileList } from './TileList';
 import { breachedTile, longestWaitTile, satisfactionTile, serviceLevelTile, type Tile, waitingTile } from './tiles';
 import { useLateSound } from './useLateSound';
@@ -137,7 +137,7 @@ export function Display() {
                     </tr>
                   </thead>
                   <tbody>
-                    {queues.map((q) => (
+                    {worstFirst(queues, (q) => statusOf([q], now)).map((q) => (
                       <tr key={q.name}>
                         <td>
                           <span className="q-name">

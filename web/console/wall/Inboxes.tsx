@@ -10,7 +10,7 @@ import { BreachedCell, Cell, marked, NO_CHATS, StatusName, TodayCells, TodayHead
 import { commonGoal, type Goal } from './goal';
 import { listLink } from './links';
 import { t } from './locales';
-import { statusOf, waitTone } from './status';
+import { type Status, statusOf, waitTone, worstFirst } from './status';
 import type { WallState } from './tiles';
 
 export interface InboxRow extends Named, BacklogSum {
@@ -36,6 +36,10 @@ export function inboxRows(
   });
 }
 
+/** A breach may be in a queue of which the reader sees only a team's conversations, so the inbox adds its own. */
+const inboxStatus = (row: InboxRow, now: number): Status =>
+  statusOf([...row.queues, { waiting: 0, reply_ms: 0, accepting: 0, breached: row.overdue }], now);
+
 const PAGE = 40;
 
 /** The conversations of each inbox, in whichever queue they are. */
@@ -48,7 +52,8 @@ export function Inboxes({
   state: WallState;
   grouping: ReactNode;
 }) {
-  const { shown, pager } = usePaged(rows ?? [], PAGE, t('wallInboxes'));
+  const sorted = worstFirst(rows ?? [], (row) => inboxStatus(row, now));
+  const { shown, pager } = usePaged(sorted, PAGE, t('wallInboxes'));
   return (
     <section className="card wallq" aria-labelledby="wq">
       <div className="hd2">
@@ -95,13 +100,11 @@ function Row({ row, now }: { row: InboxRow; now: number }) {
   const tones = row.queues.map((q) => waitTone(q, now));
   const tone = tones.includes('bad') ? 'bad' : tones.includes('warn') ? 'warn' : '';
   const waiting = listLink('waiting', filters);
-  // A breach may be in a queue of which the reader sees only a team's conversations.
-  const status = statusOf([...row.queues, { waiting: 0, reply_ms: 0, accepting: 0, breached: row.overdue }], now);
   return (
     <tr>
       <td>
         <Link to={`/wall?inbox=${row.id}`} className="q-name">
-          <StatusName status={status} name={name} />
+          <StatusName status={inboxStatus(row, now)} name={name} />
         </Link>
       </td>
       <Cell column={t('statusWaiting')} to={waiting} about={t('waitingIn', { queue: name })}>

@@ -17,22 +17,22 @@ import type { WallQueue } from './backlog';
 import { BreachedCell, Cell, marked, NO_CHATS, StatusName, TodayCells, TodayHeadings } from './cells';
 import { listLink, waitingLink } from './links';
 import { count, t } from './locales';
-import { isUnstaffed, statusOf, type Tone, waitTone } from './status';
+import { isUnstaffed, type Status, statusOf, type Tone, waitTone, worstFirst } from './status';
 import type { ThresholdFigure } from './thresholds';
 import type { WallState } from './tiles';
 import { useAcceptingLink } from './useScope';
 
 /** Rows of a page. */
 const PAGE = 40;
-const LAST = Number.MAX_SAFE_INTEGER;
 
-/** A wallboard shows the first page, so that has the queues with breaches, and those whose customers have waited longest. */
-const byUrgency = (a: WallQueue, b: WallQueue) =>
-  Number(!a.breached) - Number(!b.breached) || (a.oldest_since ?? LAST) - (b.oldest_since ?? LAST);
+function queueStatus(q: WallQueue, { exceeded, now }: WallState): Status {
+  const alerted = exceeded.some((e) => e.queue === q.id);
+  return statusOf([q], now, alerted);
+}
 
 export function Queues({ state, grouping }: { state: WallState; grouping: ReactNode }) {
-  const { queues } = state;
-  const { shown, pager } = usePaged(queues.length > PAGE ? queues.toSorted(byUrgency) : queues, PAGE, t('queues'));
+  const queues = worstFirst(state.queues, (q) => queueStatus(q, state));
+  const { shown, pager } = usePaged(queues, PAGE, t('queues'));
   return (
     <section className="card wallq" aria-labelledby="wq">
       <div className="hd2">
@@ -132,7 +132,7 @@ function QueueRow({ q, state, tickets }: { q: WallQueue; state: WallState; ticke
       <td>
         <div className="q-cell">
           <Link to={`/queues/${q.id}`} className="q-name">
-            <StatusName status={statusOf([q], now, exceeded.length > 0)} name={name} />
+            <StatusName status={queueStatus(q, state)} name={name} />
             <ClosedMark q={q} />
           </Link>
           <Shut q={q} as="icon" />

@@ -22,6 +22,8 @@ export interface Status {
   tone: Tone;
   icon: IconName;
   word?: Key;
+  /** The place of the problem among all problems, 0 for the worst. It is missing if there is no problem. */
+  rank?: number;
 }
 
 export const waitTone = (q: QueueState, now: number): Tone =>
@@ -45,8 +47,25 @@ export function statusOf(queues: readonly QueueState[], now: number, alerted = f
     [attended.some((q) => q.tickets && q.accepting === 0), 'warn', 'nobodyOnline'],
     [attended.some((q) => oldTicket(q.oldest_ticket, now)), 'warn', 'oldTickets'],
   ];
-  const [, tone = '', word] = problems.find(([has]) => has) ?? [];
-  if (tone) return { tone, icon: MARK[tone], word };
+  const rank = problems.findIndex(([has]) => has);
+  const [, tone = '', word] = problems[rank] ?? [];
+  if (tone) return { tone, icon: MARK[tone], word, rank };
   if (queues.some((q) => unattendable(q) && q.waiting + (q.tickets ?? 0) > 0)) return { tone, icon: 'moon' };
   return { tone, icon: queues.some((q) => q.breached === undefined) ? 'dots' : 'check' };
+}
+
+const LAST = Number.MAX_SAFE_INTEGER;
+
+/**
+ * Sorts the rows of a table by their marks, and those with the same problem by their longest wait. Rows without a
+ * problem keep their order, so that they do not move with every chat.
+ */
+export function worstFirst<T extends { oldest_since?: number }>(rows: readonly T[], status: (row: T) => Status): T[] {
+  return rows
+    .map((row) => {
+      const { rank = LAST } = status(row);
+      return { row, rank, since: rank === LAST ? LAST : (row.oldest_since ?? LAST) };
+    })
+    .sort((a, b) => a.rank - b.rank || a.since - b.since)
+    .map(({ row }) => row);
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { AgentView, QueueView } from '../session/me';
 import { type Backlog, queuesOfInbox, withBreaches } from './backlog';
 import { inboxRows } from './Inboxes';
-import { statusOf } from './status';
+import { statusOf, worstFirst } from './status';
 import { summarize } from './summary';
 import { stateOf } from './Tables';
 import { tilesOf, type WallState } from './tiles';
@@ -64,7 +64,7 @@ test('two waiting chats that have breached their SLA are in the tiles and in the
     'SLA breached': ['2', 'bad', 'reply or resolution overdue'],
     'Service level': ['100%', 'goal: 80% in 20 secs', 'last 30 min: 100%', 'excludes chats that still wait'],
   });
-  expect(statusOf(queues, NOW)).toEqual({ tone: 'bad', icon: 'oct', word: 'breachedChip' });
+  expect(statusOf(queues, NOW)).toMatchObject({ tone: 'bad', icon: 'oct', word: 'breachedChip' });
 });
 
 test.each([
@@ -75,6 +75,28 @@ test.each([
   ['breaches are not known', {}, 'dots'],
   ['chats and somebody online', { waiting: 1, breached: 0 }, 'check'],
 ])('the mark of a queue: %s', (_, more, icon) => expect(statusOf([{ ...queue('q'), ...more }], NOW).icon).toBe(icon));
+
+test('the worst queues come first, and healthy ones keep their order', () => {
+  const waits = (ms: number) => ({ waiting: 1, oldest_since: NOW - ms });
+  const queues = [
+    queue('healthy'),
+    queue('healthy, with a wait', waits(60_000)),
+    queue('at risk', waits(170_000)),
+    queue('late', waits(200_000)),
+    queue('later', waits(300_000)),
+    queue('nobody online', { ...waits(1_000), accepting: 0 }),
+    { ...queue('breached'), breached: 1 },
+  ];
+  expect(worstFirst(queues, (q) => statusOf([q], NOW)).map((q) => q.name)).toEqual([
+    'breached',
+    'nobody online',
+    'later',
+    'late',
+    'at risk',
+    'healthy',
+    'healthy, with a wait',
+  ]);
+});
 
 test('the service level is compared with the goal in effect', () => {
   const level = (within: number, queues: QueueView[]) =>
