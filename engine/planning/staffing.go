@@ -15,7 +15,7 @@ const UsualSlowdown = 0.13
 // Staffing finds the number of agents with which a queue meets a service level.
 //
 // The number of chats in the queue and with its agents is a birth-death chain. Without a slowdown, that is Erlang C with a server for
-// each slot.
+// each slot. Queues that share their agents are one chain: see SharedAgents.
 type Staffing struct {
 	Concurrency int           // chats that an agent holds at once; at least 1
 	Handle      time.Duration // mean; above zero
@@ -37,36 +37,75 @@ type Staffing struct {
 	MaxOccupancy float64
 }
 
-// Agents returns the smallest number of agents who meet the target at a rate of chats.
-func (s *Staffing) Agents(perHour float64) int {
-	if perHour <= 0 {
-		return 0
-	}
-	return sort.Search(math.MaxInt32, func(agents int) bool { return s.suffice(agents, perHour) })
+// Load is the chats of one queue in a half hour.
+type Load struct {
+	*Staffing
+	PerHour  float64
+	Priority int32 // of the queue; the lowest number is served first
 }
 
-// suffice reports whether a team meets the target. It assumes that the chats are spread evenly over the agents.
-func (s *Staffing) suffice(agents int, perHour float64) bool {
+// Agents returns the smallest number of agents who meet the target at a rate of chats.
+func (s *Staffing) Agents(perHour float64) int {
+	return SharedAgents([]Load{{Staffing: s, PerHour: perHour}})
+}
+
+// SharedAgents returns the smallest number of agents with whom each queue meets its own target, if every agent serves
+// all of the queues. The loads must have the same Concurrency and MaxOccupancy.
+func SharedAgents(loads []Load) int {
+	var m mix
+	for _, l := range loads {
+		if l.PerHour > 0 {
+			m.loads = append(m.loads, l)
+			m.perHour += l.PerHour
+		}
+	}
+	if len(m.loads) == 0 {
+		return 0
+	}
+	return sort.Search(math.MaxInt32, m.suffice)
+}
+
+// mix is the loads of queues that share their agents. Each has chats.
+type mix struct {
+	loads   []Load
+	perHour float64 // of all loads
+}
+
+// suffice reports whether a team meets all targets. It assumes that the chats are spread evenly over the agents.
+func (m *mix) suffice(agents int) bool {
 	const rounding = 1e-9
-	rate := float64(agents) * s.rate(s.Concurrency)
-	if perHour >= rate || perHour > rate*cmp.Or(s.MaxOccupancy, 1)*(1+rounding) {
+	concurrency, maxOccupancy := m.loads[0].Concurrency, cmp.Or(m.loads[0].MaxOccupancy, 1)
+	rate := float64(agents) * m.rate(concurrency)
+	if m.perHour >= rate || m.perHour > rate*maxOccupancy*(1+rounding) {
 		return false
 	}
 	// The probabilities are relative to that of the state in which all slots are in use and nobody waits.
-	full := rate / (rate - perHour) // of the states without a free slot
-	late := full * math.Exp((perHour-rate)*s.Within.Hours())
+	full := rate / (rate - m.perHour) // of the states without a free slot
+	needed := full * m.lateness(agents)
 	all, state := full, 1.0
-	for chats := s.Concurrency; chats > 0; chats-- {
-		last := s.rate(chats) - s.rate(chats-1)
+	for chats := concurrency; chats > 0; chats-- {
+		last := m.rate(chats) - m.rate(chats-1)
 		for range agents { // one agent after the other has a chat less
-			state *= rate / perHour
+			state *= rate / m.perHour
 			all, rate = all+state, rate-last
-			if met := late <= (1-s.Target)*all; met || state < rounding { // the remaining states are even less likely
-				return met
+			if needed <= all || state < rounding { // the remaining states are even less likely
+				return needed <= all
 			}
 		}
 	}
 	return false
+}
+
+// rate returns the chats of the mix that an agent finishes per hour with a number of slots in use.
+func (m *mix) rate(slots int) float64 {
+	if slots == 0 {
+		return 0
+	}
+	var agents float64
+	for _, l := range m.loads {
+		agents += l.PerHour / l.rate(slots)
+	}
+	return m.perHour / agents
 }
 
 // rate returns the chats per hour that an agent finishes with a number of slots in use.
