@@ -26,6 +26,7 @@ type IntradayInterval struct {
 	HandleMS int64             `json:"handle_ms" doc:"mean time of that work"`
 	Waits    uint64            `json:"waits" doc:"chats that count for the service level, because their wait ended"`
 	InTime   uint64            `json:"in_time" doc:"those of them that met it"`
+	Earlier  uint64            `json:"earlier,omitempty" doc:"those of waits that began before this half hour, and so are not among its arrivals; left out on a day with 5,000 answered or 5,000 missed chats"`
 }
 
 // ExpectedArrivals is the forecast for half an hour.

@@ -11,6 +11,7 @@ type Staffing struct {
 	ExtraVolume  float64  `json:"extra_volume,omitempty" doc:"share by which more chats and tickets are expected than the history suggests, -0.9 to 10"`
 	Slowdown     float64  `json:"slowdown,omitempty" doc:"share by which each further chat makes all chats of an agent longer, 0 to 1; with 0.13, four chats count as 2.9 agents"`
 	TicketWorkMS int64    `json:"ticket_work_ms,omitempty" doc:"mean work on a ticket, with all its replies, up to 8 hours; left out: tickets are not planned"`
+	Together     bool     `json:"together,omitempty" doc:"also plan the queues of group as one; this reads the history of each"`
 }
 
 // StaffingOK has the forecast for a week, and what it assumes.
@@ -30,6 +31,21 @@ type StaffingOK struct {
 	Backtest        *Backtest          `json:"backtest,omitempty" doc:"left out: the history has less than two weeks, so the forecast is rough"`
 	Intervals       []StaffingInterval `json:"intervals" doc:"one for each half hour"`
 	Tickets         []StaffingTickets  `json:"tickets,omitempty" doc:"with ticket_work_ms, if the queue had tickets: one for each day"`
+	Group           []string           `json:"group,omitempty" class:"plain" doc:"this queue and those that share most of their agents with it, among the queues that one sees; left out if there are no others"`
+	Together        *SharedStaffing    `json:"together,omitempty" doc:"with together; left out if fewer than two queues of group have chats, or if the plan needs more agents than serve all of them while others serve only some"`
+}
+
+// SharedStaffing is the plan for queues that share their agents. It replaces the sum of their own plans.
+type SharedStaffing struct {
+	Queues    []string         `json:"queues" class:"plain" doc:"those of group that have a forecast of chats"`
+	Intervals []SharedInterval `json:"intervals" doc:"one for each half hour"`
+}
+
+// SharedInterval is half an hour of a plan for several queues.
+type SharedInterval struct {
+	From      int64   `json:"from"`
+	Agents    int     `json:"agents" doc:"who accept chats of all these queues, so that each meets its own service level; at least 1 while one is open"`
+	Scheduled float64 `json:"scheduled" doc:"agents / (1 - shrinkage)"`
 }
 
 // StaffingInterval is half an hour of a forecast.

@@ -40,6 +40,7 @@ func intraday(ctx context.Context, x *service.Exec, b *protocol.Intraday) (*prot
 	}
 	d.bounds = append(d.bounds, end.UnixMilli())
 	d.addFigures(ctx)
+	d.addEarlierWaits(ctx)
 	d.addChanges(ctx)
 	d.addForecast(ctx)
 	return d.ok, nil
@@ -50,6 +51,8 @@ const (
 	firstYear = 1971
 	// forecastWithin limits the time for reading four weeks. After it, the day is returned without a forecast.
 	forecastWithin = 10 * time.Second
+	// maxListedWaits limits the waits of a day that are read one by one.
+	maxListedWaits = 5000
 )
 
 // pastDay is the execution of intraday.
@@ -83,6 +86,32 @@ func (d *pastDay) addFigures(ctx context.Context) {
 		elapsed := min(planning.Interval.Milliseconds(), d.Now().UnixMilli()-i.From)
 		i.Agents = hundredths(float64(r.Of) / float64(max(1, elapsed)))
 	})
+}
+
+// addEarlierWaits counts the waits that ended in a later interval than they began. An arrival counts at the beginning of
+// its wait, and the service level at the end, so an interval can have more waits than arrivals.
+func (d *pastDay) addEarlierWaits(ctx context.Context) {
+	day := []int64{d.bounds[0], d.bounds[len(d.bounds)-1]}
+	earlier := make([]uint64, len(d.ok.Intervals))
+	// Only the list of the missed chats has the waits of the abandoned ones.
+	for metric, missed := range map[string]bool{"waiting": false, "service_level": true} {
+		q := d.query(metric, day)
+		q.Conversations, q.Missed = maxListedWaits, missed
+		a, partial := ask(ctx, d.Env, q)
+		d.ok.Partial = d.ok.Partial || partial
+		if len(a.Conversations) >= maxListedWaits {
+			return
+		}
+		for _, c := range a.Conversations {
+			n := (c.At - day[0]) / planning.Interval.Milliseconds()
+			if c.Abandoned == missed && c.At-c.Value < d.bounds[n] {
+				earlier[n]++
+			}
+		}
+	}
+	for n, count := range earlier {
+		d.ok.Intervals[n].Earlier = count
+	}
 }
 
 // eachRow calls add for each row of a query that is not about tickets.

@@ -51,6 +51,39 @@ func TestIntradayComparesADayWithTheForecastBeforeIt(t *testing.T) {
 	})
 }
 
+func TestIntradayExplainsMoreWaitsThanArrivals(t *testing.T) {
+	runPlanner(t, func(t *testing.T, p *planner) {
+		at := func(minute int) int64 { return time.Date(1999, 12, 31, 10, minute, 0, 0, time.UTC).UnixMilli() }
+		var chats []protocol.ArchivedConversation
+		for n, wait := range []struct {
+			from, to int // minutes after 10:00
+			answered bool
+		}{{5, 6, true}, {20, 35, true}, {25, 40, false}, {29, 30, true}, {30, 45, false}} {
+			queued, assigned := inSupport, withAna
+			queued.At, queued.By = at(wait.from), "system"
+			assigned.At, assigned.By = at(wait.to), "system"
+			c := protocol.ArchivedConversation{
+				ID: fmt.Sprint(n), Revision: "1", Customer: protocol.ArchivedCustomer{ID: fmt.Sprint(n)},
+				Inbox: "Shop", Queue: "Support", Kind: "live", StartedAt: queued.At, EndedAt: at(wait.to) + 1,
+				Events: []protocol.ArchivedEvent{queued},
+			}
+			if wait.answered {
+				c.Events = append(c.Events, assigned)
+			}
+			chats = append(chats, c)
+		}
+		Do[protocol.ImportOK](p.admin, "import_conversations", protocol.ImportConversations{Conversations: chats})
+		p.Pass(time.Second)
+		day := Do[protocol.IntradayOK](p.admin, "intraday", protocol.Intraday{Date: "1999-12-31"})
+		for n, want := range map[int][4]uint64{20: {4, 1, 1, 0}, 21: {1, 4, 1, 3}} {
+			i := day.Intervals[n]
+			if got := [4]uint64{i.Arrivals, i.Waits, i.InTime, i.Earlier}; got != want {
+				t.Errorf("arrivals, waits, in time and earlier of interval %d: %v, want %v", n, got, want)
+			}
+		}
+	})
+}
+
 func TestIntradayForecastsOnlyTheTimesOfDayThatHaveAHistory(t *testing.T) {
 	runPlanner(t, func(t *testing.T, p *planner) {
 		p.answered(5, 1) // a trial

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/planning"
 	"parley/gateway/protocol"
@@ -24,11 +23,9 @@ const (
 // staffing forecasts the chats and tickets of a queue for this or next week, and finds the agents that they need (F91).
 func (svc *Service) staffing(ctx context.Context, x *service.Exec, b *protocol.Staffing) (*protocol.StaffingOK, *protocol.Error) {
 	var r service.Reader
-	config, queue := x.Backend.Config(), r.ID(id.Queue, "queue", b.Queue)
-	goal := min(max(float64(config.Queue(queue).ServiceLevelTarget())/100, minGoal), maxGoal)
-	target := *cmp.Or(b.ServiceLevel, &goal)
+	queue := r.ID(id.Queue, "queue", b.Queue)
 	switch {
-	case target < minGoal || target > maxGoal:
+	case b.ServiceLevel != nil && (*b.ServiceLevel < minGoal || *b.ServiceLevel > maxGoal):
 		return nil, service.Invalid("service_level").Say("The service level is a share from 0.5 to 0.99.")
 	case b.Week != "" && b.Week != "this" && b.Week != "next":
 		return nil, service.Invalid("week").Say("The week is this or next.")
@@ -45,28 +42,11 @@ func (svc *Service) staffing(ctx context.Context, x *service.Exec, b *protocol.S
 	case b.TicketWorkMS < 0 || b.TicketWorkMS > maxTicketWork.Milliseconds():
 		return nil, service.Invalid("ticket_work_ms").Say("The work on a ticket takes at most 8 hours.")
 	}
-	p := &staffingPlan{asked: b, queueHistory: newQueueHistory(x, queue)}
-	p.ok = &protocol.StaffingOK{Zone: p.now.Location().String(), ServiceLevel: target, Concurrency: concurrency(config, queue),
-		WithinMS: cmp.Or(b.WithinMS, config.Queue(queue).ServiceLevelThreshold().Milliseconds())}
+	p := newStaffingPlan(x, queue, b)
 	if bad := svc.simulate(ctx, x, p.run); bad != nil {
 		return nil, bad
 	}
 	return p.ok, nil
-}
-
-// concurrency returns how many chats of a queue its typical member holds at once.
-func concurrency(c *centre.Config, queue id.ID) int {
-	var limits []int
-	for _, a := range c.Members(queue) {
-		if limit := min(c.Limit(a), c.QueueLimit(queue)); limit > 0 {
-			limits = append(limits, limit)
-		}
-	}
-	if len(limits) == 0 {
-		return 1
-	}
-	slices.Sort(limits)
-	return limits[(len(limits)-1)/2]
 }
 
 // staffingPlan is the execution of staffing.
@@ -74,10 +54,25 @@ type staffingPlan struct {
 	queueHistory
 	asked *protocol.Staffing
 	ok    *protocol.StaffingOK
+
+	chats *planning.Forecast // nil if the agents have finished no chat
+	team  *planning.Staffing // nil if chats is nil
+}
+
+func newStaffingPlan(x *service.Exec, queue id.ID, b *protocol.Staffing) *staffingPlan {
+	p := &staffingPlan{asked: b, queueHistory: newQueueHistory(x, queue)}
+	goal := min(max(float64(p.settings.ServiceLevelTarget())/100, minGoal), maxGoal)
+	p.ok = &protocol.StaffingOK{
+		Zone:         p.now.Location().String(),
+		ServiceLevel: *cmp.Or(b.ServiceLevel, &goal),
+		WithinMS:     cmp.Or(b.WithinMS, p.settings.ServiceLevelThreshold().Milliseconds()),
+		Concurrency:  planning.Concurrency(x.Backend.Config(), queue),
+	}
+	return p
 }
 
 func (p *staffingPlan) run(ctx context.Context) error {
-	pastChats, pastTickets, err := p.demand(ctx, p.day(1-historyDays), p.now.Add(1))
+	pastTickets, err := p.readHistory(ctx)
 	if err != nil {
 		return err
 	}
@@ -85,43 +80,51 @@ func (p *staffingPlan) run(ctx context.Context) error {
 	if p.asked.TicketWorkMS > 0 {
 		tickets = planning.NewForecast(pastTickets)
 	}
-	chats := planning.NewForecast(pastChats)
-	team, err := p.team(ctx, chats)
-	if err != nil {
-		return err
-	}
-	if team == nil {
-		chats = nil
-	}
-	if chats == nil && tickets == nil {
+	if p.chats == nil && tickets == nil {
 		return protocol.NewError(protocol.NoHistory).Say("No agent has finished a chat of this queue in the last %d days, so there is no forecast.", historyDays)
 	}
-	p.describe(cmp.Or(chats, tickets))
-	if chats != nil {
-		p.leaveOut(chats, "unusual_chats")
+	p.describe(cmp.Or(p.chats, tickets))
+	if p.chats != nil {
+		p.leaveOut(p.chats, "unusual_chats")
 	}
 	if tickets != nil {
 		p.leaveOut(tickets, "unusual_tickets")
 		p.planTickets(tickets)
 	}
 	slices.SortStableFunc(p.ok.LeftOut, func(a, b protocol.LeftOutDay) int { return cmp.Compare(a.Date, b.Date) })
-	return p.planChats(ctx, chats, team)
+	if err := p.planChats(ctx); err != nil {
+		return err
+	}
+	return p.planGroup(ctx)
 }
 
-// team returns how the queue's agents work, or nil if they have finished no chat in the history of the forecast.
-func (p *staffingPlan) team(ctx context.Context, chats *planning.Forecast) (*planning.Staffing, error) {
+// readHistory sets chats and team, and returns the past tickets.
+func (p *staffingPlan) readHistory(ctx context.Context) ([]planning.Count, error) {
+	pastChats, pastTickets, err := p.demand(ctx, p.day(1-historyDays), p.now.Add(1))
+	if err != nil {
+		return nil, err
+	}
+	chats := planning.NewForecast(pastChats)
 	if chats == nil {
-		return nil, nil
+		return pastTickets, nil
 	}
 	handle, err := p.handleTime(ctx, chats.Since)
 	if err != nil || handle == 0 {
+		return pastTickets, err
+	}
+	pastConcurrency, err := p.pastConcurrency(ctx, chats.Until)
+	if err != nil {
 		return nil, err
 	}
-	team := &planning.Staffing{Concurrency: p.ok.Concurrency, Handle: handle, WrapUp: time.Duration(p.settings.WrapUpMs) * time.Millisecond,
-		Within: time.Duration(p.ok.WithinMS) * time.Millisecond, Target: p.ok.ServiceLevel, Slowdown: p.asked.Slowdown, MaxOccupancy: p.asked.MaxOccupancy}
-	team.PastConcurrency, err = p.pastConcurrency(ctx, chats.Until)
-	p.ok.HandleMS, p.ok.PastConcurrency = handle.Milliseconds(), hundredths(team.PastConcurrency)
-	return team, err
+	p.chats = chats
+	p.team = &planning.Staffing{
+		Concurrency: p.ok.Concurrency, PastConcurrency: pastConcurrency,
+		Handle: handle, WrapUp: time.Duration(p.settings.GetWrapUpMs()) * time.Millisecond,
+		Within: time.Duration(p.ok.WithinMS) * time.Millisecond, Target: p.ok.ServiceLevel,
+		Slowdown: p.asked.Slowdown, MaxOccupancy: p.asked.MaxOccupancy,
+	}
+	p.ok.HandleMS, p.ok.PastConcurrency = handle.Milliseconds(), hundredths(pastConcurrency)
+	return pastTickets, nil
 }
 
 // describe says on what a forecast is based, and how far it can be trusted.
@@ -157,15 +160,25 @@ func (p *staffingPlan) weekday(day int) time.Time {
 	return p.day(day - int(p.now.Weekday()+6)%7)
 }
 
+// arrivals returns the expected chats of an open interval.
+func (p *staffingPlan) arrivals(from time.Time) float64 {
+	return hundredths(p.chats.Arrivals(from) * (1 + p.asked.ExtraVolume))
+}
+
+// scheduled returns the agents to schedule so that a number of them is online.
+func (p *staffingPlan) scheduled(agents int) float64 {
+	return hundredths(float64(agents) / (1 - p.asked.Shrinkage))
+}
+
 // planChats adds the intervals. They are empty if chats is nil. Errors: those of ctx.
-func (p *staffingPlan) planChats(ctx context.Context, chats *planning.Forecast, team *planning.Staffing) error {
+func (p *staffingPlan) planChats(ctx context.Context) error {
 	for from, end := p.weekday(0), p.weekday(7); from.Before(end); from = from.Add(planning.Interval) {
 		row := protocol.StaffingInterval{From: from.UnixMilli()}
-		if chats != nil && p.isOpen(from) {
-			row.Arrivals = hundredths(chats.Arrivals(from) * (1 + p.asked.ExtraVolume))
-			row.ArrivalsLow, row.ArrivalsHigh = chats.Range(row.Arrivals)
-			row.Agents = max(1, team.Agents(row.Arrivals/planning.Interval.Hours()))
-			row.Scheduled = hundredths(float64(row.Agents) / (1 - p.asked.Shrinkage))
+		if p.chats != nil && p.isOpen(from) {
+			row.Arrivals = p.arrivals(from)
+			row.ArrivalsLow, row.ArrivalsHigh = p.chats.Range(row.Arrivals)
+			row.Agents = max(1, p.team.Agents(row.Arrivals/planning.Interval.Hours()))
+			row.Scheduled = p.scheduled(row.Agents)
 		}
 		p.ok.Intervals = append(p.ok.Intervals, row)
 		if err := cpushare.Yield(ctx); err != nil {

@@ -10639,6 +10639,11 @@ export interface components {
              * @description chats that began to wait for an agent
              */
             arrivals: number;
+            /**
+             * Format: int64
+             * @description those of waits that began before this half hour, and so are not among its arrivals; left out on a day with 5,000 answered or 5,000 missed chats
+             */
+            earlier?: number;
             /** @description forecast from the four weeks before the day; left out if their chats do not cover this time of day */
             expected?: components["schemas"]["ExpectedArrivals"];
             /** Format: int64 */
@@ -14755,6 +14760,26 @@ export interface components {
             /** Format: int64 */
             of: number;
         };
+        SharedInterval: {
+            /**
+             * Format: int64
+             * @description who accept chats of all these queues, so that each meets its own service level; at least 1 while one is open
+             */
+            agents: number;
+            /** Format: int64 */
+            from: number;
+            /**
+             * Format: double
+             * @description agents / (1 - shrinkage)
+             */
+            scheduled: number;
+        };
+        SharedStaffing: {
+            /** @description one for each half hour */
+            intervals: components["schemas"]["SharedInterval"][];
+            /** @description those of group that have a forecast of chats */
+            queues: string[];
+        };
         ShortConfig: {
             /** @description of the previous answer */
             etag?: string;
@@ -14955,6 +14980,8 @@ export interface components {
              * @description mean work on a ticket, with all its replies, up to 8 hours; left out: tickets are not planned
              */
             ticket_work_ms?: number;
+            /** @description also plan the queues of group as one; this reads the history of each */
+            together?: boolean;
             /**
              * @description from Monday to Sunday; left out: next
              * @enum {string}
@@ -15002,6 +15029,8 @@ export interface components {
              * @description chats that an agent holds at once: the median of the members' limits
              */
             concurrency: number;
+            /** @description this queue and those that share most of their agents with it, among the queues that one sees; left out if there are no others */
+            group?: string[];
             /**
              * Format: int64
              * @description mean time that agents spend on a chat; 0 if the queue has only tickets, which the history and the backtest then describe
@@ -15040,6 +15069,8 @@ export interface components {
             service_level: number;
             /** @description with ticket_work_ms, if the queue had tickets: one for each day */
             tickets?: components["schemas"]["StaffingTickets"][];
+            /** @description with together; left out if fewer than two queues of group have chats, or if the plan needs more agents than serve all of them while others serve only some */
+            together?: components["schemas"]["SharedStaffing"];
             /** Format: int64 */
             within_ms: number;
             /** @description time zone of the centre */
