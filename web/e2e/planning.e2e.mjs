@@ -91,9 +91,10 @@ test('what if a queue had another limit, and how many agents it needs next week'
   assert.ok(chats > 0 && agents > 0, `${chats} chats, ${agents} agents`);
   assert.equal(scheduled, 2 * agents);
 
-  for (const [name, shown, part] of [
-    ['Support', 1, '.staffing-basis'],
-    ['All queues', queues.length, '.staffing-queues'],
+  // In the total, the agents are in the rows of the group.
+  for (const [name, shown, part, ownAgents] of [
+    ['Support', 1, '.staffing-basis', String(agents)],
+    ['All queues', queues.length + 1, '.staffing-queues', ''],
   ]) {
     await page.getByRole('combobox', { name: /^Queue/ }).selectOption(name);
     await page.locator(part).waitFor();
@@ -102,11 +103,12 @@ test('what if a queue had another limit, and how many agents it needs next week'
     const text = await readFile(await file.path(), 'utf8');
     assert.match(text, /^\uFEFFQueue,Half hour,Expected chats,Agents online,Agents to schedule,.*,Shrinkage \(%\),/);
     // The page shows one decimal place, and the file two.
-    const rows = [...text.matchAll(/\nSupport,[\d-]+ 10:30,([\d.]+),(\d+),.*,50,85,13,0,10\r/g)];
+    const rows = [...text.matchAll(/\nSupport,[\d-]+ 10:30,([\d.]+),(\d*),.*,50,85,13,0,10\r/g)];
     assert.ok(
-      rows.some((row) => Math.abs(row[1] - chats) < 0.06 && Number(row[2]) === agents),
+      rows.some((row) => Math.abs(row[1] - chats) < 0.06 && row[2] === ownAgents),
       rows.join(),
     );
+    assert.equal(/\n\w+ \+ \w+ \+ \w+,[\d-]+ 10:30,,\d+,[\d.]+,{7}50,85,13,0,10\r/.test(text), shown > 1);
     assert.equal(text.trim().split('\n').length, 1 + shown * 7 * 48);
   }
 });
@@ -118,14 +120,17 @@ test('how many agents all queues need on Thursday of this week', async () => {
   await page.getByRole('button', { name: 'This week' }).click();
   await page.getByRole('heading', { name: 'Agents needed this week' }).waitFor();
 
-  const needed = [];
-  for (const { id: queue } of queues) {
-    const { intervals, zone } = await admin.call('staffing', { queue, week: 'this' });
-    assert.ok(intervals[0].from <= Date.now());
-    intervals
-      .filter((i) => new Date(i.from).toLocaleDateString('en', { timeZone: zone, weekday: 'long' }) === 'Thursday')
-      .forEach((i, n) => (needed[n] = (needed[n] ?? 0) + i.agents));
-  }
+  // The demo's agents serve all queues.
+  const { together, zone } = await admin.call('staffing', { queue: queues[0].id, week: 'this', together: true });
+  assert.ok(together.intervals[0].from <= Date.now());
+  const needed = together.intervals
+    .filter((i) => new Date(i.from).toLocaleDateString('en', { timeZone: zone, weekday: 'long' }) === 'Thursday')
+    .map((i) => i.agents);
+  // The team is online for about 265 hours a week, and exceeds its goal.
+  const hours = together.intervals.reduce((sum, i) => sum + i.agents / 2, 0);
+  assert.ok(hours > 168 && hours < 300, `${hours} hours`);
+  await page.getByText(`Of these online: ${Math.round(hours)}`).waitFor();
+  assert.equal(await page.locator('.staffing-group').getByRole('link').count(), queues.length);
   const total = page.getByRole('row', { name: /^All queues/ });
   assert.equal(Number(await total.getByRole('cell').nth(3).textContent()), Math.max(...needed));
   await look(ines, 'staffing-total', total);
@@ -184,6 +189,10 @@ test('why the worst half hour was bad', async () => {
   });
   const figures = page.locator('.staffing-totals');
   await figures.getByText(`Late or abandoned: ${rows[0].of - rows[0].count} of ${rows[0].of}`).waitFor();
+  const carried = intervals.findLast((i) => i.earlier);
+  await page.getByRole('combobox', { name: 'Half hour' }).selectOption(String(carried.from));
+  await look(ines, 'intraday-earlier', page.getByText(`stopped waiting in this half hour: ${carried.earlier}.`));
+  await page.getByRole('combobox', { name: 'Half hour' }).selectOption(String(worst.from));
   assert.ok(intervals.some((i) => i.agents > 0 && i.expected.mean > 0));
   await page.getByText('Show as a table').click();
   const cells = page.getByRole('row', { name: new RegExp(`^${time}`) }).getByRole('cell');

@@ -96,6 +96,12 @@ export function IntradayFigures(props: {
             : '',
         )}
       </dl>
+      {past.some((i) => i.earlier) && (
+        // The line keeps its height, so that the chart stays under the pointer when another half hour is chosen.
+        <p className="intraday-last" style={{ visibility: selected.earlier ? 'visible' : 'hidden' }}>
+          {t('intradayEarlier', { n: number(selected.earlier ?? 0) })}
+        </p>
+      )}
       {change && (
         <p className="intraday-last">
           <b>{t('intradayLastChange', { time: timeText(change.at, zone) })}</b> <ChangeText change={change} />

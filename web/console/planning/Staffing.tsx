@@ -15,9 +15,9 @@ import { withShrinkage } from './shrinkage';
 import { StaffingAssumptions } from './StaffingAssumptions';
 import { StaffingDays } from './StaffingDays';
 import { saveStaffing } from './staffingFile';
+import { groupPlans, totalWithGroups } from './staffingGroups';
 import { StaffingQueues, StaffingTotalWarnings } from './StaffingQueues';
 import { StaffingBasis, StaffingSummary, StaffingWarnings } from './StaffingSummary';
-import { totalOf } from './staffingTotal';
 import { useForecasts } from './useForecasts';
 import './staffing.css';
 
@@ -49,6 +49,8 @@ export function Staffing() {
   };
   const {
     done,
+    groupCount,
+    together,
     forecasts: answers,
     error,
     again,
@@ -58,12 +60,13 @@ export function Staffing() {
     () => answers && new Map([...answers].map(([id, answer]) => [id, withShrinkage(answer, shrinkage)])),
     [answers, shrinkage],
   );
-  const total = useMemo(() => (forecasts?.size ? totalOf([...forecasts.values()]) : undefined), [forecasts]);
+  const groups = useMemo(
+    () => (answers ? groupPlans(answers, together ?? []).map((plan) => withShrinkage(plan, shrinkage)) : []),
+    [answers, together, shrinkage],
+  );
+  const total = useMemo(() => (forecasts?.size ? totalWithGroups(forecasts, groups) : undefined), [forecasts, groups]);
   const forecast = queue && forecasts?.get(queue.id);
-  const save = () => {
-    const named = planned!.flatMap((q) => (forecasts!.has(q.id) ? [[q.name, forecasts!.get(q.id)!] as const] : []));
-    saveStaffing(live, named, assumed, queue?.name);
-  };
+  const save = () => saveStaffing(live, { queues: planned!, forecasts: forecasts!, groups }, assumed, queue?.name);
   const select = (label: string, name: string, value: string | number, options: ReactNode) => (
     <label>
       <span>{label}</span>
@@ -126,7 +129,7 @@ export function Staffing() {
               <StaffingTotalWarnings queues={planned!} forecasts={forecasts!} />
             )}
             <StaffingSummary plan={forecast ?? total} />
-            {!forecast && <StaffingQueues total={total} queues={planned!} forecasts={forecasts!} />}
+            {!forecast && <StaffingQueues total={total} groups={groups} queues={planned!} forecasts={forecasts!} />}
             <section className="card staffing-week">
               <div>
                 <h2>{t(week === 'this' ? 'staffingThisWeek' : 'staffingNextWeek')}</h2>
@@ -162,8 +165,13 @@ export function Staffing() {
             </p>
             {planned && planned.length > 1 && (
               <label className="staffing-progress">
-                <span className="num">{t('staffingProgress', { n: number(done), of: number(planned.length) })}</span>
-                <progress value={done} max={planned.length} />
+                <span className="num">
+                  {t(groupCount ? 'staffingGroupProgress' : 'staffingProgress', {
+                    n: number(done),
+                    of: number(groupCount ?? planned.length),
+                  })}
+                </span>
+                <progress value={done} max={groupCount ?? planned.length} />
               </label>
             )}
             <Skeleton rows={4} height={60} />

@@ -5,6 +5,7 @@ import { Icon } from '../ui/Icon';
 import type { Forecast } from './forecastCache';
 import { list, t } from './locales';
 import { shortDayText } from './staffingFigures';
+import { type GroupPlan, isInGroup } from './staffingGroups';
 import { datesOf, peaksOf, type Plan } from './staffingTotal';
 import { WARNING_KINDS, warningsByQueue } from './staffingWarnings';
 
@@ -14,13 +15,12 @@ interface Queue {
 }
 
 interface Props {
-  total: Plan;
   queues: readonly Queue[];
   forecasts: ReadonlyMap<string, Forecast>;
 }
 
 /** The live figures of the queues draw the page again each second, so warnings and peaks are computed only once. */
-function useWarnings({ queues, forecasts }: Omit<Props, 'total'>) {
+function useWarnings({ queues, forecasts }: Props) {
   const ids = queues.map((q) => q.id).join();
   return useMemo(() => warningsByQueue(ids.split(','), forecasts, Date.now()), [ids, forecasts]);
 }
@@ -38,7 +38,7 @@ function QueueLink({ queue }: { queue: Queue }) {
 }
 
 /** The reasons to distrust a total. Each has one line, which unfolds to its queues. */
-export function StaffingTotalWarnings(props: Omit<Props, 'total'>) {
+export function StaffingTotalWarnings(props: Props) {
   const { queues } = props;
   const warnings = useWarnings(props);
   const kinds = WARNING_KINDS.map((kind) => ({
@@ -74,14 +74,14 @@ export function StaffingTotalWarnings(props: Omit<Props, 'total'>) {
   );
 }
 
-/** The agents that all queues together, and each of them, need at the peak of each day. */
-export function StaffingQueues(props: Props) {
-  const { total, queues, forecasts } = props;
+/** The agents that all queues, each group and each queue need at the peak of each day. */
+export function StaffingQueues(props: Props & { total: Plan; groups: readonly GroupPlan[] }) {
+  const { total, groups, queues, forecasts } = props;
   const warnings = useWarnings(props);
   const dates = useMemo(() => datesOf(total), [total]);
   const peaks = useMemo(
-    () => new Map([total, ...forecasts.values()].map((plan) => [plan, peaksOf(plan, dates)])),
-    [total, forecasts, dates],
+    () => new Map([total, ...groups, ...forecasts.values()].map((plan) => [plan, peaksOf(plan, dates)])),
+    [total, groups, forecasts, dates],
   );
   const days = [...new Set(dates)];
   const cells = (plan: Plan) =>
@@ -90,12 +90,36 @@ export function StaffingQueues(props: Props) {
         {number(peak)}
       </td>
     ));
+  const queueRow = (queue: Queue) => {
+    const forecast = forecasts.get(queue.id);
+    return (
+      <tr key={queue.id}>
+        <th scope="row">
+          <QueueLink queue={queue} />{' '}
+          {forecast && warnings.get(queue.id)!.length > 0 && (
+            <span className="chip warn">
+              <Icon name="warn" className="sm" />
+              {t('staffingHasWarnings')}
+            </span>
+          )}
+        </th>
+        {forecast ? (
+          cells(forecast)
+        ) : (
+          <td colSpan={days.length} className="r meta">
+            {t('staffingNoForecast')}
+          </td>
+        )}
+      </tr>
+    );
+  };
   return (
     <section className="card staffing-week">
       <div>
         <h2>{t('staffingPeak')}</h2>
         <p>{t('staffingChatsOnly')}</p>
         <p>{t('staffingTotalMeans')}</p>
+        {groups.length > 0 && <p>{t('staffingTogetherMeans')}</p>}
       </div>
       <div className="staffing-queues" role="group" aria-label={t('staffingPeak')} tabIndex={0}>
         <table className="tbl">
@@ -114,30 +138,17 @@ export function StaffingQueues(props: Props) {
               <th scope="row">{t('allQueues')}</th>
               {cells(total)}
             </tr>
-            {queues.map((queue) => {
-              const forecast = forecasts.get(queue.id);
-              return (
-                <tr key={queue.id}>
-                  <th scope="row">
-                    <QueueLink queue={queue} />{' '}
-                    {forecast && warnings.get(queue.id)!.length > 0 && (
-                      <span className="chip warn">
-                        <Icon name="warn" className="sm" />
-                        {t('staffingHasWarnings')}
-                      </span>
-                    )}
-                  </th>
-                  {forecast ? (
-                    cells(forecast)
-                  ) : (
-                    <td colSpan={days.length} className="r meta">
-                      {t('staffingNoForecast')}
-                    </td>
-                  )}
-                </tr>
-              );
-            })}
+            {queues.filter((queue) => !isInGroup(groups, queue.id)).map(queueRow)}
           </tbody>
+          {groups.map((group) => (
+            <tbody key={group.queues[0]} className="staffing-group">
+              <tr>
+                <th scope="rowgroup">{t('staffingTogether')}</th>
+                {cells(group)}
+              </tr>
+              {queues.filter((queue) => group.queues.includes(queue.id)).map(queueRow)}
+            </tbody>
+          ))}
         </table>
       </div>
     </section>

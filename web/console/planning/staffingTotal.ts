@@ -22,18 +22,18 @@ function added<K extends string>(rows: readonly Record<NoInfer<K> | 'from', numb
   return [...totals.values()] as Record<K | 'from', number>[];
 }
 
-/** Returns the total of at least one forecast. */
-export function totalOf(forecasts: readonly Forecast[]): Plan {
-  const chats = forecasts.map((f) => {
-    const arrivals = sum(f.intervals, 'arrivals');
-    return { arrivals, ms: arrivals * f.handle_ms };
+/** Returns the total of at least one plan. */
+export function totalOf(plans: readonly Plan[]): Plan {
+  const chats = plans.map((plan) => {
+    const arrivals = sum(plan.intervals, 'arrivals');
+    return { arrivals, ms: arrivals * plan.handle_ms };
   });
-  const tickets = forecasts.flatMap((f) => f.tickets ?? []);
+  const tickets = plans.flatMap((plan) => plan.tickets ?? []);
   return {
-    zone: forecasts[0]!.zone,
+    zone: plans[0]!.zone,
     handle_ms: sum(chats, 'ms') / (sum(chats, 'arrivals') || 1),
     intervals: added(
-      forecasts.flatMap((f) => f.intervals),
+      plans.flatMap((plan) => plan.intervals),
       ['arrivals', 'agents', 'scheduled'],
     ),
     ...(tickets.length > 0 && { tickets: added(tickets, ['tickets', 'hours', 'scheduled_hours']) }),

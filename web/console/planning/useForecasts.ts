@@ -4,12 +4,17 @@ import { useLive, useLiveState, useNow, useZone } from '../session/context';
 import type { Live } from '../session/live';
 import { type Forecast, ForecastCache, type Request } from './forecastCache';
 import { simulate } from './simulate';
+import { queuesToAskTogether, type Together } from './staffingGroups';
 
 interface Answer {
-  /** The number of queues that the server has answered. */
+  /** The number of queues, or then of groups, that the server has answered. */
   done: number;
+  /** The number of groups, while they are planned. */
+  groupCount?: number;
   /** By queue, when all are answered. Queues without a history are left out. */
   forecasts?: ReadonlyMap<string, Forecast>;
+  /** The plans of the queues that share their agents, when all are answered. */
+  together?: readonly Together[];
   error?: unknown;
 }
 
@@ -22,8 +27,9 @@ function cacheOf(live: Live): ForecastCache {
 }
 
 /**
- * Loads the forecasts of queues. Those of an earlier visit are used again if the day and the configuration are the
- * same. Leaving the page stops the requests, because they would keep the node's simulator from other people.
+ * Loads the forecasts of queues, and then the plans of their groups. Those of an earlier visit are used again if the
+ * day and the configuration are the same. Leaving the page stops the requests, because they would keep the node's
+ * simulator from other people.
  */
 export function useForecasts(requests: readonly Request[] | undefined): Answer & { again: () => void } {
   const live = useLive();
@@ -42,14 +48,18 @@ export function useForecasts(requests: readonly Request[] | undefined): Answer &
     const load = async () => {
       const [asked, day] = JSON.parse(question) as [Request[], string];
       configVersion.current ??= (await live.connection.call('config', { only: {} })).version;
-      const forecasts = await cacheOf(live).load({
-        requests: asked,
-        basis: `${day} ${configVersion.current}`,
-        ask: (request) => simulate(live, 'staffing', request, signal),
-        progress: (done) => show({ done }),
-        signal,
-      });
-      show({ done: asked.length, forecasts });
+      const loadAll = (some: Request[], groupCount?: number) =>
+        cacheOf(live).load({
+          requests: some,
+          basis: `${day} ${configVersion.current}`,
+          ask: (request) => simulate(live, 'staffing', request, signal),
+          progress: (done) => show({ done, groupCount }),
+          signal,
+        });
+      const forecasts = await loadAll(asked);
+      const ofGroups = queuesToAskTogether(forecasts).map((queue) => ({ ...asked[0], queue, together: true }));
+      const groups = await loadAll(ofGroups, ofGroups.length);
+      show({ done: asked.length, forecasts, together: [...groups.values()].flatMap((f) => f.together ?? []) });
     };
     load().catch((error: unknown) => show({ done: 0, error }));
     return () => needed.abort();

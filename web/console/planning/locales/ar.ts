@@ -122,8 +122,11 @@ export const words = {
   staffingWeeks: { this: 'الحالي', next: 'القادم' },
   staffingThisWeek: 'الموظفون المطلوبون هذا الأسبوع',
   staffingProgress: 'القوائم المكتملة: {n} من {of}',
-  staffingTotalMeans:
-    'يجمع الإجمالي القوائم لكل نصف ساعة قبل التقريب، لذا قد تقل ذروته عن مجموع ذرواتها. الفريق الذي يخدم عدة قوائم يحتاج إلى موظفين أقل.',
+  staffingGroupProgress: 'مجموعات القوائم المكتملة: {n} من {of}',
+  staffingTotalMeans: 'يجمع الإجمالي كل نصف ساعة قبل التقريب، لذا قد تقل ذروته عن مجموع الذروات.',
+  staffingTogether: 'مخطط لها معًا',
+  staffingTogetherMeans:
+    'يُخطَّط معًا للقوائم التي تتشارك معظم موظفيها. ولا يُحتسب إلا الموظفون الذين يخدمونها كلها. تعرض الصفوف تحت كل مجموعة ما تحتاج إليه كل قائمة بمفردها.',
   staffingChatsOnly: 'عدد الموظفين يخص الدردشات فقط. وتُضاف إليه ساعات التذاكر.',
   staffingWarnedQueues: 'القوائم: {n} من {of}',
   staffingWarningKinds: {
@@ -154,6 +157,8 @@ export const words = {
   intradayAt: 'نصف الساعة: {time}',
   intradayArrivals: 'الدردشات الواردة',
   intradayMissed: 'متأخرة أو متروكة: {n} من {of}',
+  intradayEarlier:
+    'دردشات وصلت قبل ذلك وانتهى انتظارها في نصف الساعة هذا: {n}. تُحتسب في مستوى خدمته، لا في دردشاته الواردة.',
   intradayExpected: 'المتوقع: {n}',
   intradayHourBefore: 'قبل ساعة: {n}',
   intradayWholeDay: 'اليوم كله: {time}',

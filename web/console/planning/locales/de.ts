@@ -133,8 +133,12 @@ export const words = {
   staffingWeeks: { this: 'Diese', next: 'Nächste' },
   staffingThisWeek: 'Benötigte Agenten diese Woche',
   staffingProgress: 'Fertige Warteschlangen: {n} von {of}',
+  staffingGroupProgress: 'Fertige Gruppen von Warteschlangen: {n} von {of}',
   staffingTotalMeans:
-    'Die Summe addiert die Warteschlangen je halbe Stunde vor dem Runden, deshalb kann ihre Spitze unter der Summe der Spitzen liegen. Ein Team, das mehrere Warteschlangen bedient, braucht weniger Agenten.',
+    'Die Summe addiert jede halbe Stunde vor dem Runden, deshalb kann ihre Spitze unter der Summe der Spitzen liegen.',
+  staffingTogether: 'Gemeinsam geplant',
+  staffingTogetherMeans:
+    'Warteschlangen, die sich die meisten Agenten teilen, werden gemeinsam geplant. Es zählen nur Agenten, die alle davon bedienen. Die Zeilen unter einer solchen Gruppe zeigen, was jede Warteschlange allein bräuchte.',
   staffingChatsOnly: 'Die Agenten gelten nur für Chats. Die Stunden für Tickets kommen hinzu.',
   staffingWarnedQueues: 'Warteschlangen: {n} von {of}',
   staffingWarningKinds: {
@@ -167,6 +171,8 @@ export const words = {
   intradayAt: 'Halbe Stunde: {time}',
   intradayArrivals: 'Eingehende Chats',
   intradayMissed: 'Zu spät oder abgebrochen: {n} von {of}',
+  intradayEarlier:
+    'Chats, die früher kamen und deren Wartezeit in dieser halben Stunde endete: {n}. Sie zählen für deren Servicelevel, aber nicht als deren eingehende Chats.',
   intradayExpected: 'Erwartet: {n}',
   intradayHourBefore: 'Eine Stunde vorher: {n}',
   intradayWholeDay: 'Ganzer Tag: {time}',

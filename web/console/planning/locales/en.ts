@@ -125,8 +125,12 @@ export const words = {
   staffingWeeks: { this: 'This week', next: 'Next week' },
   staffingThisWeek: 'Agents needed this week',
   staffingProgress: 'Queues done: {n} of {of}',
+  staffingGroupProgress: 'Groups of queues done: {n} of {of}',
   staffingTotalMeans:
-    'The total adds the queues for each half hour before rounding, so its peak can be lower than the sum of their peaks. A team that shares several queues needs fewer agents.',
+    'The total adds each half hour before rounding, so its peak can be lower than the sum of the peaks.',
+  staffingTogether: 'Planned together',
+  staffingTogetherMeans:
+    'Queues that share most of their agents are planned together. Count only agents who serve all of them. The rows below such a group show what each queue would need alone.',
   staffingChatsOnly: 'The agents are for chats only. The hours for tickets come on top.',
   staffingWarnedQueues: 'Queues: {n} of {of}',
   staffingWarningKinds: {
@@ -158,6 +162,8 @@ export const words = {
   intradayAt: 'Half hour: {time}',
   intradayArrivals: 'Incoming chats',
   intradayMissed: 'Late or abandoned: {n} of {of}',
+  intradayEarlier:
+    'Chats that came earlier and stopped waiting in this half hour: {n}. They count for its service level, but not as its incoming chats.',
   intradayExpected: 'Expected: {n}',
   intradayHourBefore: 'An hour before: {n}',
   intradayWholeDay: 'Whole day: {time}',

@@ -131,8 +131,12 @@ export const words = {
   staffingWeeks: { this: 'Esta', next: 'La próxima' },
   staffingThisWeek: 'Agentes necesarios esta semana',
   staffingProgress: 'Colas terminadas: {n} de {of}',
+  staffingGroupProgress: 'Grupos de colas terminados: {n} de {of}',
   staffingTotalMeans:
-    'El total suma las colas en cada media hora antes de redondear, así que su pico puede ser menor que la suma de los picos. Un equipo que comparte varias colas necesita menos agentes.',
+    'El total suma cada media hora antes de redondear, así que su pico puede ser menor que la suma de los picos.',
+  staffingTogether: 'Planificadas juntas',
+  staffingTogetherMeans:
+    'Las colas que comparten la mayoría de sus agentes se planifican juntas. Solo cuentan los agentes que las atienden todas. Las filas bajo cada grupo muestran lo que necesitaría cada cola por separado.',
   staffingChatsOnly: 'Los agentes son solo para chats. Las horas para tickets se suman aparte.',
   staffingWarnedQueues: 'Colas: {n} de {of}',
   staffingWarningKinds: {
@@ -164,6 +168,8 @@ export const words = {
   intradayAt: 'Media hora: {time}',
   intradayArrivals: 'Chats entrantes',
   intradayMissed: 'Tarde o abandonados: {n} de {of}',
+  intradayEarlier:
+    'Chats que llegaron antes y cuya espera terminó en esta media hora: {n}. Cuentan para su nivel de servicio, pero no como sus chats entrantes.',
   intradayExpected: 'Previstos: {n}',
   intradayHourBefore: 'Una hora antes: {n}',
   intradayWholeDay: 'Todo el día: {time}',

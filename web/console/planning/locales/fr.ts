@@ -131,8 +131,12 @@ export const words = {
   staffingWeeks: { this: 'En cours', next: 'Prochaine' },
   staffingThisWeek: 'Conseillers nécessaires cette semaine',
   staffingProgress: 'Files terminées : {n} sur {of}',
+  staffingGroupProgress: 'Groupes de files terminés : {n} sur {of}',
   staffingTotalMeans:
-    'Le total additionne les files par demi-heure avant d’arrondir, sa pointe peut donc être inférieure à la somme des pointes. Une équipe qui partage plusieurs files a besoin de moins de conseillers.',
+    'Le total additionne chaque demi-heure avant d’arrondir, sa pointe peut donc être inférieure à la somme des pointes.',
+  staffingTogether: 'Planifiées ensemble',
+  staffingTogetherMeans:
+    'Les files qui partagent la plupart de leurs conseillers sont planifiées ensemble. Seuls comptent les conseillers qui les servent toutes. Les lignes sous un tel groupe indiquent le besoin de chaque file prise seule.',
   staffingChatsOnly: 'Les conseillers ne couvrent que les chats. Les heures pour les tickets s’y ajoutent.',
   staffingWarnedQueues: 'Files : {n} sur {of}',
   staffingWarningKinds: {
@@ -165,6 +169,8 @@ export const words = {
   intradayAt: 'Demi-heure : {time}',
   intradayArrivals: 'Chats entrants',
   intradayMissed: 'En retard ou abandonnés : {n} sur {of}',
+  intradayEarlier:
+    'Chats arrivés plus tôt dont l’attente a pris fin dans cette demi-heure : {n}. Ils comptent dans son niveau de service, mais pas dans ses chats entrants.',
   intradayExpected: 'Attendus : {n}',
   intradayHourBefore: 'Une heure avant : {n}',
   intradayWholeDay: 'Toute la journée : {time}',

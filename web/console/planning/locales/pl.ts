@@ -128,8 +128,12 @@ export const words = {
   staffingWeeks: { this: 'Bieżący', next: 'Przyszły' },
   staffingThisWeek: 'Konsultanci potrzebni w tym tygodniu',
   staffingProgress: 'Gotowe kolejki: {n} z {of}',
+  staffingGroupProgress: 'Gotowe grupy kolejek: {n} z {of}',
   staffingTotalMeans:
-    'Suma dodaje kolejki dla każdej półgodziny przed zaokrągleniem, więc jej szczyt może być niższy niż suma szczytów. Zespół obsługujący kilka kolejek potrzebuje mniej konsultantów.',
+    'Suma dodaje każdą półgodzinę przed zaokrągleniem, więc jej szczyt może być niższy niż suma szczytów.',
+  staffingTogether: 'Planowane razem',
+  staffingTogetherMeans:
+    'Kolejki, które mają wspólną większość konsultantów, są planowane razem. Liczą się tylko konsultanci obsługujący je wszystkie. Wiersze pod taką grupą pokazują, ile każda kolejka potrzebowałaby osobno.',
   staffingChatsOnly: 'Liczba konsultantów dotyczy tylko czatów. Godziny na zgłoszenia trzeba doliczyć.',
   staffingWarnedQueues: 'Kolejki: {n} z {of}',
   staffingWarningKinds: {
@@ -160,6 +164,8 @@ export const words = {
   intradayAt: 'Pół godziny: {time}',
   intradayArrivals: 'Czaty przychodzące',
   intradayMissed: 'Spóźnione lub porzucone: {n} z {of}',
+  intradayEarlier:
+    'Czaty, które przyszły wcześniej i przestały czekać w tej półgodzinie: {n}. Wliczają się do jej poziomu obsługi, ale nie do jej czatów przychodzących.',
   intradayExpected: 'Oczekiwane: {n}',
   intradayHourBefore: 'Godzinę wcześniej: {n}',
   intradayWholeDay: 'Cały dzień: {time}',
