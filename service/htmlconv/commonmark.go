@@ -47,5 +47,11 @@ func ConvertMarkdown(source string, o Options) (Result, error) {
 		}
 		return "&lt;" + tag[1:]
 	})
-	return Convert(headingID.ReplaceAllString(rendered, `<a id="$1"></a>$2`), o)
+	rendered = headingID.ReplaceAllString(rendered, `<a id="$1"></a>$2`)
+	if !strings.Contains(rendered, "<blockquote") {
+		return Convert(rendered, o)
+	}
+	result, err := Convert(joinCodeLines(rendered), o)
+	result.Text = splitCodeLines(result.Text)
+	return result, err
 }
