@@ -63,7 +63,7 @@ var owners = map[string][]string{
 	"github.com/SherClockHolmes/webpush-go": {"gateway/webpush"},
 	"github.com/alexedwards/argon2id":       {"gateway"},
 	"github.com/HdrHistogram/hdrhistogram":  {"bench"},
-	"github.com/yuin/goldmark":              {"service/htmlconv", "web/help", "service/document"},
+	"github.com/yuin/goldmark":              {"service/htmlconv", "web/help", "service/document", "cmd/parley/internal/sitemarkup"},
 	"google.golang.org/grpc":                {"cluster/link", "node/otlp"},
 	"go.opentelemetry.io":                   {"node/otlp"},
 	"github.com/minio/minio-go":             {"internal/objectstore"},
