@@ -2,14 +2,11 @@ package articlefolder
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
-	"net/http"
-	"net/url"
-	"path"
 	"slices"
 	"strings"
 
+	"parley/cmd/parley/internal/sitemarkup"
 	"parley/gateway/protocol"
 	"parley/service/htmlconv"
 )
@@ -19,6 +16,9 @@ type Article struct {
 	protocol.Article          // with the name of its category, and without an inbox
 	Linked           bool     // it has links to other articles of the folder
 	Problems         []string // what was left out or assumed
+	// Withheld says that the file must not be public: its site hides it, or it has marks that are
+	// not understood. Its state is then draft.
+	Withheld bool
 }
 
 // Addresses says what to write for the files that an article names. Without a function, only
@@ -36,6 +36,7 @@ type conversion struct {
 	file      string
 	addresses Addresses
 	article   Article
+	included  []string // the paths of the files that it includes
 }
 
 // Convert reads one of f.Articles. Its error does not name the file.
@@ -44,39 +45,79 @@ type conversion struct {
 // complete only after each file has been converted once.
 func (f *Folder) Convert(file string, addresses Addresses) (*Article, error) {
 	c := &conversion{folder: f, file: file, addresses: addresses}
-	data, err := f.read(file, htmlconv.MaxBytes)
-	if err != nil {
-		return nil, err
-	}
-	text, guessed, err := decode(data)
+	matter, text, guessed, err := f.readPage(file)
 	if err != nil {
 		return nil, err
 	}
 	if guessed {
 		c.problem("it is not in UTF-8, and was read as Windows-1252")
 	}
-	matter, text, err := cutFrontMatter(text)
-	if err != nil {
-		return nil, err
+	if why := f.whyHidden(file); why != "" {
+		c.withhold("it becomes a draft, because %s", why)
 	}
 	c.article.Title = strings.TrimSpace(matter.Title)
-	o := htmlconv.Options{Picture: c.picture, Link: c.link, Title: c.takeTitle}
-	convert := htmlconv.ConvertMarkdown
-	if hasType(file, htmlTypes) {
-		convert, o.Page = htmlconv.Convert, true
-	}
-	converted, err := convert(text, o)
+	converted, unknown, err := c.convert(text)
 	if err != nil {
 		return nil, err
 	}
-	f.remember(file, converted)
 	c.complete(matter, converted)
+	for _, mark := range unknown {
+		c.withhold("line %d: %.60q is not understood, so the page becomes a draft",
+			mark.Line, mark.Text)
+	}
+	if strings.Contains(c.article.Title, "{{") || strings.Contains(c.article.Title, "{%") {
+		c.withhold("its title is not understood, so the page becomes a draft")
+	}
+	if c.article.Withheld {
+		c.article.State = protocol.ArticleDraft
+	} else {
+		f.titles[file] = c.article.Title
+	}
+	f.remember(file, converted)
 	return &c.article, nil
+}
+
+// convert returns the article for the text of the file, and the marks that are not understood.
+func (c *conversion) convert(text string) (htmlconv.Result, []sitemarkup.Mark, error) {
+	o := htmlconv.Options{Picture: c.picture, Link: c.link, Title: c.takeTitle, Page: true}
+	if hasType(c.file, htmlTypes) {
+		converted, err := htmlconv.Convert(c.withoutConfluence(text), o)
+		return converted, sitemarkup.Leftovers(text, converted.Text, true), err
+	}
+	o.Page = false
+	markdown, unknown := sitemarkup.Convert(text, sitemarkup.Options{
+		MDX:       hasType(c.file, []string{".mdx"}) || c.folder.site.generator == docusaurus,
+		Hugo:      c.folder.site.generator == hugo,
+		Include:   c.include,
+		Title:     c.title,
+		Parameter: c.parameter,
+	})
+	converted, err := htmlconv.ConvertMarkdown(markdown, o)
+	if len(unknown) == 0 {
+		unknown = sitemarkup.Leftovers(text, converted.Text, false)
+	}
+	return converted, unknown, err
+}
+
+// include returns the text of a Markdown file of the folder.
+func (c *conversion) include(name string) (string, bool) {
+	for _, file := range c.candidates(name) {
+		file = c.folder.find(file)
+		if !hasType(file, markdownTypes) {
+			continue
+		}
+		_, text, _, err := c.folder.readPage(file)
+		if !slices.Contains(c.included, file) {
+			c.included = append(c.included, file)
+		}
+		return text, err == nil
+	}
+	return "", false
 }
 
 func (c *conversion) complete(matter frontMatter, converted htmlconv.Result) {
 	a := &c.article
-	name := strings.TrimSuffix(path.Base(c.file), path.Ext(c.file))
+	name := nameOf(c.file)
 	// Editors that export a file write its name as the title.
 	if strings.TrimSuffix(converted.Title, ".md") == name && orderPrefix.MatchString(name) {
 		converted.Title = ""
@@ -85,11 +126,10 @@ func (c *conversion) complete(matter frontMatter, converted htmlconv.Result) {
 	a.Text = converted.Text
 	a.Language = cmp.Or(matter.Language, matter.Lang, converted.Language)
 	a.State = strings.ToLower(matter.State)
-	published := strings.ToLower(fmt.Sprint(matter.Published))
-	if matter.Draft || published == "false" || published == "no" {
-		a.State = protocol.ArticleDraft
+	if isDraft(matter) {
+		a.Withheld = true // the author expects a draft, so it is no problem
 	}
-	if category := cmp.Or(matter.Category, categoryOf(c.file)); category != "" {
+	if category := cmp.Or(matter.Category, c.folder.categoryOf(c.file)); category != "" {
 		a.Category = &category
 	}
 	if len(matter.Questions) > 0 {
@@ -107,50 +147,8 @@ func (c *conversion) problem(format string, args ...any) {
 	c.article.Problems = append(c.article.Problems, fmt.Sprintf(format, args...))
 }
 
-// resolve returns the path for an address in the file. One that begins with "/" starts at the folder.
-func (c *conversion) resolve(address string) string {
-	if end := strings.IndexAny(address, "?#"); end >= 0 {
-		address = address[:end]
-	}
-	if unescaped, err := url.PathUnescape(address); err == nil {
-		address = unescaped
-	}
-	address = strings.ReplaceAll(address, `\`, "/")
-	if strings.HasPrefix(address, "/") {
-		return path.Join(".", address)
-	}
-	return path.Join(path.Dir(c.file), address)
-}
-
-func (c *conversion) picture(src string) string {
-	if htmlconv.IsWebURL(src) {
-		c.problem("the picture %.100q is at another host, and becomes a link", src)
-		return src
-	}
-	if c.addresses.Picture == nil {
-		return ""
-	}
-	address, err := c.storePicture(src)
-	if err != nil {
-		c.problem("the picture %.100q is left out: %v", src, err)
-	}
-	return address
-}
-
-var pictureTypes = []string{"image/png", "image/jpeg", "image/gif", "image/webp"}
-
-func (c *conversion) storePicture(src string) (_ string, err error) {
-	content, embedded := htmlconv.DecodeDataURL(src)
-	if !embedded {
-		file := c.resolve(src)
-		content, err = c.folder.read(cmp.Or(c.folder.find(file), file), protocol.MaxPictureBytes)
-		if err != nil {
-			return "", err
-		}
-	}
-	// The centre checks this too, but a dry run does not ask it.
-	if !slices.Contains(pictureTypes, http.DetectContentType(content)) {
-		return "", errors.New("it is not a PNG, JPEG, GIF or WebP file")
-	}
-	return c.addresses.Picture(content)
+// withhold makes the article a draft, and reports why.
+func (c *conversion) withhold(format string, args ...any) {
+	c.article.Withheld = true
+	c.problem(format, args...)
 }

@@ -1,8 +1,10 @@
-// Package articlefolder reads a folder of Markdown and HTML files as articles. It reads nothing
-// outside the folder, whatever the files and symbolic links in it name.
+// Package articlefolder reads a folder of Markdown and HTML files as articles. Outside the
+// folder it reads only the navigation and the public pictures of the site that the folder belongs
+// to, whatever the files and symbolic links in it name.
 package articlefolder
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -20,9 +22,9 @@ import (
 )
 
 var (
-	markdownTypes = []string{".md", ".markdown"}
+	markdownTypes = []string{".md", ".markdown", ".mdx"}
 	htmlTypes     = []string{".html", ".htm"}
-	otherTexts    = []string{".doc", ".docx", ".odt", ".rtf", ".pdf", ".txt", ".rst", ".mdx"}
+	otherTexts    = []string{".doc", ".docx", ".odt", ".rtf", ".pdf", ".txt", ".rst", ".adoc"}
 )
 
 // Folder is an open folder. Paths are relative to it, and have forward slashes.
@@ -34,6 +36,13 @@ type Folder struct {
 	files  map[string]bool
 	folded map[string]string // paths by fold
 
+	site    *site
+	matters map[string]frontMatter // by path
+	pages   map[string][]string    // paths by the routes of their pages
+	below   map[string]int         // the number of articles other than indexes in each subfolder
+	listed  map[string]listing     // by the folder of a SUMMARY.md
+
+	titles     map[string]string           // by path
 	anchors    map[string]htmlconv.Anchors // by path
 	savedPages map[string]string           // paths by the pageKey of their web address
 }
@@ -47,20 +56,23 @@ func Open(dir string) (*Folder, error) {
 	f := &Folder{
 		root: root, files: map[string]bool{}, folded: map[string]string{},
 		anchors: map[string]htmlconv.Anchors{}, savedPages: map[string]string{},
+		titles: map[string]string{}, site: openSite(dir),
 	}
 	err = fs.WalkDir(root.FS(), ".", f.visit)
 	if err == nil && len(f.Articles) == 0 {
-		err = fmt.Errorf("%s has no files that end in .md, .markdown, .html or .htm", dir)
+		err = fmt.Errorf("%s has no files that end in .md, .mdx, .markdown, .html or .htm", dir)
 	}
 	if err != nil {
-		return nil, errors.Join(err, root.Close())
+		return nil, errors.Join(err, f.Close())
 	}
 	collate.New(language.Und, collate.Numeric).SortStrings(f.Articles)
+	f.readSummaries()
+	f.indexPages()
 	return f, nil
 }
 
 // Close releases the folder.
-func (f *Folder) Close() error { return f.root.Close() }
+func (f *Folder) Close() error { return errors.Join(f.root.Close(), f.site.close()) }
 
 // notArticles matches hidden files, lock files of Word, and the parts that browsers and Word save
 // beside a page. Pictures may be among them.
@@ -83,8 +95,9 @@ func (f *Folder) visit(file string, entry fs.DirEntry, err error) error {
 	f.folded[fold(file)] = file
 	switch {
 	case notArticles.MatchString(file):
-	case isArticle(file) && notPages.MatchString(file):
-		f.Problems = append(f.Problems, file+": it is left out, because its folder has no published pages")
+	case isArticle(file) && (notPages.MatchString(file) || f.site.isMachinery(file)):
+		f.Problems = append(f.Problems,
+			file+": it is left out, because its folder has no published pages")
 	case isArticle(file):
 		f.Articles = append(f.Articles, file)
 	case hasType(file, otherTexts):
@@ -112,12 +125,16 @@ func (f *Folder) find(file string) string {
 
 // read returns a regular file of at most limit bytes.
 func (f *Folder) read(file string, limit int64) ([]byte, error) {
-	info, err := f.root.Stat(file)
+	return readFile(f.root, cmp.Or(f.find(file), file), limit)
+}
+
+func readFile(root *os.Root, file string, limit int64) ([]byte, error) {
+	info, err := root.Stat(file)
 	switch {
 	case err != nil, !info.Mode().IsRegular():
 		return nil, errors.New("it is not a file in the folder")
 	case info.Size() > limit:
 		return nil, fmt.Errorf("it has more than %d MB", limit>>20)
 	}
-	return f.root.ReadFile(file)
+	return root.ReadFile(file)
 }

@@ -1,7 +1,6 @@
 package articlefolder
 
 import (
-	"path"
 	"regexp"
 	"strings"
 
@@ -11,13 +10,14 @@ import (
 // link returns the address to write for a link, or "" to keep only its text.
 func (c *conversion) link(href string) string {
 	page, fragment, _ := strings.Cut(href, "#")
-	target, fallback := c.folder.findArticle(c.resolve(href)), ""
+	target, fallback := c.findArticle(href), ""
 	if htmlconv.IsExternal(href) {
 		target, fallback = c.folder.savedPages[pageKey(page)], href
 	}
 	if target == "" {
 		if fallback == "" {
-			c.problem("the link to %.100q becomes text, because that is no article of the folder", href)
+			c.problem("the link to %.100q becomes text, because that is no article of the folder",
+				href)
 		}
 		return fallback
 	}
@@ -61,15 +61,10 @@ func pageKey(address string) string {
 	return numberedPage.ReplaceAllString(strings.TrimSuffix(address, "/"), "$1")
 }
 
-// findArticle returns the file that a link means, also as site generators write links, or "".
-func (f *Folder) findArticle(link string) string {
-	for _, candidate := range []string{
-		link, strings.TrimSuffix(link, ".html") + ".md", link + ".html",
-		path.Join(link, "index.md"), path.Join(link, "index.html"), path.Join(link, "README.md"),
-	} {
-		if file := f.find(candidate); isArticle(file) {
-			return file
-		}
+// title returns the title of the article to which a link leads, or "".
+func (c *conversion) title(href string) string {
+	if htmlconv.IsExternal(href) || strings.HasPrefix(href, "#") {
+		return ""
 	}
-	return ""
+	return c.folder.titles[c.findArticle(href)]
 }
