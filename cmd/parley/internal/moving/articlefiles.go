@@ -30,6 +30,9 @@ type articleFile struct {
 	path    string
 	saved   *protocol.ArticleRow // nil if the centre has none
 	created bool                 // by this run
+
+	part int          // from 0, if the file has several articles
+	next *articleFile // the next part, or nil
 }
 
 // articleImport is a call of ImportArticles.
@@ -37,7 +40,8 @@ type articleImport struct {
 	*objects
 	options ArticleOptions
 	folder  *articlefolder.Folder
-	files   map[string]*articleFile // by path
+	files   map[string]*articleFile // by path; of a file with several parts, the first
+	order   []*articleFile          // all files and parts
 	inboxID string                  // "" = all
 	pages   string                  // the URL that precedes the id of an article; "" without inboxes
 }
@@ -78,11 +82,13 @@ func (x *articleImport) run() error {
 	x.files = map[string]*articleFile{}
 	for _, path := range x.folder.Articles {
 		x.files[path] = &articleFile{Article: &articlefolder.Article{}, path: path}
+		x.order = append(x.order, x.files[path])
 	}
 	x.eachFile(func(f *articleFile) {
 		x.convert(f, articlefolder.Addresses{})
 		x.summary.count("files", "read", 1)
 	})
+	x.splitLongFiles()
 	x.match(all.articleRows)
 	x.eachFile(x.create)
 	x.eachFile(x.update)
@@ -116,8 +122,8 @@ func (x *articleImport) chooseInbox(inboxes []protocol.InboxConfig) error {
 
 // eachFile visits the files that are not left out, until the import fails.
 func (x *articleImport) eachFile(visit func(*articleFile)) {
-	for _, path := range x.folder.Articles {
-		if f := x.files[path]; f.Article != nil && x.err == nil && x.ctx.Err() == nil {
+	for _, f := range x.order {
+		if f.Article != nil && x.err == nil && x.ctx.Err() == nil {
 			visit(f)
 		}
 	}
@@ -126,6 +132,10 @@ func (x *articleImport) eachFile(visit func(*articleFile)) {
 // refuse leaves a file out of the remaining steps.
 func (x *articleImport) refuse(f *articleFile, why string) {
 	f.Article = nil
+	if f.created {
+		x.summary.problem("%s: its article lacks the links to other articles: %s", f.path, why)
+		return
+	}
 	x.summary.count("articles", protocol.ImportRefused, 1)
 	x.summary.problem("%s: %s", f.path, why)
 }
@@ -137,8 +147,12 @@ func (x *articleImport) convert(f *articleFile, addresses articlefolder.Addresse
 		x.refuse(f, err.Error())
 		return false
 	}
+	if f.isSplit() {
+		x.keepPart(f, a)
+	}
 	if length := utf8.RuneCountInString(a.Text); length > maxArticle {
-		x.refuse(f, fmt.Sprintf("it has %d characters, and an article up to %d: split it", length, maxArticle))
+		const why = "it has %d characters, and an article up to %d: split it"
+		x.refuse(f, fmt.Sprintf(why, length, maxArticle))
 		return false
 	}
 	a.Inbox = x.inboxID
@@ -173,7 +187,11 @@ func (x *articleImport) match(rows []protocol.ArticleRow) {
 
 // create stores the pictures of a file, and its article if that is new.
 func (x *articleImport) create(f *articleFile) {
-	if !x.convert(f, articlefolder.Addresses{Picture: x.storePicture}) {
+	addresses := articlefolder.Addresses{Picture: x.storePicture}
+	if f.isSplit() {
+		addresses.Article = x.linkStandIn // so that the parts end where they will with links
+	}
+	if !x.convert(f, addresses) {
 		return
 	}
 	for _, problem := range f.Problems {
@@ -191,38 +209,9 @@ func (x *articleImport) create(f *articleFile) {
 	if article := x.save(f, protocol.PutArticle{Article: a}); article != "" {
 		f.saved, f.created = &protocol.ArticleRow{ID: article, Article: a}, true
 		x.summary.count("articles", protocol.ImportCreated, 1)
-	}
-}
-
-// update gives an article the text of its file with all links.
-func (x *articleImport) update(f *articleFile) {
-	lacksOnlyLinks := f.saved.Text == f.Text
-	link := func(path string) string {
-		if target := x.files[path]; target != nil && target.saved != nil && x.pages != "" {
-			return x.pages + target.saved.ID
+		if f.Withheld {
+			x.summary.count("drafts", protocol.ImportCreated, 1)
 		}
-		x.summary.problem("%s: the link to %s cannot lead to its article, because that has no page", f.path, path)
-		return ""
-	}
-	if f.Linked && !x.convert(f, articlefolder.Addresses{Picture: x.storePicture, Article: link}) {
-		return
-	}
-	outcome := protocol.ImportUnchanged
-	switch {
-	case f.saved.State == protocol.ArticlePublished && f.State != "" && f.State != f.saved.State:
-		x.summary.problem("%s: its state is %s, so it does not replace the published article", f.path, f.State)
-	case f.saved.Text == f.Text:
-	case !lacksOnlyLinks && !x.options.Update:
-		x.summary.problem("%s: the article %.60q has another text; --update replaces it", f.path, f.Title)
-	default:
-		a := protocol.Article{Title: f.Title, Text: f.Text, Language: f.Language, Inbox: f.Inbox}
-		if x.save(f, protocol.PutArticle{ID: f.saved.ID, Expect: f.saved.Version, Article: a}) == "" {
-			return
-		}
-		outcome = protocol.ImportUpdated
-	}
-	if !f.created {
-		x.summary.count("articles", outcome, 1)
 	}
 }
 
