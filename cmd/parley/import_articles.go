@@ -15,7 +15,7 @@ type importArticlesCmd struct {
 	Inbox    string `help:"The inbox whose customers read the articles. By default, all do." placeholder:"NAME"`
 	Language string `help:"Language of the files that name none, such as de or pt-BR." placeholder:"TAG"`
 	State    string `help:"State of new articles: published, internal or draft." enum:"published,internal,draft" default:"published"`
-	Update   bool   `help:"Replace the text of articles that differ from their files."`
+	Update   bool   `help:"Replace the text of articles that differ, and unpublish hidden ones."`
 }
 
 func (c *importArticlesCmd) Run(ctx context.Context, s streams) error {

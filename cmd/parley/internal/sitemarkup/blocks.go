@@ -102,9 +102,7 @@ func (c *converter) title(text string) {
 		return
 	}
 	c.endParagraph()
-	c.writeTag("<strong>")
-	c.convertText(text)
-	c.write("</strong>")
+	c.strong([]string{"", text})
 	c.endParagraph()
 }
 

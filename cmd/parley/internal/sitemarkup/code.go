@@ -17,7 +17,8 @@ var (
 	hugoEscapes = strings.NewReplacer(
 		"{{</*", "{{<", "*/>}}", ">}}", "{{%/*", "{{%", "*/%}}", "%}}")
 	// indentedMark matches a line that is code only by accident, or in a block of an unknown kind.
-	indentedMark = regexp.MustCompile("^\\s*(?:\\{%|\\{\\{[<%]|\\{/\\*|<!--|!!! |:::|!\\[|```)")
+	indentedMark = regexp.MustCompile(
+		"^\\s*(?:\\{[%#]|\\[//\\]|\\{\\{[<%/]|\\{/\\*|<!--|!!! |:::|!\\[|```)")
 )
 
 // code returns what the site shows for a piece of code.

@@ -29,7 +29,7 @@ func init() { // as for rules
 		{noteKinds + " alert notice callout admonition pageinfo", "title", (*converter).note},
 		{"tabs tabpane", "items values text name langequalsheader", (*converter).tabs},
 		{"tab tabitem", "title label header name tabname value text codelang", (*converter).tab},
-		{"details expand collapse accordion code update", "title summary date closed",
+		{"details expand collapse accordion code update table", "title summary date caption closed",
 			(*converter).group},
 		{"stepper steps columns column cards cardpane updates content-ref rawhtml", "url",
 			(*converter).group},
@@ -106,7 +106,7 @@ func (c *converter) note(t tag) {
 }
 
 func (c *converter) group(t tag) {
-	title := t.get("title summary date")
+	title := t.get("title summary date caption")
 	if isOneOf(t.name, "details expand collapse accordion") && t.text[0] == '{' {
 		title = cmp.Or(title, t.get("0"))
 	}

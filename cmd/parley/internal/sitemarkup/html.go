@@ -42,7 +42,7 @@ func (c *converter) element(m []string) {
 	case bare && (isComponent || !isKnownElement(t.name)) && !closed() && c.imports[m[2]] == "":
 		c.write("&lt;") // a placeholder
 		c.rest = c.marked[1:]
-	case isComponent && !isOneOf(t.name, "code file") && c.component(t):
+	case isComponent && !isOneOf(t.name, "code file table") && c.component(t):
 	case isComponent && !(isKnownElement(t.name) && !c.MDX):
 		c.keep(t.text)
 	case isOneOf(t.name, "script style svg head template noscript") && !t.closing:

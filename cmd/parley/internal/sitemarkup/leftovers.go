@@ -19,7 +19,7 @@ var (
 		`\*\*+[^*\n]+\*\*+`, `\B\*\*\pL[\pL ]{0,20}`, `\pL+\*{4}[^*\w]`, `~~[^\s~][^~\n]*~~`,
 		`\]\([^\s)]+`, `\B\[[^\]\n]*\pL[^\]\n]*\]\[[^\]\n]*\]`,
 		`\[\[[^\]\n]+\]\]`, `\[[!^][\w-]+\]`, "```.*", `\| *:?---`, `^#{2,6} .*`,
-		`\B:::+\w*`, `\B!!! [a-z]+`, `-8<-`, `<!--.*`,
+		`\B:::+\w*`, `\B!!! [a-z]+`, `-8<-`, `<!--.*`, `&(?:[lg]t|amp|nbsp|#\w+);`,
 	}, "|"))
 	templateMark = regexp.MustCompile(`\{\{.*|\{%.*|\{#.*#\}`)
 
@@ -38,7 +38,7 @@ func Leftovers(source, article string, isHTML bool) []Mark {
 	if isHTML {
 		pattern = templateMark
 	}
-	unescaped := escaped.ReplaceAllString(source, "$1")
+	unescaped := strings.ReplaceAll(escaped.ReplaceAllString(source, "$1"), "&amp;", "&")
 	var marks []Mark
 	for _, mark := range pattern.FindAllString(html.UnescapeString(shown), 10*maxMarks) {
 		meant := !strings.Contains(source, mark) && strings.Contains(unescaped, mark)

@@ -25,10 +25,11 @@ func (c *converter) bold(m []string) {
 	c.strong(m)
 }
 
+var markEnd = regexp.MustCompile(`(?:[)\[]|</strong>)$`)
+
 // emptyBold leaves out the escaped marks that GitBook has left beside a link or bold text.
 func (c *converter) emptyBold(m []string) {
-	afterMark := strings.HasSuffix(c.lineEnd(), ")") || strings.HasSuffix(c.lineEnd(), "</strong>")
-	if !afterMark && !strings.HasPrefix(c.rest, "[") {
+	if !markEnd.MatchString(c.lineEnd()) && !strings.HasPrefix(c.rest, "[") {
 		c.write(m[0])
 	}
 }

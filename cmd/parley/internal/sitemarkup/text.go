@@ -37,7 +37,7 @@ func init() { // a variable's initializer could not name methods that use the va
 	add('\\', `\\\*\\\*(\pL[^*\\\n]* | \pL[^*\\\n]*\pL)\\\*\\\*`, (*converter).strong)
 	add('\\', `\\.`, same)
 	add('`', "`+", (*converter).codeSpan)
-	add('h', "https?://[^\\s<>{}`()\\[\\]|*]+", same)
+	add('h', "https?://[^\\s<>{}`()\\[\\]|*\\\\]+", same)
 	add('[', `\[([^\[\]\n]*)\]\((<[^>\n]*>|[^\s()]*)( "mention")?\)`, (*converter).link)
 	add(']', `\]\((<[^>\n]*>|(?:[^\s(){}]|\{\{.*?\}\}|\{%.*?%\})+| *[^()"'{}\n]+\.\w+)`+
 		`(\)| +["'])`, (*converter).destination)
