@@ -48,10 +48,5 @@ func ConvertMarkdown(source string, o Options) (Result, error) {
 		return "&lt;" + tag[1:]
 	})
 	rendered = headingID.ReplaceAllString(rendered, `<a id="$1"></a>$2`)
-	if !strings.Contains(rendered, "<blockquote") {
-		return Convert(rendered, o)
-	}
-	result, err := Convert(joinCodeLines(rendered), o)
-	result.Text = splitCodeLines(result.Text)
-	return result, err
+	return Convert(rendered, o)
 }

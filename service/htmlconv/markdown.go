@@ -52,10 +52,28 @@ func render(ctx converter.Context, w converter.Writer, n *html.Node) converter.R
 		_, _ = w.WriteString(renderCell(ctx, n))
 	case is(n, "ul", "ol"):
 		return renderSingleItem(ctx, w, n)
+	case is(n, "blockquote") && len(elements(n, "pre")) > 0:
+		_, _ = w.WriteString(renderQuoteWithCode(ctx, n))
 	default:
 		return converter.RenderTryNext
 	}
 	return converter.RenderSuccess
+}
+
+// codeLineFeed stands for a line feed in a block of code until the conversion ends.
+const codeLineFeed = string(marker.MarkerCodeBlockNewline)
+
+var (
+	emptyLines  = regexp.MustCompile(`\n\s*\n`)
+	quoteMargin = strings.NewReplacer("\n", "\n> ", codeLineFeed, codeLineFeed+"> ")
+)
+
+// renderQuoteWithCode begins each line with ">". The converter does so only for the first line of code.
+func renderQuoteWithCode(ctx converter.Context, quote *html.Node) string {
+	var content bytes.Buffer
+	ctx.RenderChildNodes(ctx, &content, quote)
+	text := emptyLines.ReplaceAllString(strings.TrimSpace(content.String()), "\n\n")
+	return "\n\n> " + quoteMargin.Replace(text) + "\n\n"
 }
 
 // renderCell puts the lines of a cell into one line of Markdown.
