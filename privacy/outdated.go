@@ -150,6 +150,9 @@ func (x *Eraser) outdated(
 		return nil, nil, err
 	}
 	old := conversation.OutdatedIn(view.(*conv.View), values)
+	if old.Inherited, err = x.outdatedInherited(ctx, events); err != nil {
+		return nil, nil, err
+	}
 	erase := &conv.Command_EraseOutdated{EraseOutdated: old}
 	return conversation.Outdated(events, old), &conv.Command{Body: erase}, nil
 }

@@ -86,6 +86,9 @@ func (r *redaction) writeTombstones() error {
 		err = r.eraseRelayed()
 	}
 	if err == nil {
+		err = r.eraseInherited()
+	}
+	if err == nil {
 		err = r.updateContacts()
 	}
 	if err == nil {
@@ -139,6 +142,7 @@ type redaction struct {
 	passed map[id.Ref]bool // other entities whose effects may contain the text, and the files of their shards with them
 
 	relayed  []*conv.Relayed // messages that are notes in the targets of its merges
+	targets  []id.ID         // of its merges
 	notePath []id.ID         // if it erases such a note: the conversations that have passed it on, with its files
 }
 
@@ -218,6 +222,7 @@ func (r *redaction) event(raw journal.Event) error {
 	}
 	r.passedBy(e.Cause.Ref)
 	r.noteRelay(&e)
+	r.targets = appendTarget(r.targets, &e)
 	if e.IsTombstone() {
 		return nil
 	}

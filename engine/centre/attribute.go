@@ -89,11 +89,6 @@ func (c *Config) Revalue(subject Subject, present []*Value, change *ValueChange,
 	return effective, ""
 }
 
-// IsFreeText reports whether a value can contain names and addresses. a may be nil.
-func (a *Attribute) IsFreeText() bool {
-	return a.GetType() == AttributeType_TEXT || a.GetType() == AttributeType_LINK
-}
-
 // Allows reports whether the attribute can have the value.
 func (a *Attribute) Allows(v *Value) bool {
 	text, isText := v.Value.(*Value_Text)

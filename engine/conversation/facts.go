@@ -29,6 +29,11 @@ type cause struct {
 // causesOf passes the triggers of an event to add. A change of the status is noticed by comparing states. Messages of rules and programs trigger
 // nothing, so that no rule answers an automatic reply.
 func (d *draft) causesOf(body *conv.Event, by event.Author, add func(cause)) {
+	command, _ := d.in.Body.(*conv.Command)
+	inherits := body.GetLabelled() != nil || body.GetAttributesSet() != nil
+	if inherits && command.GetAddSource() != nil && !by.IsRule() { // rules have reacted in the source
+		return
+	}
 	switch b := body.GetBody().(type) {
 	case *conv.Event_Posted:
 		if !b.Posted.Note && !b.Posted.Notice && d.byCustomer(by) {

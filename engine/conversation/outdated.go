@@ -5,6 +5,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -13,7 +14,8 @@ import (
 
 // A conversation has copies of its customer's name, address and attributes. While records are
 // merged, these may be another person's. They are outdated once that merge is undone, and that
-// person's erasure removes them.
+// person's erasure removes them. So does the erasure of a merged conversation with the attributes
+// that its target has inherited.
 
 // OutdatedSince is the cluster version from which copies of a separated record are removed.
 const OutdatedSince = 7
@@ -41,6 +43,15 @@ func (d *draft) eraseOutdated(old *conv.EraseOutdated) error {
 	if len(rest.Values) < len(had) {
 		d.emit(&conv.Event{Body: &conv.Event_CustomerAttributesSet{CustomerAttributesSet: rest}})
 	}
+	removal := &centre.ValueChange{}
+	for _, v := range d.attributes {
+		if old.HasInherited(v) {
+			removal.Values = append(removal.Values, &centre.Value{Key: v.Key})
+		}
+	}
+	if len(removal.Values) > 0 {
+		d.emit(&conv.Event{Body: &conv.Event_AttributesSet{AttributesSet: removal}})
+	}
 	set := &conv.SetContact{
 		Contact: d.contact.Bytes(), Verified: d.verified, Record: event.Clone(d.record),
 		Name: d.name, Email: d.email, ReplacesName: true, ReplacesEmail: true,
@@ -67,7 +78,16 @@ func HasCopy(e *event.Event) bool {
 		*conv.Event_CustomerAttributesSet, *conv.Event_Banned:
 		return true
 	}
-	return false
+	return len(Inherited(e)) > 0
+}
+
+// Inherited returns the attributes that an event has copied from the conversation that caused it.
+func Inherited(e *event.Event) []*centre.Value {
+	if e.Cause.Ref.Kind != id.Conversation || e.By.IsRule() {
+		return nil
+	}
+	body, _ := e.Body.(*conv.Event)
+	return body.GetAttributesSet().GetValues()
 }
 
 // Outdated returns the events that have outdated values, without these. The reason of a ban during
@@ -87,6 +107,8 @@ func Outdated(events []event.Event, old *conv.EraseOutdated) (masked []event.Eve
 			old.Clear(&b.Mail.To)
 		case *conv.Event_CustomerAttributesSet:
 			b.CustomerAttributesSet.Values = old.Current(b.CustomerAttributesSet.Values)
+		case *conv.Event_AttributesSet:
+			b.AttributesSet.Values = slices.DeleteFunc(b.AttributesSet.Values, old.HasInherited)
 		case *conv.Event_Banned:
 			during := recordAfter(events[:i])
 			if !during.IsZero() && during != recordAfter(events) {

@@ -71,12 +71,14 @@ func (d *draft) inheritLabels(labels [][]byte) {
 	}
 }
 
-// inheritAttributes sets those attributes of a merged conversation that this one lacks. Free text
-// is copied only within one contact: after a mistaken merge, the erasure of another would miss it.
+// inheritAttributes sets those attributes of a merged conversation that this one lacks. Another
+// contact may turn out to be another person, so only its choices and checkboxes are copied.
 func (d *draft) inheritAttributes(values []*centre.Value, sameContact bool) {
 	config, change := d.env.Config, &centre.ValueChange{}
 	for _, v := range values {
-		if centre.ValueOf(d.attributes, v.Key) != nil || config.Attribute(v.Key).IsFreeText() && !sameContact {
+		kind := config.Attribute(v.Key).GetType()
+		impersonal := kind == centre.AttributeType_CHOICE || kind == centre.AttributeType_CHECKBOX
+		if centre.ValueOf(d.attributes, v.Key) != nil || !sameContact && !impersonal {
 			continue
 		}
 		with := &centre.ValueChange{Values: append(slices.Clip(change.Values), v)}

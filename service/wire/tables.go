@@ -47,9 +47,11 @@ func TableCentre(c *centre.Config, personal bool) *protocol.TableCentre {
 	return out
 }
 
-// inTables reports whether an attribute, which may be nil, has a column.
+// inTables reports whether an attribute, which may be nil, has a column. Texts and links can contain names and
+// addresses.
 func inTables(a *centre.Attribute, personal bool) bool {
-	return a.GetSubject() == centre.Subject_CONVERSATION && (personal || !a.IsFreeText())
+	freeText := a.GetType() == centre.AttributeType_TEXT || a.GetType() == centre.AttributeType_LINK
+	return a.GetSubject() == centre.Subject_CONVERSATION && (personal || !freeText)
 }
 
 // TableConversation returns the row of a conversation. Only with personal does it have name, address and free text.

@@ -7577,6 +7577,7 @@ type EraseOutdated struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Texts         []string               `protobuf:"bytes,1,rep,name=texts,proto3" json:"texts,omitempty"` // names and e-mail addresses
 	Attributes    []*centre.Value        `protobuf:"bytes,2,rep,name=attributes,proto3" json:"attributes,omitempty"`
+	Inherited     []*centre.Value        `protobuf:"bytes,3,rep,name=inherited,proto3" json:"inherited,omitempty"` // attributes that a merge has copied from an erased conversation
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7621,6 +7622,13 @@ func (x *EraseOutdated) GetTexts() []string {
 func (x *EraseOutdated) GetAttributes() []*centre.Value {
 	if x != nil {
 		return x.Attributes
+	}
+	return nil
+}
+
+func (x *EraseOutdated) GetInherited() []*centre.Value {
+	if x != nil {
+		return x.Inherited
 	}
 	return nil
 }
@@ -16919,12 +16927,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Delete\"\t\n" +
 	"\aRestore\"0\n" +
 	"\x05Erase\x12'\n" +
-	"\x03why\x18\x01 \x01(\x0e2\x15.parley.conv.EraseWhyR\x03why\"a\n" +
+	"\x03why\x18\x01 \x01(\x0e2\x15.parley.conv.EraseWhyR\x03why\"\x95\x01\n" +
 	"\rEraseOutdated\x12\x1a\n" +
 	"\x05texts\x18\x01 \x03(\tB\x04\x80\xb5\x18\x03R\x05texts\x124\n" +
 	"\n" +
 	"attributes\x18\x02 \x03(\v2\x14.parley.centre.ValueR\n" +
-	"attributes\"6\n" +
+	"attributes\x122\n" +
+	"\tinherited\x18\x03 \x03(\v2\x14.parley.centre.ValueR\tinherited\"6\n" +
 	"\x06Assign\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x16\n" +
 	"\x06forced\x18\x02 \x01(\bR\x06forced\"\n" +
@@ -18267,191 +18276,192 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	161, // 137: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
 	10,  // 138: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
 	184, // 139: parley.conv.EraseOutdated.attributes:type_name -> parley.centre.Value
-	0,   // 140: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	180, // 141: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 142: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 143: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	186, // 144: parley.conv.Reply.action:type_name -> parley.act.Action
-	46,  // 145: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
-	132, // 146: parley.conv.Event.started:type_name -> parley.conv.Started
-	137, // 147: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	138, // 148: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	140, // 149: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	141, // 150: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	142, // 151: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	143, // 152: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	144, // 153: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	145, // 154: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	146, // 155: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	147, // 156: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	148, // 157: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	149, // 158: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	150, // 159: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	151, // 160: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	152, // 161: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	153, // 162: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	155, // 163: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	156, // 164: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	166, // 165: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	157, // 166: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	158, // 167: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	181, // 168: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	182, // 169: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	159, // 170: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	160, // 171: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	161, // 172: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	99,  // 173: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	162, // 174: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	167, // 175: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	168, // 176: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	170, // 177: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	171, // 178: parley.conv.Event.left:type_name -> parley.conv.Left
-	112, // 179: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	113, // 180: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	172, // 181: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	55,  // 182: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	163, // 183: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	164, // 184: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	106, // 185: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	133, // 186: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	169, // 187: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	105, // 188: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	63,  // 189: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	27,  // 190: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	40,  // 191: parley.conv.Event.linked:type_name -> parley.conv.Link
-	134, // 192: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	136, // 193: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	135, // 194: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	43,  // 195: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	43,  // 196: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	47,  // 197: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	47,  // 198: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	46,  // 199: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	51,  // 200: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	87,  // 201: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	88,  // 202: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	89,  // 203: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	37,  // 204: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	126, // 205: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	127, // 206: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	131, // 207: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 208: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 209: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	115, // 210: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
-	116, // 211: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
-	14,  // 212: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
-	15,  // 213: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
-	14,  // 214: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
-	118, // 215: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
-	14,  // 216: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
-	22,  // 217: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
-	23,  // 218: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
-	126, // 219: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	184, // 220: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	16,  // 221: parley.conv.Clock.target:type_name -> parley.conv.Target
-	17,  // 222: parley.conv.Clock.result:type_name -> parley.conv.Result
-	129, // 223: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	129, // 224: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	130, // 225: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	129, // 226: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	185, // 227: parley.conv.Started.style:type_name -> parley.centre.Style
-	154, // 228: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
-	4,   // 229: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	40,  // 230: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 231: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	18,  // 232: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
-	4,   // 233: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	185, // 234: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	26,  // 235: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	59,  // 236: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	60,  // 237: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
-	50,  // 238: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
-	52,  // 239: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
-	61,  // 240: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	67,  // 241: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	68,  // 242: parley.conv.Posted.side:type_name -> parley.conv.Side
-	116, // 243: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
-	118, // 244: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
-	124, // 245: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
-	58,  // 246: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	28,  // 247: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	139, // 248: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 249: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 250: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 251: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 252: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 253: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 254: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	24,  // 255: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
-	153, // 256: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
-	0,   // 257: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	186, // 258: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	163, // 259: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	165, // 260: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	25,  // 261: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 262: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 263: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	179, // 264: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	185, // 265: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 266: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 267: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 268: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 269: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	46,  // 270: parley.conv.View.merged:type_name -> parley.conv.MergeSource
-	43,  // 271: parley.conv.View.merging:type_name -> parley.conv.Merging
-	34,  // 272: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	137, // 273: parley.conv.View.last:type_name -> parley.conv.Posted
-	154, // 274: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
-	4,   // 275: parley.conv.View.kind:type_name -> parley.conv.Kind
-	40,  // 276: parley.conv.View.links:type_name -> parley.conv.Link
-	28,  // 277: parley.conv.View.rank:type_name -> parley.conv.Rank
-	173, // 278: parley.conv.View.marks:type_name -> parley.conv.Marks
-	184, // 279: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 280: parley.conv.View.channel:type_name -> parley.conv.Channel
-	66,  // 281: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	114, // 282: parley.conv.View.bot:type_name -> parley.conv.BotState
-	119, // 283: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
-	117, // 284: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
-	125, // 285: parley.conv.View.verification:type_name -> parley.conv.Verification
-	167, // 286: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	56,  // 287: parley.conv.View.record:type_name -> parley.conv.Record
-	70,  // 288: parley.conv.View.sides:type_name -> parley.conv.SideThread
-	130, // 289: parley.conv.View.targets:type_name -> parley.conv.Targets
-	185, // 290: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 291: parley.conv.State.kind:type_name -> parley.conv.Kind
-	40,  // 292: parley.conv.State.links:type_name -> parley.conv.Link
-	46,  // 293: parley.conv.State.merged:type_name -> parley.conv.MergeSource
-	43,  // 294: parley.conv.State.merging:type_name -> parley.conv.Merging
-	34,  // 295: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 296: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 297: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 298: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 299: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	28,  // 300: parley.conv.State.rank:type_name -> parley.conv.Rank
-	143, // 301: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	154, // 302: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
-	137, // 303: parley.conv.State.last:type_name -> parley.conv.Posted
-	184, // 304: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 305: parley.conv.State.channel:type_name -> parley.conv.Channel
-	66,  // 306: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	114, // 307: parley.conv.State.bot:type_name -> parley.conv.BotState
-	119, // 308: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
-	117, // 309: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
-	125, // 310: parley.conv.State.verification:type_name -> parley.conv.Verification
-	167, // 311: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	56,  // 312: parley.conv.State.record:type_name -> parley.conv.Record
-	177, // 313: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	70,  // 314: parley.conv.State.sides:type_name -> parley.conv.SideThread
-	19,  // 315: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
-	130, // 316: parley.conv.State.targets:type_name -> parley.conv.Targets
-	128, // 317: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	178, // 318: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	174, // 319: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	320, // [320:320] is the sub-list for method output_type
-	320, // [320:320] is the sub-list for method input_type
-	320, // [320:320] is the sub-list for extension type_name
-	320, // [320:320] is the sub-list for extension extendee
-	0,   // [0:320] is the sub-list for field type_name
+	184, // 140: parley.conv.EraseOutdated.inherited:type_name -> parley.centre.Value
+	0,   // 141: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	180, // 142: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 143: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 144: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	186, // 145: parley.conv.Reply.action:type_name -> parley.act.Action
+	46,  // 146: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
+	132, // 147: parley.conv.Event.started:type_name -> parley.conv.Started
+	137, // 148: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	138, // 149: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	140, // 150: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	141, // 151: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	142, // 152: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	143, // 153: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	144, // 154: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	145, // 155: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	146, // 156: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	147, // 157: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	148, // 158: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	149, // 159: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	150, // 160: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	151, // 161: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	152, // 162: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	153, // 163: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	155, // 164: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	156, // 165: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	166, // 166: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	157, // 167: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	158, // 168: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	181, // 169: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	182, // 170: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	159, // 171: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	160, // 172: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	161, // 173: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	99,  // 174: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	162, // 175: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	167, // 176: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	168, // 177: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	170, // 178: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	171, // 179: parley.conv.Event.left:type_name -> parley.conv.Left
+	112, // 180: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	113, // 181: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	172, // 182: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	55,  // 183: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	163, // 184: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	164, // 185: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	106, // 186: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	133, // 187: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	169, // 188: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	105, // 189: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	63,  // 190: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	27,  // 191: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	40,  // 192: parley.conv.Event.linked:type_name -> parley.conv.Link
+	134, // 193: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	136, // 194: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	135, // 195: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	43,  // 196: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	43,  // 197: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	47,  // 198: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	47,  // 199: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	46,  // 200: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	51,  // 201: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
+	87,  // 202: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	88,  // 203: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	89,  // 204: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	37,  // 205: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	126, // 206: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	127, // 207: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	131, // 208: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 209: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 210: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	115, // 211: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
+	116, // 212: parley.conv.ToolExcerpt.step:type_name -> parley.conv.ToolStep
+	14,  // 213: parley.conv.ToolStep.state:type_name -> parley.conv.ToolState
+	15,  // 214: parley.conv.ToolStep.proof:type_name -> parley.conv.ToolProof
+	14,  // 215: parley.conv.ToolCall.state:type_name -> parley.conv.ToolState
+	118, // 216: parley.conv.CallTool.reasoning:type_name -> parley.conv.ModelReasoning
+	14,  // 217: parley.conv.ToolResult.state:type_name -> parley.conv.ToolState
+	22,  // 218: parley.conv.Verify.code:type_name -> parley.conv.Verify.Code
+	23,  // 219: parley.conv.VerificationStep.kind:type_name -> parley.conv.VerificationStep.Kind
+	126, // 220: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	184, // 221: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	16,  // 222: parley.conv.Clock.target:type_name -> parley.conv.Target
+	17,  // 223: parley.conv.Clock.result:type_name -> parley.conv.Result
+	129, // 224: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	129, // 225: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	130, // 226: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	129, // 227: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	185, // 228: parley.conv.Started.style:type_name -> parley.centre.Style
+	154, // 229: parley.conv.Started.rating_state:type_name -> parley.conv.RatingState
+	4,   // 230: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	40,  // 231: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 232: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	18,  // 233: parley.conv.Started.imported_origin:type_name -> parley.conv.TicketOrigin
+	4,   // 234: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	185, // 235: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	26,  // 236: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	59,  // 237: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	60,  // 238: parley.conv.Posted.article:type_name -> parley.conv.ArticleCard
+	50,  // 239: parley.conv.Posted.merged_from:type_name -> parley.conv.MergedFrom
+	52,  // 240: parley.conv.Posted.copy_of:type_name -> parley.conv.MessageCopy
+	61,  // 241: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	67,  // 242: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	68,  // 243: parley.conv.Posted.side:type_name -> parley.conv.Side
+	116, // 244: parley.conv.Posted.tool:type_name -> parley.conv.ToolStep
+	118, // 245: parley.conv.Posted.reasoning:type_name -> parley.conv.ModelReasoning
+	124, // 246: parley.conv.Posted.verification:type_name -> parley.conv.VerificationStep
+	58,  // 247: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	28,  // 248: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	139, // 249: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 250: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 251: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 252: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 253: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 254: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 255: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	24,  // 256: parley.conv.RatingRequest.state:type_name -> parley.conv.RatingRequest.State
+	153, // 257: parley.conv.RatingState.pending:type_name -> parley.conv.RatingRequest
+	0,   // 258: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	186, // 259: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	163, // 260: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	165, // 261: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	25,  // 262: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 263: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 264: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	179, // 265: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	185, // 266: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 267: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 268: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 269: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 270: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	46,  // 271: parley.conv.View.merged:type_name -> parley.conv.MergeSource
+	43,  // 272: parley.conv.View.merging:type_name -> parley.conv.Merging
+	34,  // 273: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	137, // 274: parley.conv.View.last:type_name -> parley.conv.Posted
+	154, // 275: parley.conv.View.rating_state:type_name -> parley.conv.RatingState
+	4,   // 276: parley.conv.View.kind:type_name -> parley.conv.Kind
+	40,  // 277: parley.conv.View.links:type_name -> parley.conv.Link
+	28,  // 278: parley.conv.View.rank:type_name -> parley.conv.Rank
+	173, // 279: parley.conv.View.marks:type_name -> parley.conv.Marks
+	184, // 280: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 281: parley.conv.View.channel:type_name -> parley.conv.Channel
+	66,  // 282: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	114, // 283: parley.conv.View.bot:type_name -> parley.conv.BotState
+	119, // 284: parley.conv.View.tool_call:type_name -> parley.conv.ToolCall
+	117, // 285: parley.conv.View.sent_changes:type_name -> parley.conv.SentChange
+	125, // 286: parley.conv.View.verification:type_name -> parley.conv.Verification
+	167, // 287: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	56,  // 288: parley.conv.View.record:type_name -> parley.conv.Record
+	70,  // 289: parley.conv.View.sides:type_name -> parley.conv.SideThread
+	130, // 290: parley.conv.View.targets:type_name -> parley.conv.Targets
+	185, // 291: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 292: parley.conv.State.kind:type_name -> parley.conv.Kind
+	40,  // 293: parley.conv.State.links:type_name -> parley.conv.Link
+	46,  // 294: parley.conv.State.merged:type_name -> parley.conv.MergeSource
+	43,  // 295: parley.conv.State.merging:type_name -> parley.conv.Merging
+	34,  // 296: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 297: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 298: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 299: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 300: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	28,  // 301: parley.conv.State.rank:type_name -> parley.conv.Rank
+	143, // 302: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	154, // 303: parley.conv.State.rating_state:type_name -> parley.conv.RatingState
+	137, // 304: parley.conv.State.last:type_name -> parley.conv.Posted
+	184, // 305: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 306: parley.conv.State.channel:type_name -> parley.conv.Channel
+	66,  // 307: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	114, // 308: parley.conv.State.bot:type_name -> parley.conv.BotState
+	119, // 309: parley.conv.State.tool_call:type_name -> parley.conv.ToolCall
+	117, // 310: parley.conv.State.sent_changes:type_name -> parley.conv.SentChange
+	125, // 311: parley.conv.State.verification:type_name -> parley.conv.Verification
+	167, // 312: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	56,  // 313: parley.conv.State.record:type_name -> parley.conv.Record
+	177, // 314: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	70,  // 315: parley.conv.State.sides:type_name -> parley.conv.SideThread
+	19,  // 316: parley.conv.State.woken_by:type_name -> parley.conv.WokenBy
+	130, // 317: parley.conv.State.targets:type_name -> parley.conv.Targets
+	128, // 318: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	178, // 319: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	174, // 320: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	321, // [321:321] is the sub-list for method output_type
+	321, // [321:321] is the sub-list for method input_type
+	321, // [321:321] is the sub-list for extension type_name
+	321, // [321:321] is the sub-list for extension extendee
+	0,   // [0:321] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }

@@ -30,3 +30,8 @@ func (x *EraseOutdated) Current(values []*centre.Value) []*centre.Value {
 		return slices.ContainsFunc(x.Attributes, func(old *centre.Value) bool { return proto.Equal(v, old) })
 	})
 }
+
+// HasInherited reports whether an attribute is a copy from an erased conversation.
+func (x *EraseOutdated) HasInherited(v *centre.Value) bool {
+	return slices.ContainsFunc(x.Inherited, func(old *centre.Value) bool { return proto.Equal(v, old) })
+}

@@ -50,7 +50,7 @@ export function Consequences(props: Props) {
       {reopensTarget(props) && <p>{t('mergeReopens', numbers)}</p>}
       {(source.labels?.length || lacking) && (
         <p>
-          {t('mergeInherits', numbers)} {lacking && props.severalRecords && t('mergeKeepsTexts')}
+          {t('mergeInherits', numbers)} {lacking && props.severalRecords && t('mergeOnlyChoices')}
         </p>
       )}
       {replyDue && <p>{t('mergeReplyDue', { into: target.number, time: moment(replyDue) })}</p>}

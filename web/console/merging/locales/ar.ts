@@ -21,7 +21,7 @@ export const words = {
   mergeExplained: 'يرى فريقك رسائل #{number} في #{into}. يمكنك التراجع حتى إغلاق #{into}.',
   mergeReopens: 'سيُعاد فتح #{into}، وتبقى مفتوحة إذا تراجعت عن الدمج.',
   mergeInherits: 'تحصل #{into} على تصنيفات #{number} والسمات التي تنقصها، وتحتفظ بها إذا تراجعت عن الدمج.',
-  mergeKeepsTexts: 'لا تُنسخ النصوص والروابط من سجل عميل آخر.',
+  mergeOnlyChoices: 'من سجل عميل آخر تُنسخ الاختيارات وخانات الاختيار فقط.',
   mergeReplyDue: 'تنتقل إلى #{into} مهلة: الرد قبل {time}.',
   mergeResolveDue: 'تنتقل إلى #{into} مهلة: الحل قبل {time}.',
   mergeEndsChat: 'دردشة #{number} مفتوحة لدى العميل ولن يرى ردودك فيها.',

@@ -23,7 +23,7 @@ export const words = {
   mergeReopens: '#{into} wird wieder geöffnet und bleibt auch nach dem Rückgängigmachen offen.',
   mergeInherits:
     '#{into} erhält die Labels von #{number} und fehlende Attribute und behält sie auch nach dem Rückgängigmachen.',
-  mergeKeepsTexts: 'Texte und Links eines anderen Kundendatensatzes werden nicht kopiert.',
+  mergeOnlyChoices: 'Aus einem anderen Kundendatensatz werden nur Auswahlfelder und Kontrollkästchen kopiert.',
   mergeReplyDue: '#{into} übernimmt eine Frist: Antwort bis {time}.',
   mergeResolveDue: '#{into} übernimmt eine Frist: Lösung bis {time}.',
   mergeEndsChat: 'Der Kunde hat den Chat von #{number} geöffnet und sieht Ihre Antworten dort nicht.',

@@ -22,7 +22,7 @@ export const words = {
   mergeReopens: '#{into} reopens, and stays open if you undo the merge.',
   mergeInherits:
     '#{into} gets the labels of #{number} and the attributes that it lacks, and keeps them if you undo the merge.',
-  mergeKeepsTexts: 'Texts and links of another customer record are not copied.',
+  mergeOnlyChoices: 'From another customer record, only choices and checkboxes are copied.',
   mergeReplyDue: '#{into} takes over a deadline: reply by {time}.',
   mergeResolveDue: '#{into} takes over a deadline: resolve by {time}.',
   mergeEndsChat: 'The customer has the chat of #{number} open, and will not see your replies there.',

@@ -22,7 +22,7 @@ export const words = {
   mergeReopens: '#{into} se reabre y sigue abierta aunque deshagas la combinación.',
   mergeInherits:
     '#{into} recibe las etiquetas de #{number} y los atributos que le faltan, y los conserva aunque deshagas la combinación.',
-  mergeKeepsTexts: 'Los textos y enlaces de otra ficha de cliente no se copian.',
+  mergeOnlyChoices: 'De otra ficha de cliente solo se copian las opciones y las casillas.',
   mergeReplyDue: '#{into} hereda un plazo. Responder antes de: {time}.',
   mergeResolveDue: '#{into} hereda un plazo. Resolver antes de: {time}.',
   mergeEndsChat: 'El cliente tiene abierto el chat de #{number} y no verá allí tus respuestas.',

@@ -23,7 +23,7 @@ export const words = {
   mergeReopens: '#{into} est rouverte, et le reste si vous annulez la fusion.',
   mergeInherits:
     '#{into} reçoit les étiquettes de #{number} et les attributs qui lui manquent, et les garde si vous annulez la fusion.',
-  mergeKeepsTexts: 'Les textes et les liens d’une autre fiche client ne sont pas copiés.',
+  mergeOnlyChoices: 'D’une autre fiche client, seuls les choix et les cases à cocher sont copiés.',
   mergeReplyDue: '#{into} reprend une échéance. Répondre avant : {time}.',
   mergeResolveDue: '#{into} reprend une échéance. Résoudre avant : {time}.',
   mergeEndsChat: 'Le client a le chat de #{number} ouvert et n’y verra pas vos réponses.',

@@ -21,7 +21,7 @@ export const words = {
   mergeExplained: 'Zespół zobaczy wiadomości z #{number} w #{into}. Możesz to cofnąć do zamknięcia #{into}.',
   mergeReopens: '#{into} zostanie ponownie otwarta i pozostanie otwarta po cofnięciu scalenia.',
   mergeInherits: '#{into} otrzyma etykiety z #{number} oraz brakujące atrybuty i zachowa je po cofnięciu scalenia.',
-  mergeKeepsTexts: 'Teksty i linki z innego rekordu klienta nie są kopiowane.',
+  mergeOnlyChoices: 'Z innego rekordu klienta kopiowane są tylko listy wyboru i pola wyboru.',
   mergeReplyDue: '#{into} przejmie termin odpowiedzi: {time}.',
   mergeResolveDue: '#{into} przejmie termin rozwiązania: {time}.',
   mergeEndsChat: 'Klient ma otwarty czat #{number} i nie zobaczy tam Twoich odpowiedzi.',
