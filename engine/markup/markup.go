@@ -44,6 +44,7 @@ var (
 // Renderer writes formatted text. The zero value writes plain text.
 type Renderer struct {
 	HTML  bool
+	Mail  bool              // plain text keeps its empty lines and the marks of quotations
 	marks map[string]string // in plain text: what stands before and after the content of each element
 
 	onlyWords    bool // links are their texts, and lists have no bullets
@@ -120,7 +121,7 @@ type block struct {
 func (o Renderer) Render(s string) string {
 	var all []string
 	blocks := blocksOf(s)
-	if !o.toWhatsApp {
+	if !o.toWhatsApp && !o.Mail {
 		blocks = withoutMargins(blocks)
 	}
 	for _, b := range blocks {
@@ -129,7 +130,7 @@ func (o Renderer) Render(s string) string {
 			switch {
 			case b.tag == "pre":
 				lines[i] = o.Text(l)
-			case b.tag == "blockquote" && o.marks != nil:
+			case b.tag == "blockquote" && (o.marks != nil || o.Mail):
 				lines[i] = "> " + o.inline(l)
 			case b.tag == "ul" && o.onlyWords:
 				lines[i] = o.inline(l)

@@ -36,11 +36,10 @@ func (s *Sender) composeRating(
 	}
 	out := s.base(c, inbox, v)
 	out.Kind = text.Rating
-	language, err := s.customerLanguage(ctx, v)
-	if err != nil {
+	out.Fallback = c.Inbox(inbox).GetLanguage()
+	if out.Language, err = s.customerLanguage(ctx, v); err != nil {
 		return nil, err
 	}
-	out.Language = text.BestLanguage(language, c.Inbox(inbox).GetLanguage())
 	out.To = m.To
 	out.Date = time.UnixMilli(m.At).UTC()
 	out.Thread = s.derive().MessageID(out.From, ticket, 0)

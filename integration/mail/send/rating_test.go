@@ -79,8 +79,11 @@ func TestLanguageOfARatingMail(t *testing.T) {
 				view := r.node.Conversation(ticket)
 				request := &conv.Mail{To: view.Email, At: time.Now().UnixMilli()}
 				mail, err := r.sender.composeRating(t.Context(), &config, gatewaytest.Inbox, view, request)
-				if err != nil || mail == nil || mail.Language != tt.want {
-					t.Errorf("%+v, %v", mail, err)
+				if err != nil || mail == nil {
+					t.Fatalf("%+v, %v", mail, err)
+				}
+				if _, _, page := mail.Content(); !strings.Contains(page, `lang="`+tt.want) {
+					t.Error(page)
 				}
 			})
 		})

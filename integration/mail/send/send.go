@@ -3,7 +3,6 @@
 package send
 
 import (
-	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -264,7 +263,7 @@ func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, 
 		return nil, 0, err
 	}
 	out := s.base(c, inbox, v)
-	out.Language = cmp.Or(v.Language, c.Inbox(inbox).GetLanguage())
+	out.Fallback = c.Inbox(inbox).GetLanguage()
 	if replies {
 		if out.Answered, err = s.answered(ctx, conversationID, events, m.After); err != nil {
 			return nil, 0, err

@@ -9,7 +9,7 @@ import (
 // codeParagraphs returns the text of an e-mail with a verification code. It repeats nothing that a
 // customer has written, because anybody can have it sent to any address.
 func (m *Mail) codeParagraphs(o markup.Renderer) []string {
-	language, w := wordsOf(m.Language)
+	language, w := m.words()
 	c := codeLanguages[language]
 	code := m.Code
 	if o.HTML {

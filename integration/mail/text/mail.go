@@ -51,7 +51,8 @@ const NoSubject = "…"
 // Mail is an e-mail before it is written.
 type Mail struct {
 	Kind      Kind
-	Language  string // of the recipient; unknown ones get English
+	Language  string // of the recipient
+	Fallback  string // the language if there are no texts in that one; empty = English
 	Template  string // empty = the built-in one
 	Signature string
 	Inbox     string // its name for customers
@@ -86,7 +87,7 @@ type File struct {
 
 // Content returns subject, plain text and HTML. They have the same content. The HTML refers to the logo as cid:logo.
 func (m *Mail) Content() (subject, plain, page string) {
-	language, w := wordsOf(m.Language)
+	language, w := m.words()
 	subject = w.unreadSubject
 	switch m.Kind {
 	case Reply, Rating:
@@ -110,7 +111,7 @@ func (m *Mail) Content() (subject, plain, page string) {
 		subject, w.link = w.resetSubject, w.setPassword
 	}
 	subject = line(m.values(markup.Renderer{}, subject))
-	plain = strings.Join(m.paragraphs(markup.Renderer{}, w), "\n\n") + "\n"
+	plain = strings.Join(m.paragraphs(markup.Renderer{Mail: true}, w), "\n\n") + "\n"
 	direction := locale.Direction(language)
 	logo := ""
 	if m.Logo != "" {

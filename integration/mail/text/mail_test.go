@@ -54,6 +54,10 @@ func TestABotIsLabelledAndItsChoicesAreListed(t *testing.T) {
 	if !strings.Contains(plain, "(bot), ") || !strings.Contains(plain, "What for?\n• A <b>refund") || !strings.Contains(html, "• A &lt;b&gt;refund") || strings.Contains(plain+html, "r-4711") {
 		t.Errorf("%s\n%s", plain, html)
 	}
+	letter := text.Mail{Kind: text.Reply, Messages: text.Messages([]event.Event{e}, &conv.View{}, &centre.Config{})}
+	if _, plain, _ := letter.Content(); !strings.HasSuffix(plain, "(bot)\n") {
+		t.Error(plain)
+	}
 }
 
 func TestOnlyAReplyWithoutAPersonIsAutoSubmitted(t *testing.T) {
@@ -108,15 +112,16 @@ func TestAnEmailSaysHowToGoOn(t *testing.T) {
 }
 
 func TestAReplyToATicketIsALetter(t *testing.T) {
+	const written = "Dear Greta,\n\n> Is it free?\n\nYes:\n\n- print the label\n- send it\n\nKind regards"
 	m := &text.Mail{
 		Kind: text.Reply, Name: "Greta", Signature: "Your shop", Answers: true,
 		Messages: []text.Message{{
-			Author: "Marta", Text: "Dear Greta,\n\nhere is the label.",
+			Author: "Marta", Text: written,
 			Files: []*conv.Attachment{{Name: "label.pdf", Size: 1}, {Name: "large.mp4", Size: 1 << 30}},
 		}},
 		Files: []text.File{{Name: "label.pdf", Data: []byte("x")}},
 	}
-	const letter = "Dear Greta,\n\nhere is the label.\n[large.mp4]\n"
+	const letter = written + "\n[large.mp4]\n"
 	for template, want := range map[string]string{
 		"": letter + "\nYour shop\n",
 

@@ -20,6 +20,7 @@ type Message struct {
 	Author    string // empty = the customer, who gave no name
 	Customer  bool
 	Automatic bool
+	Bot       bool
 	Cc, Bcc   []string // of an agent's message: who gets a copy
 	InCopy    string   // address of somebody in copy who has written it in place of the customer
 	Text      string
@@ -55,6 +56,7 @@ func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 			m.Cc, m.Bcc = p.People.GetCc(), p.People.GetBcc()
 			if e.By.IsBot() {
 				m.Author += " (bot)"
+				m.Bot = true
 			}
 		} else if p.People.GetInCopy() {
 			m.InCopy = p.People.From
@@ -70,6 +72,9 @@ func (m *Mail) messages(o markup.Renderer, w words) string {
 	for i := range m.Messages {
 		x := &m.Messages[i]
 		body := m.body(o, x)
+		if m.Kind == Reply && x.Bot { // the reader has to know that no person has written it
+			body += "\n" + o.Element("div", o.Text(line(x.Author)))
+		}
 		block := `<div dir="` + directionOf(x.Text, directionOf(w.hello, "ltr")) + `" style="`
 		switch {
 		case m.Kind == Reply && o.HTML:

@@ -26,7 +26,7 @@ func (d Derive) IsRatingID(messageID string) bool {
 // ratingParagraphs returns the text of an e-mail that asks for a rating. It does not use the
 // inbox's template, which is written to announce messages.
 func (m *Mail) ratingParagraphs(o markup.Renderer) []string {
-	language, w := wordsOf(m.Language)
+	language, w := m.words()
 	r := ratingLanguages[language]
 	rating := conversation.RatingWordsIn(language)
 	all := []string{

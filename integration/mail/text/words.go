@@ -65,15 +65,8 @@ var languages = map[string]words{
 
 var languageTags = slices.Sorted(maps.Keys(languages))
 
-// BestLanguage returns the first of two languages in which there are texts, such as de for de-AT,
-// or else English.
-func BestLanguage(language, fallback string) string {
-	best, _ := locale.Match(languageTags, language, fallback, "en")
-	return best
-}
-
-// wordsOf returns the best language for a recipient's tag, and its texts.
-func wordsOf(language string) (string, words) {
-	best := BestLanguage(language, "en")
+// words returns the best language for the recipient, such as de for de-AT, and its texts.
+func (m *Mail) words() (string, words) {
+	best, _ := locale.Match(languageTags, m.Language, m.Fallback, "en")
 	return best, languages[best]
 }
