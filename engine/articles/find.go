@@ -49,7 +49,8 @@ func (s *State) find(c *art.Find, config *centre.Config) *art.Reply {
 	}
 	found = s.inCategory(found, c)
 	if strings.TrimSpace(spelling.Search(c.Query)) == "" {
-		found = slices.DeleteFunc(found, func(a *article) bool { return a.key <= string(c.After) })
+		after := s.keyOfCursor(c.After)
+		found = slices.DeleteFunc(found, func(a *article) bool { return a.key <= after })
 		slices.SortFunc(found, byTitle)
 	} else {
 		found = s.search(found, s.inCategory(readable, c), c)

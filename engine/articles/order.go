@@ -36,4 +36,15 @@ func (s *State) sortKey(title string, id []byte) string {
 	return string(key) + "\x00\x00" + string(id) // the zeros put a title before a longer one
 }
 
+// keyOfCursor returns the sort key that a cursor stands for. Release 0.5.0 has made cursors of the
+// folded title, one zero and the id.
+func (s *State) keyOfCursor(cursor []byte) string {
+	const idLength = 16
+	end := len(cursor) - idLength - 1
+	if end < 1 || cursor[end] != 0 || cursor[end-1] == 0 {
+		return string(cursor)
+	}
+	return s.sortKey(string(cursor[:end]), cursor[end+1:])
+}
+
 func byTitle(a, b *article) int { return strings.Compare(a.key, b.key) }

@@ -29,4 +29,8 @@ func TestArticlesAreListedAsReadersExpect(t *testing.T) {
 	if !slices.Equal(got, want) {
 		t.Errorf("got %s", strings.Join(got, " | "))
 	}
+	ofRelease5 := append([]byte("step 100\x00"), slices.Repeat([]byte{0xff}, 16)...)
+	if got := titles(do(t, s, event.System, find("", ofRelease5, 1))); got != "Steps" {
+		t.Errorf("after an old cursor: %s", got)
+	}
 }

@@ -93,7 +93,8 @@ func (s *Set) Expected(language string, check func(*Question) error) ([]int, err
 	for n, q := range s.Questions {
 		named := byID[q.Article]
 		if len(named) == 0 && strings.Contains(q.Article, "/articles/") {
-			named = byID[path.Base(q.Article)]
+			article, _, _ := strings.Cut(path.Base(q.Article), "-") // the title may follow the id
+			named = byID[article]
 		}
 		if len(named) == 0 {
 			named = byTitle[fold(q.Article)]
