@@ -120,3 +120,28 @@ func isVivid(colour string) bool {
 	}
 	return highest-lowest >= minSpread
 }
+
+// warnings has the losses that can change the meaning of an imported page.
+var warnings = map[LossKind]string{
+	LostSymbol:    "a symbol is not known",
+	LostChange:    "a tracked change is accepted",
+	LostTable:     "a table becomes paragraphs",
+	LostNumbering: "a list gets other numbers",
+	LostFormula:   "a formula loses its layout",
+	LostObject:    "a drawing, a player or a field is left out",
+}
+
+// Warnings describes the losses that an import names.
+func (r Result) Warnings() (all []string) {
+	for _, loss := range r.Losses {
+		text := warnings[loss.Kind]
+		if text == "" {
+			continue
+		}
+		if loss.Example != "" {
+			text += ", first at " + strconv.Quote(loss.Example)
+		}
+		all = append(all, text)
+	}
+	return all
+}

@@ -1,6 +1,7 @@
 package htmlconv
 
 import (
+	"regexp"
 	"slices"
 
 	"github.com/JohannesKaufmann/dom"
@@ -75,10 +76,16 @@ func placeCells(rows []*html.Node) [][]*html.Node {
 	return grid
 }
 
+// amount matches a number, also with a currency or a unit.
+var amount = regexp.MustCompile(`^\PL*(?:\p{Lu}{3} ?)?\d\PL*\pL{0,4}\.?$`)
+
 // isWideText reports whether a cell is no value of the columns that it covers. It is then a
 // heading across the whole table, or a text of Excel that runs over its empty neighbours.
 func isWideText(cell *html.Node, width int) bool {
-	return numberOr(attribute(cell, "colspan"), 1) == width || style(cell, "mso-ignore") != ""
+	if numberOr(attribute(cell, "colspan"), 1) == width && !amount.MatchString(plainText(cell)) {
+		return true
+	}
+	return style(cell, "mso-ignore") != ""
 }
 
 // clone returns a deep copy of a node, and adds its size to a sum.

@@ -188,3 +188,18 @@ func TestCopiesOfMergedCellsAreBounded(t *testing.T) {
 		t.Errorf("%d bytes, and the losses %q", len(text), losses)
 	}
 }
+
+func TestNumbersKeepTheirMeaning(t *testing.T) {
+	const head = "<table><tr><th>Standard<th>Express<tr><td colspan=2>"
+	for source, want := range map[string]string{
+		"10<sup>2 + n</sup>":  "10² ⁺ ⁿ",
+		"10<sup>‑3</sup>":     "10⁻³",
+		"19<sup>1 2</sup>":    "19¹ ²",
+		head + "19.00 €":      "| 19.00 € | 19.00 € |",
+		head + "Prices, 2027": "| Prices, 2027 |  |",
+	} {
+		if got, _ := paste(t, source); !strings.HasSuffix(got, want) {
+			t.Errorf("%s: got %q", source, got)
+		}
+	}
+}

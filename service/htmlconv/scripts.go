@@ -17,20 +17,20 @@ type script struct {
 
 var (
 	superscript = script{
-		plain:   []rune("0123456789+-−–=(), abcdefghijklmnoprstuvwxyz"),
-		shifted: []rune("⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁻⁼⁽⁾, ᵃᵇᶜᵈᵉᶠᵍʰⁱʲᵏˡᵐⁿᵒᵖʳˢᵗᵘᵛʷˣʸᶻ"),
+		plain:   []rune("0123456789+-−–‑=(), abcdefghijklmnoprstuvwxyz"),
+		shifted: []rune("⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁻⁻⁼⁽⁾, ᵃᵇᶜᵈᵉᶠᵍʰⁱʲᵏˡᵐⁿᵒᵖʳˢᵗᵘᵛʷˣʸᶻ"),
 		sign:    "^",
 	}
 	subscript = script{
-		plain:   []rune("0123456789+-−–=(), aehijklmnoprstuvx"),
-		shifted: []rune("₀₁₂₃₄₅₆₇₈₉₊₋₋₋₌₍₎, ₐₑₕᵢⱼₖₗₘₙₒₚᵣₛₜᵤᵥₓ"),
+		plain:   []rune("0123456789+-−–‑=(), aehijklmnoprstuvx"),
+		shifted: []rune("₀₁₂₃₄₅₆₇₈₉₊₋₋₋₋₌₍₎, ₐₑₕᵢⱼₖₗₘₙₒₚᵣₛₜᵤᵥₓ"),
 		sign:    "_",
 	}
 )
 
 var (
 	// term matches an exponent, an index or the numbers of footnotes.
-	term = regexp.MustCompile(`^(?:[\dA-Za-z+−–=().,/-]|, ){1,20}$`)
+	term = regexp.MustCompile(`^(?:[\dA-Za-z+−–=().,/-]|, ){1,20}$|^[\d+−–‑-].{0,19}$`)
 	// word matches what is clear without its position, as the end of "1st" is.
 	word = regexp.MustCompile(`^[A-Za-z]{2,}|^[.,]+$`)
 )

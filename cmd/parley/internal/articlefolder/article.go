@@ -82,7 +82,7 @@ func (c *conversion) convert(text string) (htmlconv.Result, []sitemarkup.Mark, e
 	o := htmlconv.Options{Picture: c.picture, Link: c.link, Title: c.takeTitle, Page: true}
 	if hasType(c.file, htmlTypes) {
 		converted, err := htmlconv.Convert(c.withoutConfluence(text), o)
-		c.nameLosses(converted.Losses)
+		c.article.Problems = append(c.article.Problems, converted.Warnings()...)
 		return converted, sitemarkup.Leftovers(text, converted.Text, true), err
 	}
 	o.Page = false
@@ -98,28 +98,6 @@ func (c *conversion) convert(text string) (htmlconv.Result, []sitemarkup.Mark, e
 		unknown = sitemarkup.Leftovers(text, converted.Text, false)
 	}
 	return converted, unknown, err
-}
-
-// lossTexts has the losses that can change the meaning of a page and are not named otherwise.
-var lossTexts = map[htmlconv.LossKind]string{
-	htmlconv.LostSymbol:    "a symbol is not known",
-	htmlconv.LostChange:    "a tracked change is accepted",
-	htmlconv.LostTable:     "a table becomes paragraphs",
-	htmlconv.LostNumbering: "a list gets other numbers",
-	htmlconv.LostFormula:   "a formula loses its layout",
-	htmlconv.LostObject:    "a drawing, a player or a field is left out",
-}
-
-func (c *conversion) nameLosses(losses []htmlconv.Loss) {
-	for _, loss := range losses {
-		switch text := lossTexts[loss.Kind]; {
-		case text == "":
-		case loss.Example == "":
-			c.problem("%s", text)
-		default:
-			c.problem("%s, first at %q", text, loss.Example)
-		}
-	}
 }
 
 // include returns the text of a Markdown file of the folder.

@@ -143,6 +143,9 @@ func (a *account) article(from sourceArticle) (parts []Record) {
 		a.problem("articles: %q is left out: %v", from.title, err)
 		return nil
 	}
+	for _, warning := range converted.Warnings() {
+		a.problem("articles: in %q, %s", from.title, warning)
+	}
 	language := cmp.Or(locale.Normalize(from.locale), from.locale)
 	for titles, rest := (distinctNames{}), converted.Text; len(parts) == 0 || !spelling.Blank(rest); {
 		part := protocol.Article{Title: titles.name(from.title, maxName), Language: language, State: state}
