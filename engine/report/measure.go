@@ -226,7 +226,9 @@ func (m *measuring) replied(by event.Author) {
 		m.ProgramReplied = true
 		return
 	}
-	if m.Ticket && len(m.Wrote) == 0 && !m.BeganByAgent {
+	// An import names the customer as the author of each start.
+	beganByAgent := m.BeganByAgent || m.importedAt != 0 && m.at == m.Began
+	if m.Ticket && len(m.Wrote) == 0 && !beganByAgent {
 		m.add(Kind_TICKET_REPLIED, m.at-m.Began).Agent = by.ID.Bytes()
 	}
 	if !m.hasWritten(by.ID) { // a rating counts for all agents who have written to the customer

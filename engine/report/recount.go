@@ -102,7 +102,8 @@ func (r *recount) measureAssignment(i int) {
 }
 
 func (r *recount) measureReply(i int) {
-	if !r.isChat(i) && r.last(i, r.replies) < 0 && !r.history[0].By.IsAgent() {
+	importedStart := r.history[i].Imported.GetWrittenAt() != 0 && r.between(r.began(i), i) == 0
+	if !r.isChat(i) && r.last(i, r.replies) < 0 && !r.history[0].By.IsAgent() && !importedStart {
 		r.add(i, Kind_TICKET_REPLIED, r.between(r.began(i), i)).Agent = r.history[i].By.ID.Bytes()
 	}
 	asked, held := r.asksSince(i), r.heldSince(i)
