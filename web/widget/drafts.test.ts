@@ -53,7 +53,8 @@ test('a page that has not shown a draft removes it, as when the start of the pre
 
 test.each([
   ['replaces', ['O', 'OK'], 'My address'],
-  ['deletes', ['', 'OK'], 'My address'],
+  ['deletes', ['My addres', 'M', '', 'OK'], 'My address'],
+  ['overwrites', ['M', 'Maybe'], 'My address'],
   ['continues', ['My address is new'], ''],
   ['does not change', [], ''],
 ])('a later tab %s the draft of an open one, and sends', (_, edits, left) => {

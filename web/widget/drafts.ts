@@ -10,6 +10,8 @@ export class Drafts {
   #prefix: string;
   /** The texts of this tab. */
   #own = new Map<string, string>();
+  /** The texts that this tab has begun with, as long as it continues them. */
+  #inherited = new Map<string, string>();
 
   constructor(store: Store, prefix: string) {
     this.#store = store;
@@ -26,18 +28,20 @@ export class Drafts {
     const own = this.get(name);
     const others = this.#stored(name).filter((one) => one !== own && one !== text);
     this.#own.set(name, text);
+    this.#inherited.delete(name);
     this.#write(name, text ? [text, ...others] : others);
   }
 
   /** Sets a text that the visitor has typed. */
   edit(name: string, text: string): void {
-    const before = this.get(name);
+    const inherited = this.#inherited.get(name) ?? this.get(name);
+    const continues = text.startsWith(inherited);
     this.set(name, text);
+    this.#inherited.set(name, continues ? inherited : '');
+    if (continues) return;
     // Only the storage event of this entry is needed.
-    if (before && text[0] !== before[0]) {
-      this.#store.set(`${this.#prefix}replaced`, JSON.stringify([name, before]));
-      this.#store.remove(`${this.#prefix}replaced`);
-    }
+    this.#store.set(`${this.#prefix}replaced`, JSON.stringify([name, inherited]));
+    this.#store.remove(`${this.#prefix}replaced`);
   }
 
   /** Handles a change that another tab has made to the store. */
@@ -51,6 +55,7 @@ export class Drafts {
   /** Removes the texts of all tabs. */
   erase(name: string): void {
     this.#own.delete(name);
+    this.#inherited.delete(name);
     this.#write(name, []);
   }
 
