@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { desk } from './lib/consoleFixture.mjs';
-import { until } from './lib/listen.mjs';
 
 let place;
 let one;
@@ -26,14 +25,13 @@ test('the wall keeps its layout with tickets and a queue that is late and closed
   assert.ok(await page.locator('.wallq').evaluate((at) => at.scrollWidth <= at.clientWidth));
 });
 
-test('the duration in the list counts seconds', async () => {
+test('the duration in the list names its unit', async () => {
   const { page } = one;
   await page.getByRole('link', { name: 'All conversations' }).click();
-  const seen = new Set();
-  await until(
-    async () => seen.add(await page.locator('.arow', { hasText: 'Priya' }).locator('.du').textContent()).size === 3,
-    'three durations',
-  );
+  await page
+    .locator('.arow', { hasText: 'Priya' })
+    .locator('.du', { hasText: /^\d+ mins?$/ })
+    .waitFor();
 });
 
 test('the wall does not say that there are no agents before it knows them', async () => {

@@ -81,7 +81,7 @@ test('a ticket that the agent creates for herself is on hold, and shows her repl
   await page.locator('.thead').getByText('On hold').waitFor();
   await page.getByText('Not verified', { exact: true }).waitFor({ state: 'attached' });
   await box.fill('It is on its way');
-  await box.press('Enter');
+  await box.press('Control+Enter');
   // A later event, so that the reply is not the one that is shown while it is being sent.
   await until(() => one.line.sent('send').length > 0, 'the reply is sent');
   await one.centre.agents.Ines.call('note', { conv: one.line.sent('send')[0].conv, text: 'Approved' });

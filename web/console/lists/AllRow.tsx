@@ -96,6 +96,12 @@ export function AllRow({
             <TimeLeft row={row} />
           </span>
         )}
+        {row.subject && row.last && (
+          <span className={has('subject') ? 'off' : undefined}>
+            <bdi>{row.subject}</bdi>
+            {' · '}
+          </span>
+        )}
         {by && <bdi>{by}</bdi>}
         {row.last?.file && (
           <>

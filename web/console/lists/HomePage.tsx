@@ -151,8 +151,9 @@ function useWaits(): All {
   const self = live.session.agent.id;
   const me = useLiveState((s) => s.me);
   const queues = useLiveState((s) => s.queues);
+  const known = useLiveState((s) => s.rows);
   useWatchOfWaiting();
-  const hasTickets = useLiveState((s) => [...s.rows.values()].some((r) => r.kind === 'ticket' && owns(r, self)));
+  const hasTickets = [...known.values()].some((r) => r.kind === 'ticket' && owns(r, self));
   const tickets = [
     useTickets({ status: 'new' }),
     useTickets(hasTickets ? { owner: self, status: 'open' } : null),
@@ -162,8 +163,9 @@ function useWaits(): All {
   if (!tickets[0] || !returned) return { of: null, more: false };
   // A ticket whose status changes can be in two lists for a moment.
   const rows = new Map([...tickets.flatMap((page) => page?.rows ?? []), ...returned].map((r) => [r.conv, r]));
+  const all = waits([...rows.values()], me?.mentions ?? [], self, queues, lookedAt(live), leftAt(live));
   return {
-    of: waits([...rows.values()], me?.mentions ?? [], self, queues, lookedAt(live), leftAt(live)),
+    of: all.map((one) => ({ ...one, text: one.text ?? known.get(one.conv)?.name })),
     more: tickets.some((page) => page?.more),
   };
 }

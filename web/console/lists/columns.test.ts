@@ -19,7 +19,7 @@ test.each([
 
 test('the columns stand in a row in their order', () => {
   expect(gridOf(columnsOf(new URLSearchParams(), ['idle', 'name'], []))).toBe(
-    '"av id name st" auto "av id last st" auto / 32px 84px minmax(200px, 1fr) 110px',
+    '"av id name st" auto "av id last st" auto / 32px 84px minmax(180px, 1fr) 110px',
   );
 });
 

@@ -14,9 +14,9 @@ export interface Column<Name = Key | Attribute> {
 }
 
 const BUILT_IN: readonly Column<Key>[] = [
-  { id: 'name', name: 'colCustomer', area: 'name', width: 'minmax(200px, 1fr)' },
-  { id: 'subject', name: 'colSubject', area: 'sj', width: 'minmax(0, 1.5fr)' },
-  { id: 'due', name: 'colDue', area: 'due', width: '148px' },
+  { id: 'name', name: 'colCustomer', area: 'name', width: 'minmax(180px, 1fr)' },
+  { id: 'subject', name: 'colSubject', area: 'sj', width: 'minmax(160px, 1.5fr)' },
+  { id: 'due', name: 'colDue', area: 'due', width: 'minmax(0, 148px)' },
   { id: 'email', name: 'colEmail', area: 'em', width: 'minmax(0, 190px)' },
   { id: 'served', name: 'colServed', area: 'who', width: 'minmax(0, 190px)' },
   { id: 'started', name: 'colStarted', area: 'su', width: '96px' },
@@ -26,8 +26,8 @@ const BUILT_IN: readonly Column<Key>[] = [
   { id: 'comment', name: 'colComment', area: 'cm', width: 'minmax(0, 1.5fr)' },
 ];
 
-const USUAL = ['name', 'email', 'served', 'started', 'duration', 'idle'];
-const OF_TICKETS = ['name', 'subject', 'due', 'served', 'idle'];
+const DEFAULT_COLUMNS = ['name', 'email', 'served', 'started', 'duration', 'idle'];
+const TICKET_COLUMNS = ['name', 'subject', 'due', 'served', 'idle'];
 
 /** The columns that can be chosen. attributes are those of the centre. */
 export function availableColumns(attributes: readonly Attribute[]): Column[] {
@@ -59,7 +59,7 @@ export function columnsOf(at: URLSearchParams, chosen: readonly string[], attrib
   const available = availableColumns(attributes);
   const find = (ids: readonly string[]) => [...new Set(ids)].flatMap((id) => available.find((c) => c.id === id) ?? []);
   const found = find(columnsIn(at)?.split(',') ?? chosen);
-  if (found.length === 0) return find(at.get('kind') === 'ticket' ? OF_TICKETS : USUAL);
+  if (found.length === 0) return find(at.get('kind') === 'ticket' ? TICKET_COLUMNS : DEFAULT_COLUMNS);
   return found.some(({ id }) => id === 'name') ? found : [BUILT_IN[0]!, ...found];
 }
 

@@ -6,6 +6,9 @@ import { type Choice, choiceOf, heightOf, type Metric, queryOf } from './report'
 import { useReports } from './useReports';
 import { valueText } from './valueText';
 
+/** A cluster that is not upgraded yet refuses a request with this metric. */
+const NEWEST = 'ticket_first_reply';
+
 /** The period, filters and options of a report, without its metric and grouping. */
 function filtersOf(choice: Choice, zone: string) {
   const { metric: _, by: _by, interval: _interval, attribute: _attribute, ...filters } = queryOf(choice, zone);
@@ -23,7 +26,13 @@ export function Totals({ choice, zone, now }: { choice: Choice; zone: string; no
     metric === choice.metric ||
     JSON.stringify(filtersOf(choiceOf(searchFor(metric, search), now, zone), zone)) === JSON.stringify(filters);
   const body = { metrics: all.filter((metric) => metric !== 'states' && hasFilters(metric)), ...filters } as Request;
-  const { result } = useReports(body, async (ask) => (body.metrics.length > 0 ? ask(body) : undefined));
+  const { result } = useReports(body, async (ask) => {
+    if (body.metrics.length === 0) return undefined;
+    return ask(body).catch((error: unknown) => {
+      if (!body.metrics.includes(NEWEST)) throw error;
+      return ask({ ...body, metrics: body.metrics.filter((metric) => metric !== NEWEST) });
+    });
+  });
   const total = (metric: Metric) => {
     const report = result?.value?.reports.find(({ definition }) => definition.metric === metric);
     if (!report) return '';

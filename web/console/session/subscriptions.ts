@@ -226,6 +226,10 @@ export class Subscriptions {
       return this.#send(entry);
     } else if (result.error?.code === 'unknown_field' && version) {
       return this.#send(entry); // release 0.4.0
+    } else if (result.error?.code === 'unknown_field' && 'with_attributes' in (request.body ?? {})) {
+      const { with_attributes: _, ...body } = request.body as Record<string, unknown>;
+      entry.request = { ...request, body };
+      return this.#send(entry); // release 0.5.0
     }
     this.#publish(entry, result);
   }

@@ -3,7 +3,7 @@ import { FileName } from '../ui/FileName';
 import { Icon } from '../ui/Icon';
 import { Excerpt } from './Excerpt';
 import { Problem } from './Field';
-import { filesOf, NOTHING, type Selection, withMessages } from './forwardForm';
+import { filesOf, NOTHING, type Selection, wholeMessage, withMessages } from './forwardForm';
 import { t } from './locales';
 import type { Message, useMessages } from './useMessages';
 
@@ -23,7 +23,7 @@ export function MessagePicker({ history, selection, change }: Choice & { history
       </button>
       <ul className="side-picker">
         {history.list.toReversed().map((message) => (
-          <Entry key={message.seq} message={message} selection={selection} change={change} />
+          <Entry key={message.seq} message={message} all={history.list} selection={selection} change={change} />
         ))}
       </ul>
       {history.loadEarlier && (
@@ -36,14 +36,21 @@ export function MessagePicker({ history, selection, change }: Choice & { history
   );
 }
 
-function Entry({ message, selection: { messages, files }, change }: Choice & { message: Message }) {
+interface EntryProps extends Choice {
+  message: Message;
+  all: readonly Message[];
+}
+
+function Entry({ message, all, selection: { messages, files }, change }: EntryProps) {
   const { seq, body } = message;
-  const otherFiles = files.filter((file) => file.seq !== seq);
-  const select = (on: boolean) =>
+  const select = (on: boolean) => {
+    const whole = wholeMessage(all, seq);
+    const otherFiles = files.filter((file) => !whole.some((part) => part.seq === file.seq));
     change({
       messages: on ? [...messages, seq] : messages.filter((one) => one !== seq),
-      files: on ? [...otherFiles, ...filesOf(message)] : otherFiles,
+      files: on ? [...otherFiles, ...whole.flatMap(filesOf)] : otherFiles,
     });
+  };
   return (
     <li>
       {body.text === '' ? (

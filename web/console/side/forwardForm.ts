@@ -70,7 +70,7 @@ export function wholeMessage(messages: readonly Message[], seq: number | undefin
   for (const message of messages.slice(messages.indexOf(first) + 1)) {
     const { from, via, text, people } = message.body;
     if (from.kind !== 'customer' && from.kind !== 'agent') continue;
-    if (via !== 'email' || text !== '' || people?.to?.length) break;
+    if (via !== 'email' || text !== '' || people?.to?.length || isInternal(message) !== isInternal(first)) break;
     whole.push(message);
   }
   return whole;

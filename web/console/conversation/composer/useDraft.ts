@@ -91,6 +91,7 @@ export function useDraft(conv: string, mode: Mode, own: boolean, wanted: Mode): 
         setTexts((old) => ({ ...old, only: live.drafts.only(conv) }));
       for (const m of MODES) {
         const ofText = e.key === live.drafts.name(conv, m);
+        // Another tab has sent its own text, which had taken the place of this one's in the store.
         if (ofText && e.newValue === null && !follows(m) && latest.current[m] !== '') keep();
         if (!e.key?.startsWith(live.drafts.name(conv, m)) || !follows(m)) continue;
         edited.current[m] = false;

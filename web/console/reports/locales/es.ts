@@ -114,7 +114,7 @@ export const words = {
     waiting: 'Tiempo de espera',
     service_level: 'Nivel de servicio',
     abandoned: 'Abandonadas',
-    first_response: 'Primera respuesta',
+    first_response: 'Primera respuesta en chats',
     ticket_first_reply: 'Primera respuesta en tickets',
     handling: 'Tiempo de atención',
     resolution: 'Tiempo de resolución',

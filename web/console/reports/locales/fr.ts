@@ -115,7 +115,7 @@ export const words = {
     waiting: 'Temps d’attente',
     service_level: 'Niveau de service',
     abandoned: 'Abandonnées',
-    first_response: 'Première réponse',
+    first_response: 'Première réponse aux chats',
     ticket_first_reply: 'Première réponse aux tickets',
     handling: 'Temps de traitement',
     resolution: 'Temps de résolution',

@@ -113,7 +113,7 @@ export const words = {
     waiting: 'Czas oczekiwania',
     service_level: 'Poziom obsługi',
     abandoned: 'Porzucone',
-    first_response: 'Pierwsza odpowiedź',
+    first_response: 'Pierwsza odpowiedź w czatach',
     ticket_first_reply: 'Pierwsza odpowiedź w zgłoszeniach',
     handling: 'Czas obsługi',
     resolution: 'Czas do rozwiązania',

@@ -400,7 +400,8 @@ export const words = {
     'inbox.mail_messages.doc':
       'Wie viele ungelesene Antworten eine E-Mail höchstens hat. Die übrigen folgen in der nächsten.',
     'inbox.mail_text': 'E-Mail-Vorlage',
-    'inbox.mail_text.hint': 'Der Text jeder E-Mail. Die Teile in geschweiften Klammern werden ausgefüllt. Ohne Vorlage hat die Antwort auf ein Ticket nur ihren Text und die Signatur.',
+    'inbox.mail_text.hint':
+      'Der Text jeder E-Mail. Die Teile in geschweiften Klammern werden ausgefüllt. Ohne Vorlage hat die Antwort auf ein Ticket nur ihren Text und die Signatur.',
     'inbox.mail_text.doc':
       'Text jeder E-Mail dieses Posteingangs. Die Teile in Klammern werden in der Sprache des Kunden ausgefüllt: {hello}, {intro}, {messages}, {link}, {answer}, {signature}.',
     'inbox.mail_signature': 'E-Mail-Signatur',

@@ -394,7 +394,8 @@ export const words = {
     'inbox.mail_messages.doc':
       'Cuántas respuestas sin leer tiene un correo como máximo. Las demás van en el siguiente.',
     'inbox.mail_text': 'Plantilla de correo',
-    'inbox.mail_text.hint': 'El texto de cada correo. Las partes entre llaves se rellenan. Sin plantilla, la respuesta a un ticket solo lleva su texto y la firma.',
+    'inbox.mail_text.hint':
+      'El texto de cada correo. Las partes entre llaves se rellenan. Sin plantilla, la respuesta a un ticket solo lleva su texto y la firma.',
     'inbox.mail_text.doc':
       'Texto de cada correo de esta bandeja de entrada. Las partes entre llaves se rellenan en el idioma del cliente: {hello}, {intro}, {messages}, {link}, {answer}, {signature}.',
     'inbox.mail_signature': 'Firma de correo',

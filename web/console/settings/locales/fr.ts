@@ -405,7 +405,8 @@ export const words = {
     'inbox.mail_messages.doc':
       'Nombre maximal de réponses non lues dans un e-mail. Les autres suivent dans le prochain.',
     'inbox.mail_text': 'Modèle d’e-mail',
-    'inbox.mail_text.hint': 'Le texte de chaque e-mail. Les parties entre accolades sont remplies. Sans modèle, la réponse à un ticket ne contient que son texte et la signature.',
+    'inbox.mail_text.hint':
+      'Le texte de chaque e-mail. Les parties entre accolades sont remplies. Sans modèle, la réponse à un ticket ne contient que son texte et la signature.',
     'inbox.mail_text.doc':
       'Texte de chaque e-mail de cette boîte de réception. Les parties entre accolades sont remplies dans la langue du client : {hello}, {intro}, {messages}, {link}, {answer}, {signature}.',
     'inbox.mail_signature': 'Signature d’e-mail',

@@ -385,7 +385,8 @@ export const words = {
     'inbox.mail_messages': 'Wiadomości w jednym e-mailu',
     'inbox.mail_messages.doc': 'Ile nieprzeczytanych odpowiedzi może mieć jeden e-mail. Pozostałe są w następnym.',
     'inbox.mail_text': 'Szablon e-maila',
-    'inbox.mail_text.hint': 'Treść każdego e-maila. Części w nawiasach klamrowych są uzupełniane. Bez szablonu odpowiedź na zgłoszenie zawiera tylko treść i podpis.',
+    'inbox.mail_text.hint':
+      'Treść każdego e-maila. Części w nawiasach klamrowych są uzupełniane. Bez szablonu odpowiedź na zgłoszenie zawiera tylko treść i podpis.',
     'inbox.mail_text.doc':
       'Treść każdego e-maila tej skrzynki. Części w nawiasach są uzupełniane w języku klienta: {hello}, {intro}, {messages}, {link}, {answer}, {signature}.',
     'inbox.mail_signature': 'Podpis e-maila',
