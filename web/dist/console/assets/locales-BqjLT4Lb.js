@@ -1,1 +1,0 @@
-import{_ as e}from"./i18n-C--v57Gb.js";var{t}=e();export{t};

@@ -1,1 +1,0 @@
-import{Ai as e,Dr as t,Er as n,Si as r,ki as i}from"./first-CKPNZh1t.js";function a(a){let{id:o,role:s}=i().session.agent;return e(({current:e,rows:i,queues:c})=>{let l=i.get(a);return!l||l.deleted_at||e!==a||!r(`conversation.forward`)?!1:s!==`agent`||l.owner?.id===o||t(l,o)||n(c,l)})}export{a as t};

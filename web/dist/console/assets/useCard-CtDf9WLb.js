@@ -1,1 +1,0 @@
-import{un as e,y as t}from"./first-CKPNZh1t.js";function n(n){let{value:r,error:i,refresh:a}=t(`card`,{contact:n});return{card:r??null,problem:i?e(i):``,missing:i?.code===`not_found`,again:a}}export{n as t};

@@ -1,1 +1,0 @@
-import{y as e}from"./first-CKPNZh1t.js";function t(t,n){return e(`list`,t&&{...t,count_limit:1},{...n,fields:[`rows`]})}export{t};

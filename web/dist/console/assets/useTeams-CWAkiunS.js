@@ -1,1 +1,0 @@
-import{Ai as e}from"./first-CKPNZh1t.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
