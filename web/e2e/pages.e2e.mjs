@@ -100,7 +100,8 @@ for (const [title, check] of [
       assert.equal((await fetch(one.url + address, { method: 'HEAD' })).status, 200, `the server has ${address}`);
       await show(address);
       // An unknown address leads to the first page. A saved view leads to the list with its filters.
-      const expected = address.replace(/^\/views\/.*/, '/all').split('?')[0];
+      const path = address.replace(/^\/views\/.*/, '/all').split('?')[0];
+      const expected = path === '/mentions' ? '/home' : path;
       assert.ok(page.url().startsWith(one.url + expected), `${address} leads to ${page.url()}`);
       await check(one, address);
       const tabs = page.locator(`a[href^="/settings/inboxes/${one.ids.shop}/"]`);

@@ -181,7 +181,7 @@ test('reports group and filter by attributes, and say which ones they cannot use
     .waitFor();
 
   await page.getByRole('link', { name: /^Outcome/ }).click();
-  await page.getByRole('link', { name: 'Repeat contacts 14.3%' }).click();
+  await page.getByRole('link', { name: 'Repeat contacts' }).click();
   await page.locator('.rep-figure .total', { hasText: '14.3%' }).waitFor();
   await page.getByText('The last seven days are not final').waitFor();
 
