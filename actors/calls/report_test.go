@@ -227,7 +227,12 @@ func (d *reportDay) play(steps int) {
 		time.Sleep(time.Duration(d.dice.IntN(20)) * time.Millisecond)
 		if len(d.convs) < 8 || d.dice.IntN(12) == 0 {
 			contact := threenodes.ContactRef(len(d.convs))
-			reply := d.ask(contact, event.Customer(contact.ID), d.StartCommand(len(d.convs), "hello")).Reply.(*ctc.Reply)
+			start := d.StartCommand(len(d.convs), "hello")
+			if len(d.convs)%4 == 3 {
+				ticket := start.GetStart()
+				ticket.Kind, ticket.Email, ticket.Subject = conv.Kind_KIND_TICKET, "cora@example.org", "Tent"
+			}
+			reply := d.ask(contact, event.Customer(contact.ID), start).Reply.(*ctc.Reply)
 			d.convs = append(d.convs, id.Ref{Kind: id.Conversation, ID: id.FromBytes(reply.Conversation)})
 			continue
 		}
