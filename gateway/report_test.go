@@ -46,6 +46,7 @@ func TestReportsAreThoseOfTheLog(t *testing.T) {
 				h.busy(rand.New(rand.NewPCG(seed, 2)), supervisor, 150, func(convs []string) {
 					clear(seen)
 					for _, m := range report.Metrics {
+						h.pass(100 * time.Millisecond) // a socket may send 50 commands a second
 						for _, by := range []string{"", "queue", "agent", "style", "hour"} {
 							q := protocol.Report{Metric: m.Name, By: by, Since: since.UnixMilli(), Until: since.Add(30 * time.Minute).UnixMilli()}
 							// This centre has no bot and no merges, and the test recounts no contacts.
@@ -57,7 +58,11 @@ func TestReportsAreThoseOfTheLog(t *testing.T) {
 								q.Interval = "15m"
 							}
 							var got protocol.ReportOK
-							h.ok(json.Unmarshal(supervisor.call("report", q).OK, &got))
+							answer := supervisor.call("report", q)
+							if answer.Error != nil {
+								t.Fatalf("%s by %q: %+v", m.Name, by, answer.Error)
+							}
+							h.ok(json.Unmarshal(answer.OK, &got))
 							want := recounted(h, convs, q)
 							if !reflect.DeepEqual(got.Rows, want.Rows) {
 								t.Fatalf("%s by %q: %+v\nthe log says %+v", m.Name, by, got.Rows, want.Rows)
