@@ -266,8 +266,9 @@ func (c *core) invitationUntil() int64 {
 	return first
 }
 
-// invitationOver ends the invitations that nobody has answered until a time.
-func (d *draft) invitationOver(due int64) {
+// invitationOver ends the unanswered invitations that have the earliest deadline.
+func (d *draft) invitationOver() {
+	due := d.invitationUntil()
 	for _, i := range d.invitations {
 		if i.Until == due {
 			d.endInvitation(i, conv.OfferEnd_LAPSED)

@@ -128,21 +128,11 @@ func Type() entity.Type {
 
 // Wake is the earliest deadline, zero when none is armed.
 func (s *State) Wake() time.Time {
-	ms := s.deadline()
+	ms := s.nextDeadline().at
 	if ms == 0 {
 		return time.Time{}
 	}
 	return time.UnixMilli(ms).UTC()
-}
-
-func (c *core) deadline() int64 {
-	var first int64
-	for _, d := range [...]int64{c.unreadAt, c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.reviewDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.ratingDeadline(), c.deliveryDeadline(), c.replyDeadline(), c.silenceDeadline(), c.botDeadline(), c.eraseDeadline(), c.ruleDeadline(), c.targetDeadline()} {
-		if d != 0 && (first == 0 || d < first) {
-			first = d
-		}
-	}
-	return first
 }
 
 // waitDeadline is the end of the longest wait while the conversation is in the queue without an open offer. An agent who has an

@@ -9,19 +9,65 @@ import (
 	"parley/engine/msg/que"
 )
 
-// deadlines is the number of deadlines that a state can have. One wake-up handles each of them at most twice.
-const deadlines = 20 + maxInvitations
+// maxWakeSteps only limits the effect of a mistake in a rule. A wake-up handles each deadline and
+// each invitation at most twice.
+const maxWakeSteps = 100
 
-// wake handles all deadlines that have passed, the earliest first. Each step clears its deadline or ends the conversation;
-// the bound only limits the effect of a mistake in a rule.
+// deadline is a time at which a conversation acts by itself.
+type deadline struct {
+	at     int64 // Unix milliseconds; 0 = not armed
+	expire func(*draft)
+}
+
+// nextDeadline returns the earliest deadline, or zero if none is armed. Of those with the same
+// time, it returns the first in the table. Every message reads the table, so it holds times and
+// not functions that return them.
+func (c *core) nextDeadline() (first deadline) {
+	table := [...]deadline{
+		{c.closeAt, (*draft).closeByTimer},
+		{c.resolveAt, (*draft).resolveAsScheduled},
+		{c.snoozedUntil, (*draft).snoozeOver},
+		{c.graceUntil, (*draft).graceOver},
+		{c.offerUntil, (*draft).lapse},
+		{c.search.until, (*draft).seekOver},
+		{c.invitationUntil(), (*draft).invitationOver},
+		{c.unreadAt, (*draft).checkUnread},
+		{c.mail.due, (*draft).mailReplies},
+		{c.ratingDeadline(), (*draft).ratingDue},
+		{c.deliveryDeadline(), (*draft).deliveriesLate},
+		{c.replyDeadline(), (*draft).replyOver},
+		{c.silenceDeadline(), (*draft).silenceOver},
+		{c.botDeadline(), (*draft).botWaitOver},
+		{c.eraseDeadline(), (*draft).eraseDeleted},
+		{c.ruleDeadline(), (*draft).runDelayedRules},
+		{c.targetDeadline(), (*draft).automate},
+		// To the last agent or the head of the queue: it waits for a break only once.
+		{c.returnUntil, (*draft).seekReturn},
+		{c.reviewDeadline(), (*draft).reviewWait},
+		{c.waitDeadline(), (*draft).waitOver},
+	}
+	for _, d := range table[:] {
+		if d.at != 0 && (first.at == 0 || d.at < first.at) {
+			first = d
+		}
+	}
+	return first
+}
+
+// wake handles all deadlines that have passed, the earliest first. Each step clears its deadline
+// or ends the conversation.
 func (d *draft) wake() {
 	d.renewDeadlines()
-	for range 2 * deadlines {
-		due := d.deadline()
-		if due == 0 || due > d.now() {
+	for range maxWakeSteps {
+		next := d.nextDeadline()
+		if next.at == 0 || next.at > d.now() {
 			return
 		}
-		d.expire(due)
+		// The argument of an indirect call escapes to the heap. Without the copy, the draft of
+		// every message would be allocated there.
+		escaping := *d
+		next.expire(&escaping)
+		*d = escaping
 	}
 }
 
@@ -33,10 +79,10 @@ func (d *draft) renewDeadlines() {
 		d.emit(&conv.Event{Body: &conv.Event_CustomerDisconnected{CustomerDisconnected: &conv.CustomerDisconnected{GraceUntil: d.after(c.CustomerGrace())}}})
 	}
 	if d.env.TooFar(d.resolveAt, MaxUndo) {
-		d.resolveBy(d.env.Config.Author(d.resolver))
+		d.resolveAsScheduled()
 	}
 	if d.env.TooFar(d.search.until, seekWait) {
-		d.seekFailed("no_answer", agt.Presence_OFFLINE)
+		d.seekOver()
 	}
 	if d.env.TooFar(d.returnUntil, q.BreakReturn()) && d.env.TooFar(d.returnUntil, d.closedFor()) {
 		d.seekReturn()
@@ -58,8 +104,8 @@ func (d *draft) renewDeadlines() {
 	}
 	d.renewRuleTimers()
 	d.renewRatingDeadline()
-	if until := d.invitationUntil(); d.env.TooFar(until, inviteFor) {
-		d.invitationOver(until)
+	if d.env.TooFar(d.invitationUntil(), inviteFor) {
+		d.invitationOver()
 	}
 	if i := c.Inbox(d.inbox); d.env.TooFar(d.mail.due, max(ticketMail, i.MailAfter(), i.MailEvery())) {
 		d.emit(&conv.Event{Body: &conv.Event_MailPlanned{MailPlanned: &conv.MailPlanned{}}})
@@ -69,50 +115,21 @@ func (d *draft) renewDeadlines() {
 	}
 }
 
-func (d *draft) expire(due int64) {
-	switch due {
-	case d.closeAt:
-		d.shut(conv.CloseReason_BY_TIMER, d.survey) // T17
-	case d.resolveAt:
-		d.resolveBy(d.env.Config.Author(d.resolver))
-	case d.snoozedUntil:
-		d.snoozeOver()
-	case d.graceUntil:
-		d.graceOver()
-	case d.offerUntil:
-		d.lapse()
-	case d.search.until:
-		d.seekFailed("no_answer", agt.Presence_OFFLINE)
-	case d.invitationUntil():
-		d.invitationOver(due)
-	case d.unreadAt:
-		d.checkUnread()
-	case d.mail.due:
-		d.mailReplies()
-	case d.ratingDeadline():
-		d.ratingDue()
-	case d.deliveryDeadline():
-		d.deliveriesLate()
-	case d.replyDeadline():
-		d.replyOver()
-	case d.silenceDeadline():
-		d.silenceOver()
-	case d.botDeadline():
-		d.botWaitOver()
-	case d.eraseDeadline():
-		d.erase(conv.EraseWhy_DELETED_BEFORE)
-		d.register(conv.EraseWhy_DELETED_BEFORE, nil)
-	case d.ruleDeadline():
-		d.runDelayedRules()
-	case d.targetDeadline():
-		d.automate()
-	case d.returnUntil:
-		d.seekReturn() // to the last agent, or to the head of the queue, because a conversation waits for a break only once
-	case d.reviewDeadline(): // if a queue of its overflow has not replied, its own agents can have it meanwhile
-		d.enqueue(enqueueOptions{again: true, stays: d.rank.Wait.Overflowing})
-	default:
-		d.waitOver()
-	}
+func (d *draft) closeByTimer() { d.shut(conv.CloseReason_BY_TIMER, d.survey) } // T17
+
+func (d *draft) resolveAsScheduled() { d.resolveBy(d.env.Config.Author(d.resolver)) }
+
+func (d *draft) seekOver() { d.seekFailed("no_answer", agt.Presence_OFFLINE) }
+
+func (d *draft) eraseDeleted() {
+	d.erase(conv.EraseWhy_DELETED_BEFORE)
+	d.register(conv.EraseWhy_DELETED_BEFORE, nil)
+}
+
+// reviewWait enqueues the conversation again. If a queue of its overflow has not replied, its own
+// agents can have it meanwhile.
+func (d *draft) reviewWait() {
+	d.enqueue(enqueueOptions{again: true, stays: d.rank.Wait.Overflowing})
 }
 
 // waitOver handles a conversation that has waited as long as the queue allows (F66). Time in which no agent serves the queue does not
