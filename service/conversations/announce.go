@@ -19,9 +19,13 @@ const maxAnnounced = 50
 // announceWithin outlasts the deadlines of two calls, so that the caller learns which conversations did not answer.
 const announceWithin = 12 * time.Second
 
-// announcedFor is how long a conversation remembers the key of a text.
+// announcedFor is how long a conversation remembers the key of a text. Backups have these keys, but
+// exports do not, so an imported customer can get the same text again.
 const announcedFor = 24 * time.Hour
 
+// announce sends a bulk reply (F93). The audit log gets no entry; agents see the sender in the
+// message's sent_by. A messaging channel refuses a text that is too long or outside its reply
+// window.
 func announce(ctx context.Context, x *service.Exec, b *protocol.Announce) (*protocol.AnnounceOK, *protocol.Error) {
 	if len(b.Convs) == 0 || len(b.Convs) > maxAnnounced {
 		return nil, service.Invalid("convs").With("limit", maxAnnounced).Say("The field convs needs 1 to %d conversations.", maxAnnounced)
