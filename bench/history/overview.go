@@ -26,6 +26,7 @@ const (
 )
 
 // overview returns the requests that web/console/reports/Overview.tsx sends at once when it is opened.
+// They are a copy, so change them together with that page.
 func (s ReportScope) overview() []protocol.Reports {
 	since, until := s.Days.Since, s.Days.Until
 	previous := &protocol.ReportPeriod{Since: since - (until - since), Until: since}

@@ -1,6 +1,9 @@
 // Package memnet implements the interface of cluster/link in memory, over a simulated network that can be cut, slowed,
 // frozen and interrupted from one seed. It either runs by itself (Run), for synctest bubbles, or is driven step by step
 // without any goroutine (Step).
+//
+// gRPC over pipes would run in a bubble too, but a simulation could not drive it step by step, and
+// the seed would not determine where a connection breaks.
 package memnet
 
 import (

@@ -1,5 +1,10 @@
 // Package explorer explores the states that conversations, agents and queues can reach together when messages are reordered,
 // lost, duplicated and delayed. It looks for reservations that leak and conversations that are stuck.
+//
+// A random simulation would reach the same few thousand states again and again, and its failures
+// would have a thousand steps. The explorer numbers each state of an entity, each message and each
+// verdict, and computes each decision once. 500,000 distinct states take about ten CPU seconds.
+// The detection of repeated effects is off, so a message that arrives again is decided again.
 package explorer
 
 import (

@@ -26,6 +26,9 @@ const announcedFor = 24 * time.Hour
 // announce sends a bulk reply (F93). The audit log gets no entry; agents see the sender in the
 // message's sent_by. A messaging channel refuses a text that is too long or outside its reply
 // window.
+//
+// A customer with several conversations can get the text twice: from two supervisors at the same
+// moment, or if the first conversation is closed and older than announcedFor.
 func announce(ctx context.Context, x *service.Exec, b *protocol.Announce) (*protocol.AnnounceOK, *protocol.Error) {
 	if len(b.Convs) == 0 || len(b.Convs) > maxAnnounced {
 		return nil, service.Invalid("convs").With("limit", maxAnnounced).Say("The field convs needs 1 to %d conversations.", maxAnnounced)

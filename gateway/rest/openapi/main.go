@@ -1,4 +1,7 @@
 // Command openapi prints the OpenAPI document of the gateway, for generators.
+//
+// The document describes neither SCIM nor the answers of sidebar apps. Of the generators of
+// clients, only that of TypeScript types is tested.
 package main
 
 import (

@@ -13,6 +13,9 @@ import (
 
 // network is an Ethernet switch that the test implements. Port 0 belongs to the clients, the others to the nodes. The path
 // from one port to another can drop or delay all frames.
+//
+// A bridge with ip netns would leave namespaces behind after a crash, and small kernels have no
+// netem to delay frames. Relays on loopback handle only TCP, and half of the gossip is UDP.
 type network struct {
 	ports  []*os.File
 	spaces []*space // of the nodes

@@ -14,6 +14,7 @@ import (
 
 // pageLink matches the address of an article's page. The host does not matter, because a help
 // centre may have several, and the path identifies the article.
+// Links in canned responses and messages are not changed, and still lead to the old centre.
 var pageLink = regexp.MustCompile(`https?://[\pL\w.:@%~/-]+?` +
 	`(/articles/(inb_[0-9a-f]{32})/(art_[0-9a-f]{32})` + // parley
 	`|/hc/(?:[\w-]+/)?articles/(\d*)[\pL\w%/-]*)` + // Zendesk and Chatwoot
