@@ -7,6 +7,8 @@ cd "$(dirname "$0")/.."
 [ -x tools/node_modules/.bin/buf ] || (cd tools && npm ci --ignore-scripts --no-audit --no-fund)
 tools/node_modules/.bin/buf lint
 tools/node_modules/.bin/buf generate
+# genfields imports this package, which may not compile with tables that are out of date.
+rm -f gateway/protocol/events_gen.go
 go run ./service/wire/genfields
 go run ./gateway/protocol/settings
 go test ./gateway/protocol -run TestTablesOfThePage -update

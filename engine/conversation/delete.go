@@ -97,7 +97,9 @@ func (d *draft) restore(who *centre.Agent) error {
 	return nil
 }
 
-func (c *core) applyDeleted(b *conv.MessageRef) {
+func deletesPublicMessage(b *conv.MessageRef) bool { return b.Pub > 0 }
+
+func (c *core) applyMessageDeleted(b *conv.MessageRef) {
 	c.deleted = append(slices.Clip(c.deleted), b.Seq)
 	if b.WithSubject {
 		c.subject = ""

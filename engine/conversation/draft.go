@@ -90,25 +90,6 @@ func (d *draft) answer() {
 	d.out.Reply = r
 }
 
-// public reports whether customers may see an event. Notes are never public.
-func public(e *conv.Event) bool {
-	switch b := e.GetBody().(type) {
-	case *conv.Event_Posted:
-		return !b.Posted.Note
-	case *conv.Event_MessageDeleted:
-		return b.MessageDeleted.Pub > 0
-	case *conv.Event_MessageRedacted:
-		return b.MessageRedacted.GetMessage().GetPub() > 0
-	case *conv.Event_Mail:
-		return b.Mail.ByCustomer
-	case *conv.Event_Started, *conv.Event_Assigned, *conv.Event_Unassigned, *conv.Event_Resolved,
-		*conv.Event_Reopened, *conv.Event_Closed, *conv.Event_Rated, *conv.Event_Joined, *conv.Event_Left, *conv.Event_KindSet,
-		*conv.Event_BotAssigned, *conv.Event_HandedOver:
-		return true
-	}
-	return false
-}
-
 // send adds an effect and returns its number. The subject is always the conversation, so that effects to one target keep
 // their order.
 func (d *draft) send(kind id.Kind, target id.ID, body event.Message) uint64 {

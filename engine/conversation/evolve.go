@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -47,63 +48,7 @@ func (c *core) apply(e *event.Event) {
 	if c.ruleState != nil {
 		c.noteCause(body, e.By)
 	}
-	switch b := body.GetBody().(type) {
-	case *conv.Event_Started:
-		c.applyStarted(b.Started, at)
-	case *conv.Event_Posted:
-		c.applyPosted(b.Posted, e, at)
-		if withBot && !b.Posted.Notice {
-			c.applyPostedWithBot(b.Posted, e, at)
-		}
-	case *conv.Event_BotAssigned:
-		c.applyBotAssigned(b.BotAssigned, at)
-	case *conv.Event_HandedOver:
-		c.applyHandedOver(b.HandedOver, at)
-	case *conv.Event_ContactSet:
-		c.applyContactSet(b.ContactSet)
-	case *conv.Event_Linked:
-		c.applyLinked(b.Linked)
-	case *conv.Event_KindSet:
-		c.applyKindSet(b.KindSet, at)
-	case *conv.Event_Labelled:
-		c.labels = b.Labelled.Apply(c.labels)
-	case *conv.Event_MessageDeleted:
-		c.applyDeleted(b.MessageDeleted)
-	case *conv.Event_MessageRedacted:
-		c.applyRedacted(b.MessageRedacted)
-	case *conv.Event_MailPlanned:
-		c.mail.due = b.MailPlanned.At
-	case *conv.Event_UnreadChecked:
-		c.unreadAt, c.unreadPub = 0, 0
-	case *conv.Event_SilenceTimed:
-		c.silentUntil = b.SilenceTimed.Until
-	case *conv.Event_Delivery:
-		c.applyDelivery(b.Delivery)
-	case *conv.Event_Rated:
-		c.applyRated(b.Rated, e.By, e.Key, at)
-	case *conv.Event_RatingRequest:
-		c.applyRatingRequest(b.RatingRequest, at)
-	case *conv.Event_Mail:
-		c.applyMail(b.Mail, at)
-	case *conv.Event_Banned:
-		if !b.Banned.Lifted { // also of a conversation that had ended before
-			c.mail.failedAt, c.mail.unsent = 0, nil
-		}
-	case *conv.Event_AttributesSet:
-		c.attributes = b.AttributesSet.Apply(c.attributes)
-	case *conv.Event_RuleScheduled, *conv.Event_RuleActed, *conv.Event_CustomerAttributesSet:
-		c.applyRule(body)
-	case *conv.Event_ActionRefused:
-		c.applyActionRefused(b.ActionRefused, e.By.ID)
-	case *conv.Event_TargetsSet:
-		c.targets = b.TargetsSet.Targets
-	default:
-		c.applyRouting(body, at)
-		c.applyStatus(body, e.By.ID, at)
-		c.applySession(body)
-		c.applyInvitation(body)
-		c.applyMerge(body)
-	}
+	c.applyBody(body, e, at)
 	c.applyWaking(body, at)
 	if c.toolCall != nil {
 		c.applyToToolCall(body, contact)
@@ -143,113 +88,140 @@ func (c *core) apply(e *event.Event) {
 	c.settleSources(body.GetResolved() != nil)
 }
 
-// applyRouting applies events about the queue, offers and the owner.
-func (c *core) applyRouting(body *conv.Event, at int64) {
-	switch b := body.GetBody().(type) {
-	case *conv.Event_Queued:
-		c.applyQueued(b.Queued)
-	case *conv.Event_Offered:
-		c.route = conv.Route_OFFERED
-		c.r, c.offeredTo, c.offerUntil = id.FromBytes(b.Offered.R), id.FromBytes(b.Offered.Agent), b.Offered.Until
-	case *conv.Event_OfferEnded:
-		if c.route == conv.Route_OFFERED && c.r == id.FromBytes(b.OfferEnded.R) {
-			c.dropOffer()
-		}
-	case *conv.Event_Assigned:
-		c.applyAssigned(b.Assigned, at)
-	case *conv.Event_Unassigned:
-		c.staysOpen()
-		c.dropInvitations(func(i *conv.Invitation) bool { return i.Transfer })
-		c.status, c.route = conv.Status_NEW, conv.Route_IDLE
-		c.owner, c.r, c.lost, c.returnWaited = id.ID{}, id.ID{}, false, false
-		if b.Unassigned.Why == conv.OfferEnd_OFFER_END_UNSET {
-			c.lastAgent = id.ID{} // returned to the queue by hand, so a returning customer has no preferred agent
-		}
-	case *conv.Event_Seeking:
-		c.applySeeking(b.Seeking)
-	case *conv.Event_SeekEnded:
-		if c.search.r == id.FromBytes(b.SeekEnded.R) {
-			c.search = search{}
-		}
-	case *conv.Event_ReturnWaits:
-		c.returnUntil, c.returnWaited = b.ReturnWaits.Until, true
-	case *conv.Event_OwnerLost:
-		c.lost = true
-	case *conv.Event_Unattended:
-		c.n = max(c.n, b.Unattended.N)
-		c.unattendedN, c.replyUntil = b.Unattended.N, b.Unattended.Until
+func (c *core) applyLabelled(b *centre.LabelChange) { c.labels = b.Apply(c.labels) }
+
+func (c *core) applyMailPlanned(b *conv.MailPlanned) { c.mail.due = b.At }
+
+func (c *core) applyUnreadChecked() { c.unreadAt, c.unreadPub = 0, 0 }
+
+func (c *core) applySilenceTimed(b *conv.SilenceTimed) { c.silentUntil = b.Until }
+
+func (c *core) applyBanned(b *conv.Banned) {
+	if !b.Lifted { // also of a conversation that had ended before
+		c.mail.failedAt, c.mail.unsent = 0, nil
 	}
 }
 
-// applyStatus applies events about the status of the conversation, its end, and what follows from them.
-func (c *core) applyStatus(body *conv.Event, by id.ID, at int64) {
-	switch b := body.GetBody().(type) {
-	case *conv.Event_ResolveScheduled:
-		c.resolveAt, c.resolver = b.ResolveScheduled.At, by
-	case *conv.Event_ResolveCancelled:
-		c.staysOpen()
-	case *conv.Event_StatusSet:
-		if c.queuedN != 0 { // a rule leaves a waiting ticket with an agent. Since cluster version 5
-			c.stop()
-		}
-		c.staysOpen()
-		c.status, c.route = b.StatusSet.Status, conv.Route_IDLE
-		c.owner, c.r, c.lost, c.snoozedUntil = id.ID{}, id.ID{}, false, b.StatusSet.Until
-	case *conv.Event_PrioritySet:
-		c.rank = c.reranked(func(r *conv.Rank) { r.Priority = b.PrioritySet.Priority })
-	case *conv.Event_SkillsSet:
-		c.rank = c.reranked(func(r *conv.Rank) { r.Skills = b.SkillsSet.Required })
-	case *conv.Event_Muted:
-		c.muted, c.closeAt = !b.Muted.Off, b.Muted.CloseAt
-		if c.muted {
-			c.unansweredSince = 0
-		}
-	case *conv.Event_Resolved:
+func (c *core) applyAttributesSet(b *centre.ValueChange) { c.attributes = b.Apply(c.attributes) }
+
+func (c *core) applyTargetsSet(b *conv.TargetsSet) { c.targets = b.Targets }
+
+// applyOriginalKept changes nothing in the state.
+func (c *core) applyOriginalKept() {}
+
+func (c *core) applyOffered(b *conv.Offered) {
+	c.route = conv.Route_OFFERED
+	c.r, c.offeredTo, c.offerUntil = id.FromBytes(b.R), id.FromBytes(b.Agent), b.Until
+}
+
+func (c *core) applyOfferEnded(b *conv.OfferEnded) {
+	if c.route == conv.Route_OFFERED && c.r == id.FromBytes(b.R) {
+		c.dropOffer()
+	}
+}
+
+func (c *core) applyUnassigned(b *conv.Unassigned) {
+	c.staysOpen()
+	c.dropInvitations(func(i *conv.Invitation) bool { return i.Transfer })
+	c.status, c.route = conv.Status_NEW, conv.Route_IDLE
+	c.owner, c.r, c.lost, c.returnWaited = id.ID{}, id.ID{}, false, false
+	if b.Why == conv.OfferEnd_OFFER_END_UNSET {
+		// It was returned to the queue by hand, so a returning customer has no preferred agent.
+		c.lastAgent = id.ID{}
+	}
+}
+
+func (c *core) applySeekEnded(b *conv.SeekEnded) {
+	if c.search.r == id.FromBytes(b.R) {
+		c.search = search{}
+	}
+}
+
+func (c *core) applyReturnWaits(b *conv.ReturnWaits) {
+	c.returnUntil, c.returnWaited = b.Until, true
+}
+
+func (c *core) applyOwnerLost() { c.lost = true }
+
+func (c *core) applyUnattended(b *conv.Unattended) {
+	c.n = max(c.n, b.N)
+	c.unattendedN, c.replyUntil = b.N, b.Until
+}
+
+func (c *core) applyResolveScheduled(b *conv.ResolveScheduled, e *event.Event) {
+	c.resolveAt, c.resolver = b.At, e.By.ID
+}
+
+func (c *core) applyResolveCancelled() { c.staysOpen() }
+
+func (c *core) applyStatusSet(b *conv.StatusSet) {
+	if c.queuedN != 0 { // a rule leaves a waiting ticket with an agent. Since cluster version 5
 		c.stop()
-		c.status, c.reason, c.survey = conv.Status_RESOLVED, b.Resolved.By, b.Resolved.Survey
-		c.closeAt = b.Resolved.CloseAt
-		if !b.Resolved.Unmerged {
-			c.endedAt = at
-		}
-	case *conv.Event_Reopened:
-		c.status, c.route, c.reason = conv.Status_NEW, conv.Route_IDLE, conv.CloseReason_CLOSE_UNSET
-		c.closeAt, c.endedAt, c.survey, c.returnWaited, c.muted, c.transfers = 0, 0, false, false, false, nil
-		if b.Reopened.Resolved {
-			c.reopenedAt = at
-		}
-		c.unansweredSince = cmp.Or(c.unansweredSince, b.Reopened.UnansweredSince)
-		if b.Reopened.FollowUp {
-			c.snoozeEndedAt = at
-		}
-		if !b.Reopened.Unmerged || b.Reopened.Resolved { // otherwise it keeps its place
-			c.rank = c.reranked(func(r *conv.Rank) { r.SinceMs, r.AheadMs, r.Head = at, 0, false })
-		}
-	case *conv.Event_Closed:
-		c.applyClosed(b.Closed, at)
-	case *conv.Event_Deleted:
-		c.deletedAt, c.survey = at, false
-	case *conv.Event_Restored:
-		c.deletedAt = 0
-	case *conv.Event_Erased:
-		c.applyErased(at)
+	}
+	c.staysOpen()
+	c.status, c.route = b.Status, conv.Route_IDLE
+	c.owner, c.r, c.lost, c.snoozedUntil = id.ID{}, id.ID{}, false, b.Until
+}
+
+func (c *core) applyPrioritySet(b *conv.PrioritySet) {
+	c.rank = c.reranked(func(r *conv.Rank) { r.Priority = b.Priority })
+}
+
+func (c *core) applySkillsSet(b *conv.Skills) {
+	c.rank = c.reranked(func(r *conv.Rank) { r.Skills = b.Required })
+}
+
+func (c *core) applyMuted(b *conv.Muted) {
+	c.muted, c.closeAt = !b.Off, b.CloseAt
+	if c.muted {
+		c.unansweredSince = 0
 	}
 }
 
-// applySession applies events about the customer's sessions and about reservations that were refused permanently.
-func (c *core) applySession(body *conv.Event) {
-	switch b := body.GetBody().(type) {
-	case *conv.Event_CustomerConnected:
-		c.sessions = with(c.sessions, id.FromBytes(b.CustomerConnected.Session))
-		c.graceUntil, c.activity = 0, conv.Activity_ACTIVE
-	case *conv.Event_CustomerDisconnected:
-		c.sessions = without(c.sessions, id.FromBytes(b.CustomerDisconnected.Session))
-		c.graceUntil, c.graceLimit = b.CustomerDisconnected.GraceUntil, b.CustomerDisconnected.GraceLimit
-	case *conv.Event_CustomerLeft:
-		c.graceUntil, c.activity = 0, conv.Activity_CUSTOMER_GONE
-	case *conv.Event_NotHeld:
-		from := max(0, len(c.notHeld)+1-maxNotHeld)
-		c.notHeld = append(slices.Clone(c.notHeld[from:]), id.FromBytes(b.NotHeld.R))
+func (c *core) applyResolved(b *conv.Resolved, at int64) {
+	c.stop()
+	c.status, c.reason, c.survey = conv.Status_RESOLVED, b.By, b.Survey
+	c.closeAt = b.CloseAt
+	if !b.Unmerged {
+		c.endedAt = at
 	}
+}
+
+func (c *core) applyReopened(b *conv.Reopened, at int64) {
+	c.status, c.route, c.reason = conv.Status_NEW, conv.Route_IDLE, conv.CloseReason_CLOSE_UNSET
+	c.closeAt, c.endedAt, c.transfers = 0, 0, nil
+	c.survey, c.returnWaited, c.muted = false, false, false
+	if b.Resolved {
+		c.reopenedAt = at
+	}
+	c.unansweredSince = cmp.Or(c.unansweredSince, b.UnansweredSince)
+	if b.FollowUp {
+		c.snoozeEndedAt = at
+	}
+	if !b.Unmerged || b.Resolved { // otherwise it keeps its place
+		c.rank = c.reranked(func(r *conv.Rank) { r.SinceMs, r.AheadMs, r.Head = at, 0, false })
+	}
+}
+
+func (c *core) applyDeleted(at int64) { c.deletedAt, c.survey = at, false }
+
+func (c *core) applyRestored() { c.deletedAt = 0 }
+
+func (c *core) applyCustomerConnected(b *conv.CustomerConnected) {
+	c.sessions = with(c.sessions, id.FromBytes(b.Session))
+	c.graceUntil, c.activity = 0, conv.Activity_ACTIVE
+}
+
+func (c *core) applyCustomerDisconnected(b *conv.CustomerDisconnected) {
+	c.sessions = without(c.sessions, id.FromBytes(b.Session))
+	c.graceUntil, c.graceLimit = b.GraceUntil, b.GraceLimit
+}
+
+func (c *core) applyCustomerLeft() { c.graceUntil, c.activity = 0, conv.Activity_CUSTOMER_GONE }
+
+func (c *core) applyNotHeld(b *conv.NotHeld) {
+	from := max(0, len(c.notHeld)+1-maxNotHeld)
+	c.notHeld = append(slices.Clone(c.notHeld[from:]), id.FromBytes(b.R))
 }
 
 func (c *core) applyStarted(b *conv.Started, at int64) {
@@ -273,6 +245,14 @@ func (c *core) applyStarted(b *conv.Started, at int64) {
 }
 
 func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
+	withBot := c.withBot()
+	c.applyMessage(b, e, at)
+	if withBot && !b.Notice {
+		c.applyPostedWithBot(b, e, at)
+	}
+}
+
+func (c *core) applyMessage(b *conv.Posted, e *event.Event, at int64) {
 	if b.WhileMerged {
 		c.applyWhileMerged(b.Awaits, b.Side != nil && !b.Side.Automatic, at)
 	}
@@ -294,7 +274,7 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 		c.applySummary(b.Text, e.Seq)
 	}
 	if b.MergedFrom != nil {
-		c.applyRelayed(b, at)
+		c.applyMergedFrom(b, at)
 	}
 	// Such a note changes neither the last message nor the copies of a reply, which the customer reads.
 	if b.Note && b.Permits(conv.Notifying) {

@@ -295,26 +295,28 @@ func (d *draft) releaseInvited(before []*conv.Invitation) {
 	}
 }
 
-// applyInvitation applies the events about invitations. The list is replaced, never changed in place.
-func (c *core) applyInvitation(body *conv.Event) {
-	switch b := body.GetBody().(type) {
-	case *conv.Event_Invited:
-		c.invitations = append(slices.Clip(c.invitations), b.Invited)
-	case *conv.Event_InvitationEnded:
-		c.dropInvitations(func(i *conv.Invitation) bool { return idOf(i.R) == idOf(b.InvitationEnded.R) })
-	case *conv.Event_Left:
-		c.dropInvitations(func(i *conv.Invitation) bool { return idOf(i.R) == idOf(b.Left.R) })
-	case *conv.Event_Joined:
-		c.invitations = slices.Clone(c.invitations)
-		for n, i := range c.invitations {
-			if idOf(i.R) == idOf(b.Joined.R) {
-				c.invitations[n] = &conv.Invitation{R: i.R, Agent: i.Agent, By: i.By}
-			}
+func (c *core) applyInvited(b *conv.Invitation) {
+	c.invitations = append(slices.Clip(c.invitations), b)
+}
+
+func (c *core) applyInvitationEnded(b *conv.InvitationEnded) {
+	c.dropInvitations(func(i *conv.Invitation) bool { return idOf(i.R) == idOf(b.R) })
+}
+
+func (c *core) applyLeft(b *conv.Left) {
+	c.dropInvitations(func(i *conv.Invitation) bool { return idOf(i.R) == idOf(b.R) })
+}
+
+func (c *core) applyJoined(b *conv.Joined) {
+	c.invitations = slices.Clone(c.invitations)
+	for n, i := range c.invitations {
+		if idOf(i.R) == idOf(b.R) {
+			c.invitations[n] = &conv.Invitation{R: i.R, Agent: i.Agent, By: i.By}
 		}
-	case *conv.Event_Transferred:
-		c.transferred(idOf(b.Transferred.Queue))
 	}
 }
+
+func (c *core) applyTransferred(b *conv.Transferred) { c.transferred(idOf(b.Queue)) }
 
 func (c *core) dropInvitations(ended func(*conv.Invitation) bool) {
 	if find(c.invitations, ended) == nil {

@@ -15,7 +15,7 @@ import (
 // This file has a merge as its source sees it. mergetarget.go has the other side.
 
 // MergeSince is the cluster version from which conversations can be merged.
-const MergeSince = 6
+const MergeSince = mergedSince
 
 func (c *core) isMerged() bool { return !c.mergedInto.IsZero() }
 
@@ -292,38 +292,36 @@ func changesMerge(e *conv.Event) bool {
 	return e.GetMerged() != nil || e.GetUnmerged() != nil || e.GetSourceUpdated() != nil
 }
 
-// applyMerge applies the events of merges, on both sides.
-func (c *core) applyMerge(body *conv.Event) {
-	switch b := body.GetBody().(type) {
-	case *conv.Event_Merging:
-		c.merging = b.Merging
-	case *conv.Event_MergeFailed:
-		c.merging = nil
-	case *conv.Event_Relayed:
-		c.renewWindow(b.Relayed.WroteAt)
-	case *conv.Event_SourceUpdated:
-		c.putSource(b.SourceUpdated)
-	case *conv.Event_Merged:
-		if b.Merged.Source != nil {
-			c.putSource(b.Merged.Source)
-			return
-		}
-		c.mergedInto, c.mergedIntoNumber = idOf(b.Merged.Into), b.Merged.IntoNumber
-		c.merging = &conv.Merging{
-			Into: b.Merged.Into, By: c.merging.GetBy(), Attempt: c.merging.GetAttempt(),
-			Apart: b.Merged.Apart,
-		}
-		if c.status == conv.Status_RESOLVED {
-			c.merging.Resolved = &conv.Resolved{By: c.reason, Survey: c.survey}
-		}
-		if c.parked() {
-			c.merging.Parked = &conv.StatusSet{Status: c.status, Until: c.snoozedUntil}
-		}
-	case *conv.Event_Unmerged:
-		if b.Unmerged.Source != nil {
-			c.dropSource(idOf(b.Unmerged.Conversation))
-			return
-		}
-		c.mergedInto, c.mergedIntoNumber, c.merging = id.ID{}, 0, nil
+func (c *core) applyMerging(b *conv.Merging) { c.merging = b }
+
+func (c *core) applyMergeFailed() { c.merging = nil }
+
+func (c *core) applyRelayed(b *conv.Relayed) { c.renewWindow(b.WroteAt) }
+
+func (c *core) applySourceUpdated(b *conv.MergeSource) { c.putSource(b) }
+
+func (c *core) applyMerged(b *conv.Merged) {
+	if b.Source != nil {
+		c.putSource(b.Source)
+		return
 	}
+	c.mergedInto, c.mergedIntoNumber = idOf(b.Into), b.IntoNumber
+	c.merging = &conv.Merging{
+		Into: b.Into, By: c.merging.GetBy(), Attempt: c.merging.GetAttempt(),
+		Apart: b.Apart,
+	}
+	if c.status == conv.Status_RESOLVED {
+		c.merging.Resolved = &conv.Resolved{By: c.reason, Survey: c.survey}
+	}
+	if c.parked() {
+		c.merging.Parked = &conv.StatusSet{Status: c.status, Until: c.snoozedUntil}
+	}
+}
+
+func (c *core) applyUnmerged(b *conv.Merged) {
+	if b.Source != nil {
+		c.dropSource(idOf(b.Conversation))
+		return
+	}
+	c.mergedInto, c.mergedIntoNumber, c.merging = id.ID{}, 0, nil
 }

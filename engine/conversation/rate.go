@@ -152,17 +152,17 @@ func (d *draft) recordRating(c *conv.Rate, by event.Author) {
 	d.answer()
 }
 
-func (c *core) applyRated(b *conv.Rated, by event.Author, key id.ID, at int64) {
+func (c *core) applyRated(b *conv.Rated, e *event.Event, at int64) {
 	if c.ratedAt == 0 {
 		c.ratedAt = at
 	}
 	c.score, c.comment = b.Score, b.Comment
-	if by.IsProgram() != c.ratingState.GetByProgram() {
-		c.editRatingState().ByProgram = by.IsProgram()
+	if e.By.IsProgram() != c.ratingState.GetByProgram() {
+		c.editRatingState().ByProgram = e.By.IsProgram()
 	}
-	if c.messaging == nil || c.ratingState.GetAskedAt() == 0 || key.IsZero() {
+	if c.messaging == nil || c.ratingState.GetAskedAt() == 0 || e.Key.IsZero() {
 		return
 	}
 	s := c.editRatingState()
-	s.Presses = append(s.Presses[max(0, len(s.Presses)+1-maxPresses):], key.Bytes())
+	s.Presses = append(s.Presses[max(0, len(s.Presses)+1-maxPresses):], e.Key.Bytes())
 }

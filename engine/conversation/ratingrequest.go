@@ -16,7 +16,7 @@ import (
 // customer's other requests, and then made by e-mail or with buttons.
 
 // RatingRequestSince is the cluster version that brings requests for ratings.
-const RatingRequestSince = 6
+const RatingRequestSince = ratingRequestSince
 
 // settleRating plans the request of a conversation that was resolved, and cancels one that is no
 // longer wanted. It runs after each decision.

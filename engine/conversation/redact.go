@@ -18,7 +18,7 @@ import (
 )
 
 // RedactionSince is the cluster version from which a part of a stored message can be masked.
-const RedactionSince = 4
+const RedactionSince = messageRedactedSince
 
 // MaxRanges is how many parts of a message one redaction can mask.
 const MaxRanges = 100
@@ -86,7 +86,9 @@ func (d *draft) redactMessage(r *conv.Redaction) error {
 	return nil
 }
 
-func (c *core) applyRedacted(r *conv.Redaction) {
+func redactsPublicMessage(r *conv.Redaction) bool { return r.GetMessage().GetPub() > 0 }
+
+func (c *core) applyMessageRedacted(r *conv.Redaction) {
 	seq := r.Message.GetSeq()
 	if r.Message.GetWithSubject() {
 		c.subject = ""

@@ -135,7 +135,7 @@ func (c *core) applyWhileMerged(awaits, sideAnswer bool, at int64) {
 
 // applyReference applies what the message of a source asks of this conversation.
 func (c *core) applyReference(p *conv.Posted, at int64) {
-	c.applyRelayed(p, at)
+	c.applyMergedFrom(p, at)
 	if p.Notice {
 		return
 	}

@@ -265,8 +265,8 @@ func (c *core) renewWindow(wroteAt int64) {
 	}
 }
 
-// applyRelayed applies the way that a message has taken to this conversation.
-func (c *core) applyRelayed(p *conv.Posted, at int64) {
+// applyMergedFrom applies the way that a message has taken to this conversation.
+func (c *core) applyMergedFrom(p *conv.Posted, at int64) {
 	for _, other := range id.ListFromBytes(p.MergedFrom.Path) {
 		s := c.source(other)
 		if s != nil && p.Awaits {

@@ -169,23 +169,33 @@ func (c *core) changeRuleState(change func(*conv.RuleState)) {
 	}
 }
 
-func (c *core) applyRule(body *conv.Event) {
+func (c *core) applyCustomerAttributesSet(b *conv.CustomerAttributes) {
 	c.changeRuleState(func(s *conv.RuleState) {
-		without := func(rule []byte) []*conv.RuleTimer {
-			return slices.DeleteFunc(slices.Clone(s.Timers), func(t *conv.RuleTimer) bool { return bytes.Equal(t.Rule, rule) })
-		}
-		switch b := body.Body.(type) {
-		case *conv.Event_CustomerAttributesSet:
-			s.CustomerAttributes, s.CustomerLabels = b.CustomerAttributesSet.Values, b.CustomerAttributesSet.Labels
-		case *conv.Event_RuleActed:
-			s.Timers, s.Acted = without(b.RuleActed.Rule), append(slices.Clip(s.Acted), b.RuleActed.Rule)
-		case *conv.Event_RuleScheduled:
-			if s.Timers = without(b.RuleScheduled.Rule); b.RuleScheduled.At != 0 {
-				s.Timers = append(s.Timers, b.RuleScheduled)
-				slices.SortStableFunc(s.Timers, func(a, b *conv.RuleTimer) int { return cmp.Compare(a.At, b.At) })
-			}
+		s.CustomerAttributes, s.CustomerLabels = b.Values, b.Labels
+	})
+}
+
+func (c *core) applyRuleActed(b *conv.RuleActed) {
+	c.changeRuleState(func(s *conv.RuleState) {
+		s.Timers, s.Acted = withoutTimer(s.Timers, b.Rule), append(slices.Clip(s.Acted), b.Rule)
+	})
+}
+
+func (c *core) applyRuleScheduled(b *conv.RuleTimer) {
+	c.changeRuleState(func(s *conv.RuleState) {
+		s.Timers = withoutTimer(s.Timers, b.Rule)
+		if b.At != 0 {
+			s.Timers = append(s.Timers, b)
+			slices.SortStableFunc(s.Timers, func(x, y *conv.RuleTimer) int {
+				return cmp.Compare(x.At, y.At)
+			})
 		}
 	})
+}
+
+func withoutTimer(all []*conv.RuleTimer, rule []byte) []*conv.RuleTimer {
+	ofRule := func(t *conv.RuleTimer) bool { return bytes.Equal(t.Rule, rule) }
+	return slices.DeleteFunc(slices.Clone(all), ofRule)
 }
 
 // noteCause lets the rules that have acted act again after a new cause: what a person or a program does, a change of the customer's

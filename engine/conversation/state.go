@@ -3,8 +3,6 @@ package conversation
 import (
 	"time"
 
-	"google.golang.org/protobuf/reflect/protoreflect"
-
 	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/event"
@@ -88,35 +86,7 @@ func Type() entity.Type {
 		Disconnected: func(session id.ID, gone time.Duration) event.Message {
 			return &conv.Command{Body: &conv.Command_Disconnected{Disconnected: &conv.Disconnected{Session: session.Bytes(), GoneMs: gone.Milliseconds()}}}
 		},
-		Since: entity.SinceOf(&conv.Event{}, map[protoreflect.Name]uint32{
-			"resolve_scheduled": 3, "resolve_cancelled": 3,
-			"labelled": 3, "attributes_set": 3,
-			"invited": 3, "invitation_ended": 3, "joined": 3,
-			"left": 3, "transferred": 3,
-			"status_set": 3, "message_deleted": 3, "priority_set": 3,
-			"muted":       3,
-			"contact_set": 3,
-			"banned":      3,
-			"kind_set":    3,
-			"mail":        3, "mail_planned": 3,
-			"linked":     3,
-			"unattended": 3,
-			"deleted":    3, "restored": 3, "erased": 3,
-			"action_refused": 4,
-			"unread_checked": 4,
-			"silence_timed":  4,
-			"delivery":       4,
-			"original_kept":  4,
-			"skills_set":     4,
-			"rating_request": RatingRequestSince,
-
-			"merging": MergeSince, "merge_failed": MergeSince, "source_updated": MergeSince,
-			"merged": MergeSince, "unmerged": MergeSince, "relayed": MergeSince,
-
-			"bot_assigned": 4, "handed_over": 4, "message_redacted": RedactionSince,
-
-			"rule_scheduled": 4, "rule_acted": 4, "customer_attributes_set": 4, "targets_set": 4,
-		}),
+		Since:       entity.SinceOf(&conv.Event{}, eventsSince),
 		Redact:      entity.Redact,
 		IgnoresDone: ignoresDone,
 		Creates: func(cmd event.Message) bool {

@@ -155,10 +155,10 @@ func (d *draft) policy(set *rules.Set) []byte {
 
 // applyActionRefused remembers a skipped policy, which has no action. Each decision tests the
 // policies again, and the skip is recorded once.
-func (c *core) applyActionRefused(b *conv.ActionRefused, rule id.ID) {
+func (c *core) applyActionRefused(b *conv.ActionRefused, e *event.Event) {
 	if b.Action == nil && b.Code == rules.SkippedCode {
 		c.changeRuleState(func(s *conv.RuleState) {
-			s.SkippedPolicies = append(slices.Clip(s.SkippedPolicies), rule.Bytes())
+			s.SkippedPolicies = append(slices.Clip(s.SkippedPolicies), e.By.ID.Bytes())
 		})
 	}
 }

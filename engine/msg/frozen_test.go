@@ -67,7 +67,10 @@ var stored = []protoreflect.FileDescriptor{
 // Each file of the engine is listed as stored, because messages that are stored as plain bytes appear in no other message. A
 // file that is not stored is listed here with its reason.
 func TestEveryFileIsStored(t *testing.T) {
-	known := map[string]bool{sensitive.File_engine_sensitive_sensitive_proto.Path(): true} // it has only options
+	known := map[string]bool{ // these have only options
+		sensitive.File_engine_sensitive_sensitive_proto.Path(): true,
+		conv.File_engine_msg_conv_declaration_proto.Path():     true,
+	}
 	for _, f := range stored {
 		known[f.Path()] = true
 	}

@@ -43,88 +43,27 @@ func TypeOf(e *event.Event) string {
 	return ""
 }
 
-func conversationType(e *conv.Event) string {
-	switch b := e.GetBody().(type) {
-	case *conv.Event_Posted:
-		if b.Posted.Permits(conv.Hooking) {
-			return "message.created"
-		}
-	case *conv.Event_MessageDeleted:
-		return "message.deleted"
-	case *conv.Event_MessageRedacted:
-		return "message.redacted"
-	case *conv.Event_Delivery:
-		if !b.Delivery.GetOnlyClaim() {
-			return "message.delivery"
-		}
-	case *conv.Event_UnreadChecked:
-		if b.UnreadChecked.Unread {
-			return ConversationUnread
-		}
-	case *conv.Event_Started:
-		return "conversation.started"
-	case *conv.Event_Assigned:
-		return "conversation.assigned"
-	case *conv.Event_Unassigned:
-		return "conversation.unassigned"
-	case *conv.Event_BotAssigned:
-		return "conversation.bot_assigned"
-	case *conv.Event_HandedOver:
-		return "conversation.handed_over"
-	case *conv.Event_Transferred:
-		return "conversation.transferred"
-	case *conv.Event_Queued:
-		if b.Queued.Overflow != nil {
-			return "conversation.transferred"
-		}
-	case *conv.Event_Joined:
-		return "conversation.joined"
-	case *conv.Event_Left:
-		return "conversation.left"
-	case *conv.Event_StatusSet:
-		return "conversation.status_set"
-	case *conv.Event_PrioritySet:
-		return "conversation.priority_set"
-	case *conv.Event_Labelled:
-		return "conversation.labelled"
-	case *conv.Event_AttributesSet:
-		return "conversation.attributes_set"
-	case *conv.Event_ContactSet:
-		return "conversation.contact_set"
-	case *conv.Event_KindSet:
-		return "conversation.kind_set"
-	case *conv.Event_Merged:
-		return "conversation.merged"
-	case *conv.Event_Unmerged:
-		return "conversation.unmerged"
-	case *conv.Event_TargetsSet:
-		if slices.ContainsFunc(b.TargetsSet.Results, func(c *conv.Clock) bool { return c.Result == conv.Result_MISSED }) {
-			return "conversation.target_missed"
-		}
-	case *conv.Event_Banned:
-		return "conversation.banned"
-	case *conv.Event_Resolved:
-		if !b.Resolved.GetUnmerged() { // receivers would count it, or send their survey, again
-			return "conversation.resolved"
-		}
-	case *conv.Event_Reopened:
-		return "conversation.reopened"
-	case *conv.Event_Closed:
-		return "conversation.closed"
-	case *conv.Event_Rated:
-		return "conversation.rated"
-	case *conv.Event_RatingRequest:
-		if b.RatingRequest.GetState() != conv.RatingRequest_CHECKING {
-			return "conversation.rating_request"
-		}
-	case *conv.Event_Deleted:
-		return "conversation.deleted"
-	case *conv.Event_Restored:
-		return "conversation.restored"
-	case *conv.Event_Erased:
-		return ConversationErased
-	}
-	return ""
+// The conditions that the events of conv.proto name in hook_if.
+
+func permitsHooks(b *conv.Posted) bool { return b.Permits(conv.Hooking) }
+
+func changesDelivery(b *conv.Delivery) bool { return !b.GetOnlyClaim() }
+
+func isUnread(b *conv.UnreadChecked) bool { return b.Unread }
+
+func overflows(b *conv.Queued) bool { return b.Overflow != nil }
+
+func missesTarget(b *conv.TargetsSet) bool {
+	missed := func(c *conv.Clock) bool { return c.Result == conv.Result_MISSED }
+	return slices.ContainsFunc(b.Results, missed)
+}
+
+// isNewResolution is false when a merge is undone: receivers would count the resolution, or send
+// their survey, again.
+func isNewResolution(b *conv.Resolved) bool { return !b.GetUnmerged() }
+
+func isDecidedRequest(b *conv.RatingRequest) bool {
+	return b.GetState() != conv.RatingRequest_CHECKING
 }
 
 func contactType(e *ctc.Event) string {

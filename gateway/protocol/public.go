@@ -14,27 +14,6 @@ type PublicEvent struct {
 // PublicBody is a body that customers may see. Only types of this file implement it.
 type PublicBody interface{ public() }
 
-// PublicEvents are the kinds of events that customers get, with their bodies. Events describes them.
-var PublicEvents = map[string]PublicBody{
-	"started":          PublicStarted{},
-	"message":          PublicMessage{},
-	"assigned":         PublicAssigned{},
-	"unassigned":       PublicUnassigned{},
-	"resolved":         PublicResolved{},
-	"reopened":         PublicReopened{},
-	"closed":           PublicClosed{},
-	"rated":            PublicRated{},
-	"message_deleted":  PublicDeleted{},
-	"message_redacted": PublicRedacted{},
-	"bot_assigned":     PublicBot{},
-	"handed_over":      PublicBot{},
-	"joined":           PublicJoined{},
-	"left":             PublicLeft{},
-	"kind_set":         PublicKindSet{},
-	"mail":             PublicMail{},
-	"other":            PublicNothing{},
-}
-
 // PublicStarted describes the start of the conversation.
 type PublicStarted struct {
 	Number   uint64 `json:"number" public:"true"`

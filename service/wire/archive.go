@@ -94,7 +94,8 @@ func AddArchived(to *protocol.ArchivedConversation, e *event.Event, v *conv.View
 	if p.GetCopyOf() != nil && !p.WhileMerged || p.GetMergedFrom().GetKept() { // another one has the message
 		return
 	}
-	a := archivedEvent(body, c)
+	var a protocol.ArchivedEvent
+	archiveEvent(&a, body, c)
 	if a.Type == "" || e.Imported != nil && e.Imported.Position == 0 || slices.Contains(v.Deleted, e.Seq) {
 		return
 	}
@@ -119,68 +120,84 @@ func AddArchived(to *protocol.ArchivedConversation, e *event.Event, v *conv.View
 	to.Events = append(to.Events, a)
 }
 
-func archivedEvent(body *conv.Event, c *centre.Config) (a protocol.ArchivedEvent) {
-	var agent, queue, bot []byte
-	switch b := body.GetBody().(type) {
-	case *conv.Event_Posted:
-		a.Type, a.Text, a.Quoted, a.Files, agent = "message", withNames(b.Posted, c), b.Posted.Quoted, files(b.Posted.Attachments), b.Posted.To
-		a.OriginalText, a.Doubt, a.Failed = b.Posted.OriginalText, b.Posted.Doubt, b.Posted.Failed
-		if !b.Posted.People.Forwarded() || b.Posted.Kind() == conv.SideMessage { // the other centre must not take it as a proof of the customer's address
-			a.Via = b.Posted.Via
-		}
-		if b.Posted.Note {
-			a.Type = "note"
-			archiveSide(&a, b.Posted)
-		}
-	case *conv.Event_Queued:
-		if a.Type, queue = "queued", b.Queued.Queue; b.Queued.Assigning {
-			a.Value = "assigning"
-		}
-	case *conv.Event_Assigned:
-		if a.Type, agent, queue = "assigned", b.Assigned.Agent, b.Assigned.Queue; len(b.Assigned.R) == 0 {
-			a.Value = "inactive"
-		}
-	case *conv.Event_Unassigned:
-		if a.Type, agent = "unassigned", b.Unassigned.Agent; b.Unassigned.Why != conv.OfferEnd_OFFER_END_UNSET {
-			a.Value = "agent_gone"
-		}
-	case *conv.Event_Transferred:
-		a.Type, queue = "transferred", b.Transferred.Queue
-	case *conv.Event_BotAssigned:
-		if a.Type, bot = "bot_assigned", b.BotAssigned.Bot; b.BotAssigned.Returned {
-			a.Value = "returned"
-		}
-	case *conv.Event_HandedOver:
-		a.Type, bot, a.Value = "handed_over", b.HandedOver.Bot, handovers.at(b.HandedOver.Why)
-	case *conv.Event_KindSet:
-		a.Type, a.Value = "kind_set", kinds.at(b.KindSet.Kind)
-	case *conv.Event_StatusSet:
-		a.Type, a.Value = "status_set", statuses.at(b.StatusSet.Status)
-	case *conv.Event_Resolved:
-		a.Type, a.Value = "resolved", closeReasons.at(b.Resolved.By)
-		a.Survey = b.Resolved.Survey
-	case *conv.Event_Relayed:
-		if note := b.Relayed.Note; note != nil && b.Relayed.Original == 0 {
-			a.Type, a.Value = "relayed", conversationID(note.Conversation)
-		}
-	case *conv.Event_RatingRequest:
-		a.Type, a.Value = archivedRatingRequests.at(b.RatingRequest.State), b.RatingRequest.Via
-	case *conv.Event_Reopened:
-		if a.Type = "reopened"; b.Reopened.ByCustomer {
-			a.Value = "customer"
-		} else if b.Reopened.SideReply {
-			a.Value = "side_reply"
-		}
-		if b.Reopened.Unmerged {
-			a.Value = "unmerged"
-		}
-	case *conv.Event_Closed:
-		a.Type, a.Value = "closed", closeReasons.at(b.Closed.Reason)
-	case *conv.Event_Rated:
-		a.Type, a.Value, a.Text = "rated", scores.at(b.Rated.Score), b.Rated.Comment
+func archivePosted(a *protocol.ArchivedEvent, b *conv.Posted, c *centre.Config) {
+	a.Text, a.Quoted, a.Files = withNames(b, c), b.Quoted, files(b.Attachments)
+	a.Agent = c.Agent(id.FromBytes(b.To)).GetLogin()
+	a.OriginalText, a.Doubt, a.Failed = b.OriginalText, b.Doubt, b.Failed
+	// The other centre must not take a forwarded e-mail as a proof of the customer's address.
+	if !b.People.Forwarded() || b.Kind() == conv.SideMessage {
+		a.Via = b.Via
 	}
-	a.Agent, a.Queue, a.Bot = c.Agent(id.FromBytes(agent)).GetLogin(), c.Queue(id.FromBytes(queue)).GetName(), c.Integrations[id.FromBytes(bot)].GetName()
-	return a
+	if b.Note {
+		a.Type = "note"
+		archiveSide(a, b)
+	}
+}
+
+func archiveQueued(a *protocol.ArchivedEvent, b *conv.Queued, c *centre.Config) {
+	a.Queue = c.Queue(id.FromBytes(b.Queue)).GetName()
+	if b.Assigning {
+		a.Value = "assigning"
+	}
+}
+
+func archiveAssigned(a *protocol.ArchivedEvent, b *conv.Assigned, c *centre.Config) {
+	a.Agent = c.Agent(id.FromBytes(b.Agent)).GetLogin()
+	a.Queue = c.Queue(id.FromBytes(b.Queue)).GetName()
+	if len(b.R) == 0 {
+		a.Value = "inactive"
+	}
+}
+
+func archiveUnassigned(a *protocol.ArchivedEvent, b *conv.Unassigned, c *centre.Config) {
+	a.Agent = c.Agent(id.FromBytes(b.Agent)).GetLogin()
+	if b.Why != conv.OfferEnd_OFFER_END_UNSET {
+		a.Value = "agent_gone"
+	}
+}
+
+func archiveTransferred(a *protocol.ArchivedEvent, b *conv.Transferred, c *centre.Config) {
+	a.Queue = c.Queue(id.FromBytes(b.Queue)).GetName()
+}
+
+func archiveBotAssigned(a *protocol.ArchivedEvent, b *conv.BotAssigned, c *centre.Config) {
+	a.Bot = c.Integrations[id.FromBytes(b.Bot)].GetName()
+	if b.Returned {
+		a.Value = "returned"
+	}
+}
+
+func archiveHandedOver(a *protocol.ArchivedEvent, b *conv.HandedOver, c *centre.Config) {
+	a.Bot, a.Value = c.Integrations[id.FromBytes(b.Bot)].GetName(), handovers.at(b.Why)
+}
+
+func archiveKindSet(a *protocol.ArchivedEvent, b *conv.KindSet) { a.Value = kinds.at(b.Kind) }
+
+func archiveStatusSet(a *protocol.ArchivedEvent, b *conv.StatusSet) {
+	a.Value = statuses.at(b.Status)
+}
+
+func archiveResolved(a *protocol.ArchivedEvent, b *conv.Resolved) {
+	a.Value, a.Survey = closeReasons.at(b.By), b.Survey
+}
+
+func archiveReopened(a *protocol.ArchivedEvent, b *conv.Reopened) {
+	switch {
+	case b.Unmerged:
+		a.Value = "unmerged"
+	case b.ByCustomer:
+		a.Value = "customer"
+	case b.SideReply:
+		a.Value = "side_reply"
+	}
+}
+
+func archiveClosed(a *protocol.ArchivedEvent, b *conv.Closed) {
+	a.Value = closeReasons.at(b.Reason)
+}
+
+func archiveRated(a *protocol.ArchivedEvent, b *conv.Rated) {
+	a.Value, a.Text = scores.at(b.Score), b.Comment
 }
 
 // withNames returns the text of a note with names in place of the ids of its mentions, which mean nothing in another centre.

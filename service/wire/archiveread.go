@@ -109,7 +109,7 @@ func (n *ArchiveNames) Read(a *protocol.ArchivedConversation, customer id.ID, ca
 	c := &conv.Import{Started: s, StartedAt: a.StartedAt}
 	for i := range a.Events {
 		e := &a.Events[i]
-		if r.leavesOutRatingRequest(e) || e.Type == "relayed" && !r.supportsMerges() {
+		if r.leavesOut(e) {
 			continue
 		}
 		c.Events = append(c.Events, &conv.PastEvent{At: e.At, Position: e.Position(), By: r.author(e), Event: r.event(e, s)})
@@ -123,7 +123,7 @@ func (n *ArchiveNames) Read(a *protocol.ArchivedConversation, customer id.ID, ca
 			c.End.Snoozed, c.End.SnoozedUntil, c.End.Muted, c.End.Skills = a.Snoozed || a.SnoozedUntil != 0, a.SnoozedUntil, a.Muted, r.skills(a)
 		}
 		if a.Rating != nil {
-			c.End.Rated = r.rated(a.Rating.Score, a.Rating.Comment)
+			c.End.Rated = r.rating(a.Rating.Score, a.Rating.Comment)
 		}
 	}
 	return &Unarchived{Conversation: c, LeftOut: r.leftOut}, r.err
@@ -245,7 +245,7 @@ func (r *archiveReader) values(of centre.Subject, from protocol.Values) (all []*
 	return all
 }
 
-func (r *archiveReader) rated(score, comment string) *conv.Rated {
+func (r *archiveReader) rating(score, comment string) *conv.Rated {
 	return &conv.Rated{Score: archivedWord(r, "score", scores, score), Comment: r.text("rating's comment", comment, 2000)}
 }
 
@@ -269,58 +269,71 @@ var pastReservation = []byte("past reservation")
 
 var parkedStatuses = words[conv.Status]{conv.Status_PENDING: "pending", conv.Status_ON_HOLD: "on_hold", conv.Status_SNOOZED: "snoozed"}
 
-// event is the inverse of archivedEvent.
-func (r *archiveReader) event(e *protocol.ArchivedEvent, s *conv.Started) *conv.Event {
-	out := &conv.Event{}
-	switch e.Type {
-	case "message", "note":
-		out.Body = &conv.Event_Posted{Posted: r.posted(e)}
-	case "queued":
-		rank := &conv.Rank{SinceMs: e.At, Priority: s.Priority}
-		out.Body = &conv.Event_Queued{Queued: &conv.Queued{Queue: r.required(id.Queue, e.Queue), Rank: rank, Assigning: e.Value == "assigning"}}
-	case "assigned":
-		a := &conv.Assigned{Agent: r.required(id.Agent, e.Agent), Queue: r.optional(id.Queue, e.Queue), How: conv.How_ACCEPTED}
-		if e.Value != "inactive" {
-			a.R = pastReservation
-		}
-		out.Body = &conv.Event_Assigned{Assigned: a}
-	case "unassigned":
-		u := &conv.Unassigned{Agent: r.optional(id.Agent, e.Agent)}
-		if e.Value == "agent_gone" {
-			u.Why = conv.OfferEnd_AGENT_GONE
-		}
-		out.Body = &conv.Event_Unassigned{Unassigned: u}
-	case "transferred":
-		out.Body = &conv.Event_Transferred{Transferred: &conv.Transferred{Queue: r.required(id.Queue, e.Queue)}}
-	case "bot_assigned":
-		out.Body = &conv.Event_BotAssigned{BotAssigned: &conv.BotAssigned{Bot: r.bot(e.Bot), Returned: e.Value == "returned"}}
-	case "handed_over":
-		out.Body = &conv.Event_HandedOver{HandedOver: &conv.HandedOver{Bot: r.bot(e.Bot), Why: archivedWord(r, "reason", handovers, e.Value)}}
-	case "kind_set":
-		out.Body = &conv.Event_KindSet{KindSet: &conv.KindSet{Kind: archivedWord(r, "kind", kinds, e.Value), Subject: s.Subject, Style: s.Style}}
-	case "status_set":
-		out.Body = &conv.Event_StatusSet{StatusSet: &conv.StatusSet{Status: archivedWord(r, "status", parkedStatuses, e.Value)}}
-	case "resolved":
-		out.Body = &conv.Event_Resolved{Resolved: &conv.Resolved{By: archivedWord(r, "reason", closeReasons, e.Value), Survey: e.Survey}}
-	case "rating_asked", "rating_failed":
-		out.Body = &conv.Event_RatingRequest{RatingRequest: r.ratingRequest(e)}
-	case "reopened":
-		sideReply := e.Value == "side_reply" && r.clusterVersion >= conversation.SidesSince
-		out.Body = &conv.Event_Reopened{Reopened: &conv.Reopened{ByCustomer: e.Value == "customer", SideReply: sideReply}}
-		out.GetReopened().Unmerged = e.Value == "unmerged" && r.supportsMerges()
-	case "closed":
-		out.Body = &conv.Event_Closed{Closed: &conv.Closed{Reason: archivedWord(r, "reason", closeReasons, e.Value)}}
-		if e.Value == "merged" && !r.supportsMerges() {
-			out.GetClosed().Reason = conv.CloseReason_BY_AGENT
-		}
-	case "relayed":
-		return r.relayed(e)
-	case "rated":
-		out.Body = &conv.Event_Rated{Rated: r.rated(e.Value, e.Text)}
-	default:
-		r.fail("type", e.Type)
+func (r *archiveReader) queued(e *protocol.ArchivedEvent, s *conv.Started) *conv.Queued {
+	rank := &conv.Rank{SinceMs: e.At, Priority: s.Priority}
+	queue := r.required(id.Queue, e.Queue)
+	return &conv.Queued{Queue: queue, Rank: rank, Assigning: e.Value == "assigning"}
+}
+
+func (r *archiveReader) assigned(e *protocol.ArchivedEvent) *conv.Assigned {
+	a := &conv.Assigned{Agent: r.required(id.Agent, e.Agent), How: conv.How_ACCEPTED}
+	a.Queue = r.optional(id.Queue, e.Queue)
+	if e.Value != "inactive" {
+		a.R = pastReservation
 	}
-	return out
+	return a
+}
+
+func (r *archiveReader) unassigned(e *protocol.ArchivedEvent) *conv.Unassigned {
+	u := &conv.Unassigned{Agent: r.optional(id.Agent, e.Agent)}
+	if e.Value == "agent_gone" {
+		u.Why = conv.OfferEnd_AGENT_GONE
+	}
+	return u
+}
+
+func (r *archiveReader) transferred(e *protocol.ArchivedEvent) *conv.Transferred {
+	return &conv.Transferred{Queue: r.required(id.Queue, e.Queue)}
+}
+
+func (r *archiveReader) botAssigned(e *protocol.ArchivedEvent) *conv.BotAssigned {
+	return &conv.BotAssigned{Bot: r.bot(e.Bot), Returned: e.Value == "returned"}
+}
+
+func (r *archiveReader) handedOver(e *protocol.ArchivedEvent) *conv.HandedOver {
+	return &conv.HandedOver{Bot: r.bot(e.Bot), Why: archivedWord(r, "reason", handovers, e.Value)}
+}
+
+func (r *archiveReader) kindSet(e *protocol.ArchivedEvent, s *conv.Started) *conv.KindSet {
+	kind := archivedWord(r, "kind", kinds, e.Value)
+	return &conv.KindSet{Kind: kind, Subject: s.Subject, Style: s.Style}
+}
+
+func (r *archiveReader) statusSet(e *protocol.ArchivedEvent) *conv.StatusSet {
+	return &conv.StatusSet{Status: archivedWord(r, "status", parkedStatuses, e.Value)}
+}
+
+func (r *archiveReader) resolved(e *protocol.ArchivedEvent) *conv.Resolved {
+	return &conv.Resolved{By: archivedWord(r, "reason", closeReasons, e.Value), Survey: e.Survey}
+}
+
+func (r *archiveReader) reopened(e *protocol.ArchivedEvent) *conv.Reopened {
+	return &conv.Reopened{
+		ByCustomer: e.Value == "customer",
+		SideReply:  e.Value == "side_reply" && r.clusterVersion >= conversation.SidesSince,
+		Unmerged:   e.Value == "unmerged" && r.supportsMerges(),
+	}
+}
+
+func (r *archiveReader) closed(e *protocol.ArchivedEvent) *conv.Closed {
+	if e.Value == "merged" && !r.supportsMerges() {
+		return &conv.Closed{Reason: conv.CloseReason_BY_AGENT}
+	}
+	return &conv.Closed{Reason: archivedWord(r, "reason", closeReasons, e.Value)}
+}
+
+func (r *archiveReader) rated(e *protocol.ArchivedEvent) *conv.Rated {
+	return r.rating(e.Value, e.Text)
 }
 
 func (r *archiveReader) posted(e *protocol.ArchivedEvent) *conv.Posted {

@@ -51,9 +51,10 @@ var deliveryStates = map[conv.DeliveryState]string{
 	conv.DeliveryState_DELIVERY_READ: "read",
 }
 
-func delivery(d *conv.Delivery, v *conv.View) protocol.DeliveryBody {
+func deliveryBody(s *Scope, d *conv.Delivery) protocol.DeliveryBody {
 	b := protocol.DeliveryBody{MessageSeq: d.Seq, Status: deliveryStates[d.State], Retrying: d.State == conv.DeliveryState_DELIVERY_LATE, Code: d.Code, Reason: d.Detail}
-	if customer := v.GetMessaging().GetCustomer(); d.Detail != "" { // by these, Project finds the customer in the reason
+	if d.Detail != "" { // by these, Project finds the customer in the reason
+		customer := s.View.GetMessaging().GetCustomer()
 		b.ExternalID, b.Alias = customer.GetId(), customer.GetAlias()
 	}
 	return b

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -15,7 +16,7 @@ func Event(s *Scope, e *event.Event) protocol.Event {
 	if !conversation.ReadsNote(e, s.View, s.Viewer, s.Config) || e.Pub == 0 && s.Config.APIKeys[s.Viewer].OfBot() {
 		return protocol.Event{Ev: "other", Conv: id.Format(id.Conversation, s.Conv), Seq: e.Seq, At: e.At.UnixMilli(), Body: protocol.PublicNothing{}}
 	}
-	ev, body := body(s, e)
+	ev, body := agentEvent(s, e)
 	if s.Config.APIKeys[s.Viewer].OfBot() {
 		body = ForBot(body)
 	}
@@ -41,141 +42,193 @@ func authorOf(s *Scope, e *event.Event) *protocol.Who {
 	return nil
 }
 
-func body(s *Scope, e *event.Event) (string, any) {
-	m, _ := e.Body.(*conv.Event)
-	switch b := m.GetBody().(type) {
-	case *conv.Event_Started:
-		st := b.Started
-		return "started", protocol.StartedBody{
-			PublicStarted: started(s, st), Email: st.Email, Page: st.Page, Language: st.Language, Topic: st.Topic, Consent: st.Consent,
-			Contact: id.Format(id.Contact, id.FromBytes(st.Contact)), Inbox: id.Format(id.Inbox, id.FromBytes(st.Inbox)),
-		}
-	case *conv.Event_Posted:
-		return "message", messageBody(s, e, b.Posted)
-	case *conv.Event_Assigned:
-		a := b.Assigned
-		return "assigned", protocol.AssignedBody{
-			PublicAssigned: protocol.PublicAssigned{Agent: s.agent(a.Agent), How: how(a.How)}, By: s.agentOrNone(a.By), Automatic: a.Automatic,
-		}
-	case *conv.Event_Unassigned:
-		why := offerEnd(b.Unassigned.Why)
-		if b.Unassigned.Why == conv.OfferEnd_OFFER_END_UNSET {
-			why = "by_hand"
-		}
-		return "unassigned", protocol.UnassignedBody{PublicUnassigned: unassigned(b.Unassigned), Why: why}
-	case *conv.Event_BotAssigned:
-		return "bot_assigned", protocol.BotAssignedBody{PublicBot: protocol.PublicBot{Bot: botNamed(b.BotAssigned.Bot, s.Config)}, Returned: b.BotAssigned.Returned}
-	case *conv.Event_HandedOver:
-		return "handed_over", protocol.HandedOverBody{PublicBot: protocol.PublicBot{Bot: botNamed(b.HandedOver.Bot, s.Config)}, Why: handovers.at(b.HandedOver.Why)}
-	case *conv.Event_Queued, *conv.Event_Offered, *conv.Event_OfferEnded, *conv.Event_Seeking, *conv.Event_SeekEnded:
-		return routingEvent(s, m)
-	case *conv.Event_CustomerConnected:
-		return "customer_connected", protocol.Empty{}
-	case *conv.Event_CustomerDisconnected:
-		return "customer_disconnected", protocol.UntilBody{Until: b.CustomerDisconnected.GraceUntil}
-	case *conv.Event_CustomerLeft:
-		return "customer_left", protocol.Empty{}
-	case *conv.Event_RatingRequest:
-		return ratingRequestEvent(b.RatingRequest)
-	case *conv.Event_ContactSet:
-		c := b.ContactSet
-		if r := c.Record; len(r.GetContact()) > 0 {
-			return "contact_set", protocol.ContactSetBody{Contact: id.Format(id.Contact, id.FromBytes(r.Contact)), Name: r.Name, Email: r.Email}
-		}
-		signedIn := c.Verified && c.Record == nil && !c.ReplacesName && !c.ReplacesEmail
-		return "contact_set", protocol.ContactSetBody{
-			Contact: id.Format(id.Contact, id.FromBytes(c.Contact)), Name: c.Name, Email: c.Email, Verified: signedIn,
-		}
-	case *conv.Event_ReturnWaits:
-		return "return_waits", protocol.UntilBody{Until: b.ReturnWaits.Until}
-	case *conv.Event_ResolveScheduled:
-		return "resolve_scheduled", protocol.UntilBody{Until: b.ResolveScheduled.At}
-	case *conv.Event_ResolveCancelled:
-		return "resolve_cancelled", protocol.Empty{}
-	case *conv.Event_Labelled:
-		return "labelled", protocol.LabelledBody{Added: Labels(b.Labelled.Add), Removed: Labels(b.Labelled.Remove)}
-	case *conv.Event_AttributesSet:
-		return "attributes_set", protocol.AttributesSetBody{Values: Values(b.AttributesSet.Values), Form: formAnswers(b.AttributesSet.Form)}
-	case *conv.Event_Reopened:
-		return "reopened", protocol.ReopenedBody{
-			PublicReopened: protocol.PublicReopened{ByCustomer: b.Reopened.ByCustomer},
-			SnoozeOver:     b.Reopened.SnoozeOver, SideReply: b.Reopened.SideReply,
-		}
-	case *conv.Event_StatusSet:
-		return "status_set", protocol.StatusSetBody{Status: Status(b.StatusSet.Status), Until: b.StatusSet.Until, Inactive: b.StatusSet.Inactive}
-	case *conv.Event_MessageDeleted:
-		return "message_deleted", protocol.PublicDeleted{Seq: b.MessageDeleted.Seq}
-	case *conv.Event_MessageRedacted:
-		return "message_redacted", redacted(b.MessageRedacted, false)
-	case *conv.Event_SkillsSet:
-		return "skills_set", protocol.SkillsSetBody{Skills: Requirements(b.SkillsSet.Required)}
-	case *conv.Event_PrioritySet:
-		return "priority_set", protocol.PrioritySetBody{Priority: priorities.at(b.PrioritySet.Priority)}
-	case *conv.Event_ActionRefused:
-		r := b.ActionRefused
-		if r.Action == nil && r.Code == rules.SkippedCode {
-			policy := protocol.Named{ID: id.Format(id.Policy, e.By.ID), Name: s.Config.Rules[e.By.ID].GetName()}
-			return "policy_skipped", protocol.PolicyBody{Policy: policy}
-		}
-		return "action_refused", protocol.ActionRefusedBody{Action: Action(r.Action), Code: r.Code, Message: protocol.NewError(r.Code).Message}
-	case *conv.Event_RuleActed:
-		return "rule_acted", protocol.RuleBody{Rule: ruleNamed(id.FromBytes(b.RuleActed.Rule), s.Config)}
-	case *conv.Event_RuleScheduled:
-		return "rule_scheduled", protocol.RuleBody{Rule: ruleNamed(id.FromBytes(b.RuleScheduled.Rule), s.Config), Until: b.RuleScheduled.At}
-	case *conv.Event_CustomerAttributesSet:
-		return "customer_attributes_set", protocol.Empty{}
-	case *conv.Event_TargetsSet:
-		return "targets_set", targetsBody(s, b.TargetsSet)
-	case *conv.Event_Muted:
-		return "muted", protocol.MutedBody{Off: b.Muted.Off}
-	case *conv.Event_Deleted:
-		return "deleted", protocol.Empty{}
-	case *conv.Event_OriginalKept:
-		return "original_kept", protocol.OriginalKeptBody{Messages: b.OriginalKept.Messages, Size: b.OriginalKept.Size}
-	case *conv.Event_Restored:
-		return "restored", protocol.Empty{}
-	case *conv.Event_Erased:
-		return "erased", protocol.Empty{}
-	case *conv.Event_Invited:
-		i := b.Invited
-		body := protocol.InvitedBody{Agent: s.agent(i.Agent), Transfer: i.Transfer, Until: i.Until}
-		if i.Unattended {
-			body.Unattended = s.agentOrNone(i.By)
-		}
-		return "invited", body
-	case *conv.Event_Unattended:
-		return "unattended", protocol.UntilBody{Until: b.Unattended.Until}
-	case *conv.Event_InvitationEnded:
-		i := b.InvitationEnded
-		return "invitation_ended", protocol.InvitationEndedBody{Agent: s.agent(i.Agent), Transfer: i.Transfer, Why: offerEnd(i.Why), Reason: i.Reason}
-	case *conv.Event_Left:
-		left := protocol.LeftBody{PublicLeft: protocol.PublicLeft{Agent: s.agent(b.Left.Agent)}}
-		if b.Left.Why != conv.OfferEnd_OFFER_END_UNSET {
-			left.Why = offerEnd(b.Left.Why)
-		}
-		return "left", left
-	case *conv.Event_Transferred:
-		return "transferred", protocol.TransferredBody{Queue: s.queue(b.Transferred.Queue)}
-	case *conv.Event_Merged:
-		return "merged", mergedBody(b.Merged)
-	case *conv.Event_Unmerged:
-		return "unmerged", mergedBody(b.Unmerged)
-	case *conv.Event_Delivery:
-		return "delivery", delivery(b.Delivery, s.View)
-	case *conv.Event_MailPlanned:
-		return "mail_planned", protocol.UntilBody{Until: b.MailPlanned.At}
-	case *conv.Event_Mail:
-		return "mail", protocol.MailBody{
-			PublicMail: mail(b.Mail), To: b.Mail.To, Messages: b.Mail.Messages, Detail: b.Mail.Detail,
-			Side: b.Mail.Side, Seq: b.Mail.Seq,
-		}
-	case *conv.Event_Linked:
-		return "linked", linked(b.Linked)
-	case *conv.Event_Banned:
-		return "banned", protocol.BannedBody{Lifted: b.Banned.Lifted, Until: b.Banned.Until, Reason: b.Banned.Reason}
-	default:
-		return publicBody(s, e)
+// The functions below make the bodies of events. events_gen.go calls them.
+
+func emptyBody() protocol.Empty { return protocol.Empty{} }
+
+func refusesAction(b *conv.ActionRefused) bool {
+	return b.Action != nil || b.Code != rules.SkippedCode
+}
+
+func actionRefusedBody(b *conv.ActionRefused) protocol.ActionRefusedBody {
+	text := protocol.NewError(b.Code).Message
+	return protocol.ActionRefusedBody{Action: Action(b.Action), Code: b.Code, Message: text}
+}
+
+func policySkippedBody(s *Scope, e *event.Event) protocol.PolicyBody {
+	policy, name := id.Format(id.Policy, e.By.ID), s.Config.Rules[e.By.ID].GetName()
+	return protocol.PolicyBody{Policy: protocol.Named{ID: policy, Name: name}}
+}
+
+func startedBody(s *Scope, b *conv.Started) protocol.StartedBody {
+	return protocol.StartedBody{
+		PublicStarted: publicStarted(s, b), Email: b.Email, Page: b.Page,
+		Language: b.Language, Topic: b.Topic, Consent: b.Consent,
+		Contact: id.Format(id.Contact, id.FromBytes(b.Contact)),
+		Inbox:   id.Format(id.Inbox, id.FromBytes(b.Inbox)),
 	}
+}
+
+func assignedBody(s *Scope, b *conv.Assigned) protocol.AssignedBody {
+	to := protocol.PublicAssigned{Agent: s.agent(b.Agent), How: how(b.How)}
+	by := s.agentOrNone(b.By)
+	return protocol.AssignedBody{PublicAssigned: to, By: by, Automatic: b.Automatic}
+}
+
+func unassignedBody(b *conv.Unassigned) protocol.UnassignedBody {
+	why := offerEnd(b.Why)
+	if b.Why == conv.OfferEnd_OFFER_END_UNSET {
+		why = "by_hand"
+	}
+	return protocol.UnassignedBody{PublicUnassigned: publicUnassigned(b), Why: why}
+}
+
+func botAssignedBody(s *Scope, b *conv.BotAssigned) protocol.BotAssignedBody {
+	return protocol.BotAssignedBody{PublicBot: publicBotAssigned(s, b), Returned: b.Returned}
+}
+
+func handedOverBody(s *Scope, b *conv.HandedOver) protocol.HandedOverBody {
+	return protocol.HandedOverBody{PublicBot: publicHandedOver(s, b), Why: handovers.at(b.Why)}
+}
+
+func queuedBody(s *Scope, b *conv.Queued) protocol.QueuedBody {
+	return protocol.QueuedBody{
+		N: b.N, Queue: s.queue(b.Queue), Head: b.Rank.GetHead(), Overflow: s.overflow(b.Overflow),
+	}
+}
+
+func offeredBody(s *Scope, b *conv.Offered) protocol.OfferedBody {
+	offer := protocol.FormatOffer(id.FromBytes(b.R))
+	return protocol.OfferedBody{Offer: offer, Agent: s.agent(b.Agent), Until: b.Until}
+}
+
+func offerEndedBody(s *Scope, b *conv.OfferEnded) protocol.OfferEndedBody {
+	offer := protocol.FormatOffer(id.FromBytes(b.R))
+	return protocol.OfferEndedBody{Offer: offer, Agent: s.agent(b.Agent), Why: offerEnd(b.Why)}
+}
+
+func seekingBody(s *Scope, b *conv.Seeking) protocol.SeekingBody {
+	return protocol.SeekingBody{
+		Agent: s.agent(b.Agent), By: s.agentOrNone(b.By), Forced: b.Forced, How: how(b.How),
+	}
+}
+
+func seekEndedBody(b *conv.SeekEnded) protocol.SeekEndedBody {
+	return protocol.SeekEndedBody{Code: b.Code}
+}
+
+func customerDisconnectedBody(b *conv.CustomerDisconnected) protocol.UntilBody {
+	return protocol.UntilBody{Until: b.GraceUntil}
+}
+
+func contactSetBody(b *conv.SetContact) protocol.ContactSetBody {
+	if len(b.Record.GetContact()) > 0 {
+		contact := id.Format(id.Contact, id.FromBytes(b.Record.Contact))
+		return protocol.ContactSetBody{Contact: contact, Name: b.Record.Name, Email: b.Record.Email}
+	}
+	return protocol.ContactSetBody{
+		Contact: id.Format(id.Contact, id.FromBytes(b.Contact)), Name: b.Name, Email: b.Email,
+		Verified: b.Verified && b.Record == nil && !b.ReplacesName && !b.ReplacesEmail,
+	}
+}
+
+func returnWaitsBody(b *conv.ReturnWaits) protocol.UntilBody {
+	return protocol.UntilBody{Until: b.Until}
+}
+
+func resolveScheduledBody(b *conv.ResolveScheduled) protocol.UntilBody {
+	return protocol.UntilBody{Until: b.At}
+}
+
+func labelledBody(b *centre.LabelChange) protocol.LabelledBody {
+	return protocol.LabelledBody{Added: Labels(b.Add), Removed: Labels(b.Remove)}
+}
+
+func attributesSetBody(b *centre.ValueChange) protocol.AttributesSetBody {
+	return protocol.AttributesSetBody{Values: Values(b.Values), Form: formAnswers(b.Form)}
+}
+
+func reopenedBody(b *conv.Reopened) protocol.ReopenedBody {
+	return protocol.ReopenedBody{
+		PublicReopened: publicReopened(b), SnoozeOver: b.SnoozeOver, SideReply: b.SideReply,
+	}
+}
+
+func statusSetBody(b *conv.StatusSet) protocol.StatusSetBody {
+	return protocol.StatusSetBody{Status: Status(b.Status), Until: b.Until, Inactive: b.Inactive}
+}
+
+func messageDeletedBody(b *conv.MessageRef) protocol.PublicDeleted {
+	return protocol.PublicDeleted{Seq: b.Seq}
+}
+
+func messageRedactedBody(b *conv.Redaction) protocol.PublicRedacted { return redacted(b, false) }
+
+func skillsSetBody(b *conv.Skills) protocol.SkillsSetBody {
+	return protocol.SkillsSetBody{Skills: Requirements(b.Required)}
+}
+
+func prioritySetBody(b *conv.PrioritySet) protocol.PrioritySetBody {
+	return protocol.PrioritySetBody{Priority: priorities.at(b.Priority)}
+}
+
+func ruleActedBody(s *Scope, b *conv.RuleActed) protocol.RuleBody {
+	return protocol.RuleBody{Rule: ruleNamed(id.FromBytes(b.Rule), s.Config)}
+}
+
+func ruleScheduledBody(s *Scope, b *conv.RuleTimer) protocol.RuleBody {
+	return protocol.RuleBody{Rule: ruleNamed(id.FromBytes(b.Rule), s.Config), Until: b.At}
+}
+
+func mutedBody(b *conv.Muted) protocol.MutedBody { return protocol.MutedBody{Off: b.Off} }
+
+func originalKeptBody(b *conv.Original) protocol.OriginalKeptBody {
+	return protocol.OriginalKeptBody{Messages: b.Messages, Size: b.Size}
+}
+
+func invitedBody(s *Scope, b *conv.Invitation) protocol.InvitedBody {
+	body := protocol.InvitedBody{Agent: s.agent(b.Agent), Transfer: b.Transfer, Until: b.Until}
+	if b.Unattended {
+		body.Unattended = s.agentOrNone(b.By)
+	}
+	return body
+}
+
+func unattendedBody(b *conv.Unattended) protocol.UntilBody {
+	return protocol.UntilBody{Until: b.Until}
+}
+
+func invitationEndedBody(s *Scope, b *conv.InvitationEnded) protocol.InvitationEndedBody {
+	return protocol.InvitationEndedBody{
+		Agent: s.agent(b.Agent), Transfer: b.Transfer, Why: offerEnd(b.Why), Reason: b.Reason,
+	}
+}
+
+func leftBody(s *Scope, b *conv.Left) protocol.LeftBody {
+	body := protocol.LeftBody{PublicLeft: publicLeft(s, b)}
+	if b.Why != conv.OfferEnd_OFFER_END_UNSET {
+		body.Why = offerEnd(b.Why)
+	}
+	return body
+}
+
+func transferredBody(s *Scope, b *conv.Transferred) protocol.TransferredBody {
+	return protocol.TransferredBody{Queue: s.queue(b.Queue)}
+}
+
+func mailPlannedBody(b *conv.MailPlanned) protocol.UntilBody {
+	return protocol.UntilBody{Until: b.At}
+}
+
+func mailBody(b *conv.Mail) protocol.MailBody {
+	return protocol.MailBody{
+		PublicMail: publicMail(b), To: b.To, Messages: b.Messages, Detail: b.Detail,
+		Side: b.Side, Seq: b.Seq,
+	}
+}
+
+func bannedBody(b *conv.Banned) protocol.BannedBody {
+	return protocol.BannedBody{Lifted: b.Lifted, Until: b.Until, Reason: b.Reason}
 }
 
 // messageBody returns a message for agents. Of a deleted one, those who do not read its text any more learn only who has written it and how.
@@ -212,27 +265,6 @@ func mentions(s *Scope, p *conv.Posted) []protocol.Named {
 		}
 	}
 	return all
-}
-
-// routingEvent returns the events about queue, offers and assignment.
-func routingEvent(s *Scope, m *conv.Event) (string, any) {
-	switch b := m.Body.(type) {
-	case *conv.Event_Queued:
-		q := b.Queued
-		return "queued", protocol.QueuedBody{N: q.N, Queue: s.queue(q.Queue), Head: q.Rank.GetHead(), Overflow: s.overflow(q.Overflow)}
-	case *conv.Event_Offered:
-		o := b.Offered
-		return "offered", protocol.OfferedBody{Offer: protocol.FormatOffer(id.FromBytes(o.R)), Agent: s.agent(o.Agent), Until: o.Until}
-	case *conv.Event_OfferEnded:
-		o := b.OfferEnded
-		return "offer_ended", protocol.OfferEndedBody{Offer: protocol.FormatOffer(id.FromBytes(o.R)), Agent: s.agent(o.Agent), Why: offerEnd(o.Why)}
-	case *conv.Event_Seeking:
-		k := b.Seeking
-		return "seeking", protocol.SeekingBody{Agent: s.agent(k.Agent), By: s.agentOrNone(k.By), Forced: k.Forced, How: how(k.How)}
-	case *conv.Event_SeekEnded:
-		return "seek_ended", protocol.SeekEndedBody{Code: b.SeekEnded.Code}
-	}
-	return "other", protocol.PublicNothing{}
 }
 
 func mailPeople(p *conv.MailPeople) *protocol.MailPeople {

@@ -28,14 +28,25 @@ func mergedFrom(e *event.Event, p *conv.Posted) string {
 	return conversationID(from.Path[0])
 }
 
+func archiveRelayed(a *protocol.ArchivedEvent, b *conv.Relayed) {
+	if b.Note == nil || b.Original != 0 {
+		a.Type = ""
+		return
+	}
+	a.Value = conversationID(b.Note.Conversation)
+}
+
+func (r *archiveReader) leavesOutRelayed(e *protocol.ArchivedEvent) bool {
+	return e.Type == "relayed" && !r.supportsMerges()
+}
+
 // relayed returns the event by which an erasure or an export finds a customer's notes in a target.
-func (r *archiveReader) relayed(e *protocol.ArchivedEvent) *conv.Event {
+func (r *archiveReader) relayed(e *protocol.ArchivedEvent) *conv.Relayed {
 	target, err := id.Parse(id.Conversation, e.Value)
 	if err != nil {
 		r.fail("value", e.Value)
 	}
-	relayed := &conv.Relayed{Note: &conv.MessageCopy{Conversation: target.Bytes()}}
-	return &conv.Event{Body: &conv.Event_Relayed{Relayed: relayed}}
+	return &conv.Relayed{Note: &conv.MessageCopy{Conversation: target.Bytes()}}
 }
 
 func (r *archiveReader) supportsMerges() bool {

@@ -23,62 +23,76 @@ func Public(s *Scope, e *event.Event) (protocol.PublicEvent, bool) {
 }
 
 func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
-	m, _ := e.Body.(*conv.Event)
-	switch b := m.GetBody().(type) {
-	case *conv.Event_Started:
-		return "started", started(s, b.Started)
-	case *conv.Event_Posted:
-		if b.Posted.Note { // a note never has a public number; this is an additional safeguard
-			return "other", protocol.PublicNothing{}
-		}
-		m := message(s, e, b.Posted)
-		if e.By.IsAutomatic() { // the name of a rule is internal
-			m.From = protocol.Who{Kind: "system", Name: s.publicName()}
-		}
-		return "message", m
-	case *conv.Event_Assigned:
-		return "assigned", protocol.PublicAssigned{Agent: s.agent(b.Assigned.Agent), How: publicHow(b.Assigned.How)}
-	case *conv.Event_Unassigned:
-		return "unassigned", unassigned(b.Unassigned)
-	case *conv.Event_BotAssigned:
-		return "bot_assigned", protocol.PublicBot{Bot: botNamed(b.BotAssigned.Bot, s.Config)}
-	case *conv.Event_HandedOver:
-		return "handed_over", protocol.PublicBot{Bot: botNamed(b.HandedOver.Bot, s.Config)}
-	case *conv.Event_Resolved:
-		r := b.Resolved
-		body := protocol.PublicResolved{By: closeReasons.at(r.By), Survey: r.Survey, CloseAt: r.CloseAt, Program: Author(s, e.By).Program}
-		body.Unmerged = r.Unmerged
-		if e.By.IsRule() {
-			body.Program = &protocol.Named{Name: s.publicName()}
-		}
-		return "resolved", body
-	case *conv.Event_Reopened:
-		return "reopened", protocol.PublicReopened{ByCustomer: b.Reopened.ByCustomer}
-	case *conv.Event_Closed:
-		return "closed", protocol.PublicClosed{
-			Reason:      closeReason(e, b.Closed),
-			Survey:      b.Closed.Survey,
-			ContinuesIn: id.Format(id.Conversation, id.FromBytes(b.Closed.ContinuesIn)),
-			ByEmail:     b.Closed.ByEmail,
-		}
-	case *conv.Event_Rated:
-		return "rated", protocol.PublicRated{Score: scores.at(b.Rated.Score), Comment: b.Rated.Comment}
-	case *conv.Event_Joined:
-		return "joined", protocol.PublicJoined{Agent: s.agent(b.Joined.Agent)}
-	case *conv.Event_KindSet:
-		return "kind_set", protocol.PublicKindSet{Kind: kinds.at(b.KindSet.Kind), Subject: b.KindSet.Subject}
-	case *conv.Event_Left:
-		return "left", protocol.PublicLeft{Agent: s.agent(b.Left.Agent)}
-	case *conv.Event_Mail:
-		return "mail", mail(b.Mail)
-	case *conv.Event_MessageDeleted:
-		return "message_deleted", protocol.PublicDeleted{Seq: b.MessageDeleted.Pub}
-	case *conv.Event_MessageRedacted:
-		return "message_redacted", redacted(b.MessageRedacted, true)
-	default:
+	body, _ := e.Body.(*conv.Event)
+	if body.GetPosted().GetNote() { // a note never has a public number; this is a further safeguard
 		return "other", protocol.PublicNothing{}
 	}
+	return customerEvent(s, e, body)
 }
+
+func publicMessage(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
+	m := message(s, e, b)
+	if e.By.IsAutomatic() { // the name of a rule is internal
+		m.From = protocol.Who{Kind: "system", Name: s.publicName()}
+	}
+	return m
+}
+
+func publicAssigned(s *Scope, b *conv.Assigned) protocol.PublicAssigned {
+	return protocol.PublicAssigned{Agent: s.agent(b.Agent), How: publicHow(b.How)}
+}
+
+func publicBotAssigned(s *Scope, b *conv.BotAssigned) protocol.PublicBot {
+	return protocol.PublicBot{Bot: botNamed(b.Bot, s.Config)}
+}
+
+func publicHandedOver(s *Scope, b *conv.HandedOver) protocol.PublicBot {
+	return protocol.PublicBot{Bot: botNamed(b.Bot, s.Config)}
+}
+
+func publicResolved(s *Scope, e *event.Event, b *conv.Resolved) protocol.PublicResolved {
+	body := protocol.PublicResolved{
+		By: closeReasons.at(b.By), Survey: b.Survey, CloseAt: b.CloseAt,
+		Program: Author(s, e.By).Program, Unmerged: b.Unmerged,
+	}
+	if e.By.IsRule() {
+		body.Program = &protocol.Named{Name: s.publicName()}
+	}
+	return body
+}
+
+func publicReopened(b *conv.Reopened) protocol.PublicReopened {
+	return protocol.PublicReopened{ByCustomer: b.ByCustomer}
+}
+
+func publicClosed(e *event.Event, b *conv.Closed) protocol.PublicClosed {
+	return protocol.PublicClosed{
+		Reason: closeReason(e, b), Survey: b.Survey, ByEmail: b.ByEmail,
+		ContinuesIn: conversationID(b.ContinuesIn),
+	}
+}
+
+func publicRated(b *conv.Rated) protocol.PublicRated {
+	return protocol.PublicRated{Score: scores.at(b.Score), Comment: b.Comment}
+}
+
+func publicJoined(s *Scope, b *conv.Joined) protocol.PublicJoined {
+	return protocol.PublicJoined{Agent: s.agent(b.Agent)}
+}
+
+func publicKindSet(b *conv.KindSet) protocol.PublicKindSet {
+	return protocol.PublicKindSet{Kind: kinds.at(b.Kind), Subject: b.Subject}
+}
+
+func publicLeft(s *Scope, b *conv.Left) protocol.PublicLeft {
+	return protocol.PublicLeft{Agent: s.agent(b.Agent)}
+}
+
+func publicMessageDeleted(b *conv.MessageRef) protocol.PublicDeleted {
+	return protocol.PublicDeleted{Seq: b.Pub}
+}
+
+func publicMessageRedacted(b *conv.Redaction) protocol.PublicRedacted { return redacted(b, true) }
 
 var (
 	mailKinds = map[conv.MailKind]string{
@@ -91,7 +105,7 @@ var (
 	}
 )
 
-func mail(m *conv.Mail) protocol.PublicMail {
+func publicMail(m *conv.Mail) protocol.PublicMail {
 	return protocol.PublicMail{Kind: mailKinds[m.Kind], State: mailStates[m.State], Why: m.Why}
 }
 
@@ -104,11 +118,11 @@ func closeReason(e *event.Event, b *conv.Closed) string {
 	return closeReasons.at(b.Reason)
 }
 
-func unassigned(b *conv.Unassigned) protocol.PublicUnassigned {
+func publicUnassigned(b *conv.Unassigned) protocol.PublicUnassigned {
 	return protocol.PublicUnassigned{Transferred: b.Why == conv.OfferEnd_OFFER_END_UNSET}
 }
 
-func started(s *Scope, b *conv.Started) protocol.PublicStarted {
+func publicStarted(s *Scope, b *conv.Started) protocol.PublicStarted {
 	return protocol.PublicStarted{
 		Number: b.Number, Queue: s.queue(b.Queue), Name: b.Name, Greeting: b.Greeting,
 		Previous: id.Format(id.Conversation, id.FromBytes(b.Previous)), Proactive: b.Proactive, ProactiveAgent: s.agentOrNone(b.ProactiveAgent), AskEmail: b.AskEmail,

@@ -11,11 +11,10 @@ import (
 
 var ratingRequestStates = wordsOf[conv.RatingRequest_State](conv.RatingRequest_State_name)
 
-func ratingRequestEvent(r *conv.RatingRequest) (string, any) {
-	if r.State == conv.RatingRequest_CHECKING {
-		return "other", protocol.PublicNothing{}
-	}
-	return "rating_request", protocol.RatingRequestBody{
+func isDecidedRequest(r *conv.RatingRequest) bool { return r.State != conv.RatingRequest_CHECKING }
+
+func ratingRequestBody(r *conv.RatingRequest) protocol.RatingRequestBody {
+	return protocol.RatingRequestBody{
 		State: ratingRequestStates.of(r.State), Via: r.Via, Until: r.Until, Reason: r.Reason,
 	}
 }
@@ -25,6 +24,10 @@ func ratingRequestEvent(r *conv.RatingRequest) (string, any) {
 var archivedRatingRequests = words[conv.RatingRequest_State]{
 	conv.RatingRequest_ASKED:  "rating_asked",
 	conv.RatingRequest_FAILED: "rating_failed",
+}
+
+func archiveRatingRequest(a *protocol.ArchivedEvent, r *conv.RatingRequest) {
+	a.Type, a.Value = archivedRatingRequests.at(r.State), r.Via
 }
 
 // leavesOutRatingRequest reports whether an event is a request that the cluster cannot store yet.

@@ -8910,49 +8910,59 @@ func (x *Reply) GetLeft() *MergeSource {
 	return nil
 }
 
+// Event is a fact in the log. declaration.proto explains the options. PROTOCOL.md lists the events
+// in this order.
 type Event struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Body:
 	//
 	//	*Event_Started
 	//	*Event_Posted
-	//	*Event_Queued
-	//	*Event_Offered
-	//	*Event_OfferEnded
 	//	*Event_Assigned
-	//	*Event_Seeking
-	//	*Event_SeekEnded
+	//	*Event_Unassigned
+	//	*Event_BotAssigned
+	//	*Event_HandedOver
 	//	*Event_Resolved
 	//	*Event_Reopened
 	//	*Event_Closed
-	//	*Event_Unassigned
+	//	*Event_Rated
+	//	*Event_RatingRequest
+	//	*Event_Queued
+	//	*Event_Offered
+	//	*Event_OfferEnded
+	//	*Event_Seeking
+	//	*Event_SeekEnded
 	//	*Event_CustomerConnected
 	//	*Event_CustomerDisconnected
 	//	*Event_CustomerLeft
-	//	*Event_Rated
-	//	*Event_RatingRequest
-	//	*Event_NotHeld
+	//	*Event_ContactSet
 	//	*Event_ReturnWaits
-	//	*Event_OwnerLost
 	//	*Event_ResolveScheduled
 	//	*Event_ResolveCancelled
 	//	*Event_Labelled
 	//	*Event_AttributesSet
 	//	*Event_StatusSet
 	//	*Event_PrioritySet
-	//	*Event_ActionRefused
 	//	*Event_SkillsSet
+	//	*Event_ActionRefused
+	//	*Event_RuleActed
+	//	*Event_RuleScheduled
+	//	*Event_CustomerAttributesSet
+	//	*Event_TargetsSet
+	//	*Event_MessageDeleted
+	//	*Event_MessageRedacted
 	//	*Event_Muted
+	//	*Event_Deleted
+	//	*Event_Restored
+	//	*Event_Erased
 	//	*Event_Invited
+	//	*Event_Unattended
 	//	*Event_InvitationEnded
 	//	*Event_Joined
 	//	*Event_Left
-	//	*Event_BotAssigned
-	//	*Event_HandedOver
 	//	*Event_Transferred
-	//	*Event_ContactSet
-	//	*Event_MessageDeleted
-	//	*Event_MessageRedacted
+	//	*Event_Merged
+	//	*Event_Unmerged
 	//	*Event_Banned
 	//	*Event_KindSet
 	//	*Event_MailPlanned
@@ -8960,22 +8970,14 @@ type Event struct {
 	//	*Event_Delivery
 	//	*Event_OriginalKept
 	//	*Event_Linked
-	//	*Event_Unattended
+	//	*Event_NotHeld
+	//	*Event_OwnerLost
 	//	*Event_SilenceTimed
 	//	*Event_UnreadChecked
 	//	*Event_Merging
 	//	*Event_MergeFailed
-	//	*Event_Merged
-	//	*Event_Unmerged
 	//	*Event_SourceUpdated
 	//	*Event_Relayed
-	//	*Event_Deleted
-	//	*Event_Restored
-	//	*Event_Erased
-	//	*Event_CustomerAttributesSet
-	//	*Event_RuleScheduled
-	//	*Event_RuleActed
-	//	*Event_TargetsSet
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -9036,33 +9038,6 @@ func (x *Event) GetPosted() *Posted {
 	return nil
 }
 
-func (x *Event) GetQueued() *Queued {
-	if x != nil {
-		if x, ok := x.Body.(*Event_Queued); ok {
-			return x.Queued
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetOffered() *Offered {
-	if x != nil {
-		if x, ok := x.Body.(*Event_Offered); ok {
-			return x.Offered
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetOfferEnded() *OfferEnded {
-	if x != nil {
-		if x, ok := x.Body.(*Event_OfferEnded); ok {
-			return x.OfferEnded
-		}
-	}
-	return nil
-}
-
 func (x *Event) GetAssigned() *Assigned {
 	if x != nil {
 		if x, ok := x.Body.(*Event_Assigned); ok {
@@ -9072,19 +9047,28 @@ func (x *Event) GetAssigned() *Assigned {
 	return nil
 }
 
-func (x *Event) GetSeeking() *Seeking {
+func (x *Event) GetUnassigned() *Unassigned {
 	if x != nil {
-		if x, ok := x.Body.(*Event_Seeking); ok {
-			return x.Seeking
+		if x, ok := x.Body.(*Event_Unassigned); ok {
+			return x.Unassigned
 		}
 	}
 	return nil
 }
 
-func (x *Event) GetSeekEnded() *SeekEnded {
+func (x *Event) GetBotAssigned() *BotAssigned {
 	if x != nil {
-		if x, ok := x.Body.(*Event_SeekEnded); ok {
-			return x.SeekEnded
+		if x, ok := x.Body.(*Event_BotAssigned); ok {
+			return x.BotAssigned
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetHandedOver() *HandedOver {
+	if x != nil {
+		if x, ok := x.Body.(*Event_HandedOver); ok {
+			return x.HandedOver
 		}
 	}
 	return nil
@@ -9117,10 +9101,64 @@ func (x *Event) GetClosed() *Closed {
 	return nil
 }
 
-func (x *Event) GetUnassigned() *Unassigned {
+func (x *Event) GetRated() *Rated {
 	if x != nil {
-		if x, ok := x.Body.(*Event_Unassigned); ok {
-			return x.Unassigned
+		if x, ok := x.Body.(*Event_Rated); ok {
+			return x.Rated
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetRatingRequest() *RatingRequest {
+	if x != nil {
+		if x, ok := x.Body.(*Event_RatingRequest); ok {
+			return x.RatingRequest
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetQueued() *Queued {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Queued); ok {
+			return x.Queued
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetOffered() *Offered {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Offered); ok {
+			return x.Offered
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetOfferEnded() *OfferEnded {
+	if x != nil {
+		if x, ok := x.Body.(*Event_OfferEnded); ok {
+			return x.OfferEnded
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetSeeking() *Seeking {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Seeking); ok {
+			return x.Seeking
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetSeekEnded() *SeekEnded {
+	if x != nil {
+		if x, ok := x.Body.(*Event_SeekEnded); ok {
+			return x.SeekEnded
 		}
 	}
 	return nil
@@ -9153,28 +9191,10 @@ func (x *Event) GetCustomerLeft() *CustomerLeft {
 	return nil
 }
 
-func (x *Event) GetRated() *Rated {
+func (x *Event) GetContactSet() *SetContact {
 	if x != nil {
-		if x, ok := x.Body.(*Event_Rated); ok {
-			return x.Rated
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetRatingRequest() *RatingRequest {
-	if x != nil {
-		if x, ok := x.Body.(*Event_RatingRequest); ok {
-			return x.RatingRequest
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetNotHeld() *NotHeld {
-	if x != nil {
-		if x, ok := x.Body.(*Event_NotHeld); ok {
-			return x.NotHeld
+		if x, ok := x.Body.(*Event_ContactSet); ok {
+			return x.ContactSet
 		}
 	}
 	return nil
@@ -9184,15 +9204,6 @@ func (x *Event) GetReturnWaits() *ReturnWaits {
 	if x != nil {
 		if x, ok := x.Body.(*Event_ReturnWaits); ok {
 			return x.ReturnWaits
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetOwnerLost() *OwnerLost {
-	if x != nil {
-		if x, ok := x.Body.(*Event_OwnerLost); ok {
-			return x.OwnerLost
 		}
 	}
 	return nil
@@ -9252,6 +9263,15 @@ func (x *Event) GetPrioritySet() *PrioritySet {
 	return nil
 }
 
+func (x *Event) GetSkillsSet() *Skills {
+	if x != nil {
+		if x, ok := x.Body.(*Event_SkillsSet); ok {
+			return x.SkillsSet
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetActionRefused() *ActionRefused {
 	if x != nil {
 		if x, ok := x.Body.(*Event_ActionRefused); ok {
@@ -9261,10 +9281,55 @@ func (x *Event) GetActionRefused() *ActionRefused {
 	return nil
 }
 
-func (x *Event) GetSkillsSet() *Skills {
+func (x *Event) GetRuleActed() *RuleActed {
 	if x != nil {
-		if x, ok := x.Body.(*Event_SkillsSet); ok {
-			return x.SkillsSet
+		if x, ok := x.Body.(*Event_RuleActed); ok {
+			return x.RuleActed
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetRuleScheduled() *RuleTimer {
+	if x != nil {
+		if x, ok := x.Body.(*Event_RuleScheduled); ok {
+			return x.RuleScheduled
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetCustomerAttributesSet() *CustomerAttributes {
+	if x != nil {
+		if x, ok := x.Body.(*Event_CustomerAttributesSet); ok {
+			return x.CustomerAttributesSet
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetTargetsSet() *TargetsSet {
+	if x != nil {
+		if x, ok := x.Body.(*Event_TargetsSet); ok {
+			return x.TargetsSet
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetMessageDeleted() *MessageRef {
+	if x != nil {
+		if x, ok := x.Body.(*Event_MessageDeleted); ok {
+			return x.MessageDeleted
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetMessageRedacted() *Redaction {
+	if x != nil {
+		if x, ok := x.Body.(*Event_MessageRedacted); ok {
+			return x.MessageRedacted
 		}
 	}
 	return nil
@@ -9279,10 +9344,46 @@ func (x *Event) GetMuted() *Muted {
 	return nil
 }
 
+func (x *Event) GetDeleted() *Delete {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Deleted); ok {
+			return x.Deleted
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetRestored() *Restore {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Restored); ok {
+			return x.Restored
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetErased() *Erase {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Erased); ok {
+			return x.Erased
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetInvited() *Invitation {
 	if x != nil {
 		if x, ok := x.Body.(*Event_Invited); ok {
 			return x.Invited
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetUnattended() *Unattended {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Unattended); ok {
+			return x.Unattended
 		}
 	}
 	return nil
@@ -9315,24 +9416,6 @@ func (x *Event) GetLeft() *Left {
 	return nil
 }
 
-func (x *Event) GetBotAssigned() *BotAssigned {
-	if x != nil {
-		if x, ok := x.Body.(*Event_BotAssigned); ok {
-			return x.BotAssigned
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetHandedOver() *HandedOver {
-	if x != nil {
-		if x, ok := x.Body.(*Event_HandedOver); ok {
-			return x.HandedOver
-		}
-	}
-	return nil
-}
-
 func (x *Event) GetTransferred() *Transferred {
 	if x != nil {
 		if x, ok := x.Body.(*Event_Transferred); ok {
@@ -9342,28 +9425,19 @@ func (x *Event) GetTransferred() *Transferred {
 	return nil
 }
 
-func (x *Event) GetContactSet() *SetContact {
+func (x *Event) GetMerged() *Merged {
 	if x != nil {
-		if x, ok := x.Body.(*Event_ContactSet); ok {
-			return x.ContactSet
+		if x, ok := x.Body.(*Event_Merged); ok {
+			return x.Merged
 		}
 	}
 	return nil
 }
 
-func (x *Event) GetMessageDeleted() *MessageRef {
+func (x *Event) GetUnmerged() *Merged {
 	if x != nil {
-		if x, ok := x.Body.(*Event_MessageDeleted); ok {
-			return x.MessageDeleted
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetMessageRedacted() *Redaction {
-	if x != nil {
-		if x, ok := x.Body.(*Event_MessageRedacted); ok {
-			return x.MessageRedacted
+		if x, ok := x.Body.(*Event_Unmerged); ok {
+			return x.Unmerged
 		}
 	}
 	return nil
@@ -9432,10 +9506,19 @@ func (x *Event) GetLinked() *Link {
 	return nil
 }
 
-func (x *Event) GetUnattended() *Unattended {
+func (x *Event) GetNotHeld() *NotHeld {
 	if x != nil {
-		if x, ok := x.Body.(*Event_Unattended); ok {
-			return x.Unattended
+		if x, ok := x.Body.(*Event_NotHeld); ok {
+			return x.NotHeld
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetOwnerLost() *OwnerLost {
+	if x != nil {
+		if x, ok := x.Body.(*Event_OwnerLost); ok {
+			return x.OwnerLost
 		}
 	}
 	return nil
@@ -9477,24 +9560,6 @@ func (x *Event) GetMergeFailed() *Merging {
 	return nil
 }
 
-func (x *Event) GetMerged() *Merged {
-	if x != nil {
-		if x, ok := x.Body.(*Event_Merged); ok {
-			return x.Merged
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetUnmerged() *Merged {
-	if x != nil {
-		if x, ok := x.Body.(*Event_Unmerged); ok {
-			return x.Unmerged
-		}
-	}
-	return nil
-}
-
 func (x *Event) GetSourceUpdated() *MergeSource {
 	if x != nil {
 		if x, ok := x.Body.(*Event_SourceUpdated); ok {
@@ -9513,79 +9578,52 @@ func (x *Event) GetRelayed() *Relayed {
 	return nil
 }
 
-func (x *Event) GetDeleted() *Delete {
-	if x != nil {
-		if x, ok := x.Body.(*Event_Deleted); ok {
-			return x.Deleted
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetRestored() *Restore {
-	if x != nil {
-		if x, ok := x.Body.(*Event_Restored); ok {
-			return x.Restored
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetErased() *Erase {
-	if x != nil {
-		if x, ok := x.Body.(*Event_Erased); ok {
-			return x.Erased
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetCustomerAttributesSet() *CustomerAttributes {
-	if x != nil {
-		if x, ok := x.Body.(*Event_CustomerAttributesSet); ok {
-			return x.CustomerAttributesSet
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetRuleScheduled() *RuleTimer {
-	if x != nil {
-		if x, ok := x.Body.(*Event_RuleScheduled); ok {
-			return x.RuleScheduled
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetRuleActed() *RuleActed {
-	if x != nil {
-		if x, ok := x.Body.(*Event_RuleActed); ok {
-			return x.RuleActed
-		}
-	}
-	return nil
-}
-
-func (x *Event) GetTargetsSet() *TargetsSet {
-	if x != nil {
-		if x, ok := x.Body.(*Event_TargetsSet); ok {
-			return x.TargetsSet
-		}
-	}
-	return nil
-}
-
 type isEvent_Body interface {
 	isEvent_Body()
 }
 
 type Event_Started struct {
-	Started *Started `protobuf:"bytes,1,opt,name=started,proto3,oneof"` // public
+	Started *Started `protobuf:"bytes,1,opt,name=started,proto3,oneof"`
 }
 
 type Event_Posted struct {
-	Posted *Posted `protobuf:"bytes,2,opt,name=posted,proto3,oneof"` // public unless a note
+	Posted *Posted `protobuf:"bytes,2,opt,name=posted,proto3,oneof"`
+}
+
+type Event_Assigned struct {
+	Assigned *Assigned `protobuf:"bytes,6,opt,name=assigned,proto3,oneof"`
+}
+
+type Event_Unassigned struct {
+	Unassigned *Unassigned `protobuf:"bytes,12,opt,name=unassigned,proto3,oneof"`
+}
+
+type Event_BotAssigned struct {
+	BotAssigned *BotAssigned `protobuf:"bytes,1010,opt,name=bot_assigned,json=botAssigned,proto3,oneof"`
+}
+
+type Event_HandedOver struct {
+	HandedOver *HandedOver `protobuf:"bytes,1011,opt,name=handed_over,json=handedOver,proto3,oneof"`
+}
+
+type Event_Resolved struct {
+	Resolved *Resolved `protobuf:"bytes,9,opt,name=resolved,proto3,oneof"`
+}
+
+type Event_Reopened struct {
+	Reopened *Reopened `protobuf:"bytes,10,opt,name=reopened,proto3,oneof"`
+}
+
+type Event_Closed struct {
+	Closed *Closed `protobuf:"bytes,11,opt,name=closed,proto3,oneof"`
+}
+
+type Event_Rated struct {
+	Rated *Rated `protobuf:"bytes,16,opt,name=rated,proto3,oneof"`
+}
+
+type Event_RatingRequest struct {
+	RatingRequest *RatingRequest `protobuf:"bytes,2300,opt,name=rating_request,json=ratingRequest,proto3,oneof"`
 }
 
 type Event_Queued struct {
@@ -9600,32 +9638,12 @@ type Event_OfferEnded struct {
 	OfferEnded *OfferEnded `protobuf:"bytes,5,opt,name=offer_ended,json=offerEnded,proto3,oneof"`
 }
 
-type Event_Assigned struct {
-	Assigned *Assigned `protobuf:"bytes,6,opt,name=assigned,proto3,oneof"` // public: the agent's name
-}
-
 type Event_Seeking struct {
 	Seeking *Seeking `protobuf:"bytes,7,opt,name=seeking,proto3,oneof"`
 }
 
 type Event_SeekEnded struct {
 	SeekEnded *SeekEnded `protobuf:"bytes,8,opt,name=seek_ended,json=seekEnded,proto3,oneof"`
-}
-
-type Event_Resolved struct {
-	Resolved *Resolved `protobuf:"bytes,9,opt,name=resolved,proto3,oneof"` // public
-}
-
-type Event_Reopened struct {
-	Reopened *Reopened `protobuf:"bytes,10,opt,name=reopened,proto3,oneof"` // public
-}
-
-type Event_Closed struct {
-	Closed *Closed `protobuf:"bytes,11,opt,name=closed,proto3,oneof"` // public
-}
-
-type Event_Unassigned struct {
-	Unassigned *Unassigned `protobuf:"bytes,12,opt,name=unassigned,proto3,oneof"` // public
 }
 
 type Event_CustomerConnected struct {
@@ -9640,28 +9658,18 @@ type Event_CustomerLeft struct {
 	CustomerLeft *CustomerLeft `protobuf:"bytes,15,opt,name=customer_left,json=customerLeft,proto3,oneof"`
 }
 
-type Event_Rated struct {
-	Rated *Rated `protobuf:"bytes,16,opt,name=rated,proto3,oneof"` // public
-}
-
-type Event_RatingRequest struct {
-	RatingRequest *RatingRequest `protobuf:"bytes,2300,opt,name=rating_request,json=ratingRequest,proto3,oneof"`
-}
-
-type Event_NotHeld struct {
-	NotHeld *NotHeld `protobuf:"bytes,17,opt,name=not_held,json=notHeld,proto3,oneof"`
+type Event_ContactSet struct {
+	ContactSet *SetContact `protobuf:"bytes,40,opt,name=contact_set,json=contactSet,proto3,oneof"`
 }
 
 type Event_ReturnWaits struct {
-	ReturnWaits *ReturnWaits `protobuf:"bytes,18,opt,name=return_waits,json=returnWaits,proto3,oneof"` // the owner is on a break: requeued when it lasts
-}
-
-type Event_OwnerLost struct {
-	OwnerLost *OwnerLost `protobuf:"bytes,19,opt,name=owner_lost,json=ownerLost,proto3,oneof"` // the owner is gone, ours is the last line: given up at the customer's next message (T21)
+	// requeued when the break lasts
+	ReturnWaits *ReturnWaits `protobuf:"bytes,18,opt,name=return_waits,json=returnWaits,proto3,oneof"`
 }
 
 type Event_ResolveScheduled struct {
-	ResolveScheduled *ResolveScheduled `protobuf:"bytes,20,opt,name=resolve_scheduled,json=resolveScheduled,proto3,oneof"` // resolved at a time, unless that is cancelled (T13)
+	// T13
+	ResolveScheduled *ResolveScheduled `protobuf:"bytes,20,opt,name=resolve_scheduled,json=resolveScheduled,proto3,oneof"`
 }
 
 type Event_ResolveCancelled struct {
@@ -9677,63 +9685,96 @@ type Event_AttributesSet struct {
 }
 
 type Event_StatusSet struct {
-	StatusSet *StatusSet `protobuf:"bytes,22,opt,name=status_set,json=statusSet,proto3,oneof"` // pending, on hold or snoozed: nobody's capacity is used until it is reopened (T12)
+	// nobody's capacity is used until it is reopened (T12)
+	StatusSet *StatusSet `protobuf:"bytes,22,opt,name=status_set,json=statusSet,proto3,oneof"`
 }
 
 type Event_PrioritySet struct {
 	PrioritySet *PrioritySet `protobuf:"bytes,23,opt,name=priority_set,json=prioritySet,proto3,oneof"`
 }
 
+type Event_SkillsSet struct {
+	SkillsSet *Skills `protobuf:"bytes,25,opt,name=skills_set,json=skillsSet,proto3,oneof"`
+}
+
 type Event_ActionRefused struct {
 	ActionRefused *ActionRefused `protobuf:"bytes,24,opt,name=action_refused,json=actionRefused,proto3,oneof"`
 }
 
-type Event_SkillsSet struct {
-	SkillsSet *Skills `protobuf:"bytes,25,opt,name=skills_set,json=skillsSet,proto3,oneof"`
+type Event_RuleActed struct {
+	RuleActed *RuleActed `protobuf:"bytes,882,opt,name=rule_acted,json=ruleActed,proto3,oneof"`
+}
+
+type Event_RuleScheduled struct {
+	RuleScheduled *RuleTimer `protobuf:"bytes,881,opt,name=rule_scheduled,json=ruleScheduled,proto3,oneof"`
+}
+
+type Event_CustomerAttributesSet struct {
+	CustomerAttributesSet *CustomerAttributes `protobuf:"bytes,880,opt,name=customer_attributes_set,json=customerAttributesSet,proto3,oneof"`
+}
+
+type Event_TargetsSet struct {
+	TargetsSet *TargetsSet `protobuf:"bytes,883,opt,name=targets_set,json=targetsSet,proto3,oneof"`
+}
+
+type Event_MessageDeleted struct {
+	MessageDeleted *MessageRef `protobuf:"bytes,90,opt,name=message_deleted,json=messageDeleted,proto3,oneof"`
+}
+
+type Event_MessageRedacted struct {
+	MessageRedacted *Redaction `protobuf:"bytes,1500,opt,name=message_redacted,json=messageRedacted,proto3,oneof"`
 }
 
 type Event_Muted struct {
 	Muted *Muted `protobuf:"bytes,70,opt,name=muted,proto3,oneof"`
 }
 
+type Event_Deleted struct {
+	Deleted *Delete `protobuf:"bytes,280,opt,name=deleted,proto3,oneof"`
+}
+
+type Event_Restored struct {
+	Restored *Restore `protobuf:"bytes,281,opt,name=restored,proto3,oneof"`
+}
+
+type Event_Erased struct {
+	// the text of all earlier events is erased
+	Erased *Erase `protobuf:"bytes,380,opt,name=erased,proto3,oneof"`
+}
+
 type Event_Invited struct {
-	Invited *Invitation `protobuf:"bytes,80,opt,name=invited,proto3,oneof"` // a colleague asks an agent to take part or to take over
+	Invited *Invitation `protobuf:"bytes,80,opt,name=invited,proto3,oneof"`
+}
+
+type Event_Unattended struct {
+	// T20
+	Unattended *Unattended `protobuf:"bytes,180,opt,name=unattended,proto3,oneof"`
 }
 
 type Event_InvitationEnded struct {
-	InvitationEnded *InvitationEnded `protobuf:"bytes,81,opt,name=invitation_ended,json=invitationEnded,proto3,oneof"` // without a yes
+	InvitationEnded *InvitationEnded `protobuf:"bytes,81,opt,name=invitation_ended,json=invitationEnded,proto3,oneof"`
 }
 
 type Event_Joined struct {
-	Joined *Joined `protobuf:"bytes,82,opt,name=joined,proto3,oneof"` // public
+	Joined *Joined `protobuf:"bytes,82,opt,name=joined,proto3,oneof"`
 }
 
 type Event_Left struct {
-	Left *Left `protobuf:"bytes,83,opt,name=left,proto3,oneof"` // public
-}
-
-type Event_BotAssigned struct {
-	BotAssigned *BotAssigned `protobuf:"bytes,1010,opt,name=bot_assigned,json=botAssigned,proto3,oneof"` // public
-}
-
-type Event_HandedOver struct {
-	HandedOver *HandedOver `protobuf:"bytes,1011,opt,name=handed_over,json=handedOver,proto3,oneof"` // public
+	Left *Left `protobuf:"bytes,83,opt,name=left,proto3,oneof"`
 }
 
 type Event_Transferred struct {
-	Transferred *Transferred `protobuf:"bytes,84,opt,name=transferred,proto3,oneof"` // to a queue; to an agent: invited, then assigned
+	// a transfer to an agent is invited, then assigned
+	Transferred *Transferred `protobuf:"bytes,84,opt,name=transferred,proto3,oneof"`
 }
 
-type Event_ContactSet struct {
-	ContactSet *SetContact `protobuf:"bytes,40,opt,name=contact_set,json=contactSet,proto3,oneof"`
+type Event_Merged struct {
+	Merged *Merged `protobuf:"bytes,2502,opt,name=merged,proto3,oneof"`
 }
 
-type Event_MessageDeleted struct {
-	MessageDeleted *MessageRef `protobuf:"bytes,90,opt,name=message_deleted,json=messageDeleted,proto3,oneof"` // public unless a note
-}
-
-type Event_MessageRedacted struct {
-	MessageRedacted *Redaction `protobuf:"bytes,1500,opt,name=message_redacted,json=messageRedacted,proto3,oneof"` // public unless a note
+type Event_Unmerged struct {
+	// in the source Reopened or Resolved follows, unless it is deleted
+	Unmerged *Merged `protobuf:"bytes,2503,opt,name=unmerged,proto3,oneof"`
 }
 
 type Event_Banned struct {
@@ -9741,7 +9782,7 @@ type Event_Banned struct {
 }
 
 type Event_KindSet struct {
-	KindSet *KindSet `protobuf:"bytes,110,opt,name=kind_set,json=kindSet,proto3,oneof"` // public
+	KindSet *KindSet `protobuf:"bytes,110,opt,name=kind_set,json=kindSet,proto3,oneof"`
 }
 
 type Event_MailPlanned struct {
@@ -9749,7 +9790,7 @@ type Event_MailPlanned struct {
 }
 
 type Event_Mail struct {
-	Mail *Mail `protobuf:"bytes,121,opt,name=mail,proto3,oneof"` // public if the customer requested it
+	Mail *Mail `protobuf:"bytes,121,opt,name=mail,proto3,oneof"`
 }
 
 type Event_Delivery struct {
@@ -9761,11 +9802,17 @@ type Event_OriginalKept struct {
 }
 
 type Event_Linked struct {
-	Linked *Link `protobuf:"bytes,111,opt,name=linked,proto3,oneof"` // or the status of the linked conversation has changed
+	Linked *Link `protobuf:"bytes,111,opt,name=linked,proto3,oneof"`
 }
 
-type Event_Unattended struct {
-	Unattended *Unattended `protobuf:"bytes,180,opt,name=unattended,proto3,oneof"` // the time for the agent's reply is over (T20)
+type Event_NotHeld struct {
+	// Agents get the following events as "other".
+	NotHeld *NotHeld `protobuf:"bytes,17,opt,name=not_held,json=notHeld,proto3,oneof"`
+}
+
+type Event_OwnerLost struct {
+	// the owner is gone, ours is the last line: given up at the customer's next message (T21)
+	OwnerLost *OwnerLost `protobuf:"bytes,19,opt,name=owner_lost,json=ownerLost,proto3,oneof"`
 }
 
 type Event_SilenceTimed struct {
@@ -9784,65 +9831,26 @@ type Event_MergeFailed struct {
 	MergeFailed *Merging `protobuf:"bytes,2501,opt,name=merge_failed,json=mergeFailed,proto3,oneof"`
 }
 
-type Event_Merged struct {
-	Merged *Merged `protobuf:"bytes,2502,opt,name=merged,proto3,oneof"` // of both; in the source Closed follows
-}
-
-type Event_Unmerged struct {
-	Unmerged *Merged `protobuf:"bytes,2503,opt,name=unmerged,proto3,oneof"` // of both; in the source Reopened or Resolved follows, unless it is deleted
-}
-
 type Event_SourceUpdated struct {
 	SourceUpdated *MergeSource `protobuf:"bytes,2504,opt,name=source_updated,json=sourceUpdated,proto3,oneof"` // of a target
 }
 
 type Event_Relayed struct {
-	Relayed *Relayed `protobuf:"bytes,2505,opt,name=relayed,proto3,oneof"` // of a source
-}
-
-type Event_Deleted struct {
-	Deleted *Delete `protobuf:"bytes,280,opt,name=deleted,proto3,oneof"` // nobody sees it but supervisors among the deleted ones
-}
-
-type Event_Restored struct {
-	Restored *Restore `protobuf:"bytes,281,opt,name=restored,proto3,oneof"`
-}
-
-type Event_Erased struct {
-	Erased *Erase `protobuf:"bytes,380,opt,name=erased,proto3,oneof"` // the text of all earlier events is erased
-}
-
-type Event_CustomerAttributesSet struct {
-	CustomerAttributesSet *CustomerAttributes `protobuf:"bytes,880,opt,name=customer_attributes_set,json=customerAttributesSet,proto3,oneof"`
-}
-
-type Event_RuleScheduled struct {
-	RuleScheduled *RuleTimer `protobuf:"bytes,881,opt,name=rule_scheduled,json=ruleScheduled,proto3,oneof"`
-}
-
-type Event_RuleActed struct {
-	RuleActed *RuleActed `protobuf:"bytes,882,opt,name=rule_acted,json=ruleActed,proto3,oneof"` // the events of its actions follow
-}
-
-type Event_TargetsSet struct {
-	TargetsSet *TargetsSet `protobuf:"bytes,883,opt,name=targets_set,json=targetsSet,proto3,oneof"`
+	// of a source
+	Relayed *Relayed `protobuf:"bytes,2505,opt,name=relayed,proto3,oneof"`
 }
 
 func (*Event_Started) isEvent_Body() {}
 
 func (*Event_Posted) isEvent_Body() {}
 
-func (*Event_Queued) isEvent_Body() {}
-
-func (*Event_Offered) isEvent_Body() {}
-
-func (*Event_OfferEnded) isEvent_Body() {}
-
 func (*Event_Assigned) isEvent_Body() {}
 
-func (*Event_Seeking) isEvent_Body() {}
+func (*Event_Unassigned) isEvent_Body() {}
 
-func (*Event_SeekEnded) isEvent_Body() {}
+func (*Event_BotAssigned) isEvent_Body() {}
+
+func (*Event_HandedOver) isEvent_Body() {}
 
 func (*Event_Resolved) isEvent_Body() {}
 
@@ -9850,7 +9858,19 @@ func (*Event_Reopened) isEvent_Body() {}
 
 func (*Event_Closed) isEvent_Body() {}
 
-func (*Event_Unassigned) isEvent_Body() {}
+func (*Event_Rated) isEvent_Body() {}
+
+func (*Event_RatingRequest) isEvent_Body() {}
+
+func (*Event_Queued) isEvent_Body() {}
+
+func (*Event_Offered) isEvent_Body() {}
+
+func (*Event_OfferEnded) isEvent_Body() {}
+
+func (*Event_Seeking) isEvent_Body() {}
+
+func (*Event_SeekEnded) isEvent_Body() {}
 
 func (*Event_CustomerConnected) isEvent_Body() {}
 
@@ -9858,15 +9878,9 @@ func (*Event_CustomerDisconnected) isEvent_Body() {}
 
 func (*Event_CustomerLeft) isEvent_Body() {}
 
-func (*Event_Rated) isEvent_Body() {}
-
-func (*Event_RatingRequest) isEvent_Body() {}
-
-func (*Event_NotHeld) isEvent_Body() {}
+func (*Event_ContactSet) isEvent_Body() {}
 
 func (*Event_ReturnWaits) isEvent_Body() {}
-
-func (*Event_OwnerLost) isEvent_Body() {}
 
 func (*Event_ResolveScheduled) isEvent_Body() {}
 
@@ -9880,13 +9894,33 @@ func (*Event_StatusSet) isEvent_Body() {}
 
 func (*Event_PrioritySet) isEvent_Body() {}
 
+func (*Event_SkillsSet) isEvent_Body() {}
+
 func (*Event_ActionRefused) isEvent_Body() {}
 
-func (*Event_SkillsSet) isEvent_Body() {}
+func (*Event_RuleActed) isEvent_Body() {}
+
+func (*Event_RuleScheduled) isEvent_Body() {}
+
+func (*Event_CustomerAttributesSet) isEvent_Body() {}
+
+func (*Event_TargetsSet) isEvent_Body() {}
+
+func (*Event_MessageDeleted) isEvent_Body() {}
+
+func (*Event_MessageRedacted) isEvent_Body() {}
 
 func (*Event_Muted) isEvent_Body() {}
 
+func (*Event_Deleted) isEvent_Body() {}
+
+func (*Event_Restored) isEvent_Body() {}
+
+func (*Event_Erased) isEvent_Body() {}
+
 func (*Event_Invited) isEvent_Body() {}
+
+func (*Event_Unattended) isEvent_Body() {}
 
 func (*Event_InvitationEnded) isEvent_Body() {}
 
@@ -9894,17 +9928,11 @@ func (*Event_Joined) isEvent_Body() {}
 
 func (*Event_Left) isEvent_Body() {}
 
-func (*Event_BotAssigned) isEvent_Body() {}
-
-func (*Event_HandedOver) isEvent_Body() {}
-
 func (*Event_Transferred) isEvent_Body() {}
 
-func (*Event_ContactSet) isEvent_Body() {}
+func (*Event_Merged) isEvent_Body() {}
 
-func (*Event_MessageDeleted) isEvent_Body() {}
-
-func (*Event_MessageRedacted) isEvent_Body() {}
+func (*Event_Unmerged) isEvent_Body() {}
 
 func (*Event_Banned) isEvent_Body() {}
 
@@ -9920,7 +9948,9 @@ func (*Event_OriginalKept) isEvent_Body() {}
 
 func (*Event_Linked) isEvent_Body() {}
 
-func (*Event_Unattended) isEvent_Body() {}
+func (*Event_NotHeld) isEvent_Body() {}
+
+func (*Event_OwnerLost) isEvent_Body() {}
 
 func (*Event_SilenceTimed) isEvent_Body() {}
 
@@ -9930,27 +9960,9 @@ func (*Event_Merging) isEvent_Body() {}
 
 func (*Event_MergeFailed) isEvent_Body() {}
 
-func (*Event_Merged) isEvent_Body() {}
-
-func (*Event_Unmerged) isEvent_Body() {}
-
 func (*Event_SourceUpdated) isEvent_Body() {}
 
 func (*Event_Relayed) isEvent_Body() {}
-
-func (*Event_Deleted) isEvent_Body() {}
-
-func (*Event_Restored) isEvent_Body() {}
-
-func (*Event_Erased) isEvent_Body() {}
-
-func (*Event_CustomerAttributesSet) isEvent_Body() {}
-
-func (*Event_RuleScheduled) isEvent_Body() {}
-
-func (*Event_RuleActed) isEvent_Body() {}
-
-func (*Event_TargetsSet) isEvent_Body() {}
 
 // BotAssigned gives a conversation to a bot (T1, T12).
 type BotAssigned struct {
@@ -16385,7 +16397,7 @@ var File_engine_msg_conv_conv_proto protoreflect.FileDescriptor
 
 const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/msg/conv/conv.proto\x12\vparley.conv\x1a\x1aengine/centre/centre.proto\x1a\x18engine/event/event.proto\x1a\x18engine/msg/act/act.proto\x1a engine/sensitive/sensitive.proto\"\x9c\x01\n" +
+	"\x1aengine/msg/conv/conv.proto\x12\vparley.conv\x1a\x1aengine/centre/centre.proto\x1a\x18engine/event/event.proto\x1a\x18engine/msg/act/act.proto\x1a!engine/msg/conv/declaration.proto\x1a engine/sensitive/sensitive.proto\"\x9c\x01\n" +
 	"\n" +
 	"Attachment\x12\x12\n" +
 	"\x04hash\x18\x01 \x01(\fR\x04hash\x12\x12\n" +
@@ -17032,84 +17044,90 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bby_email\x18\xc4\x13 \x01(\bR\abyEmail\x12\x17\n" +
 	"\x06shared\x18\xc5\x13 \x01(\bR\x06shared\x12(\n" +
 	"\x0fwants_reference\x18\xf0\x15 \x01(\bR\x0ewantsReference\x12-\n" +
-	"\x04left\x18\xf1\x15 \x01(\v2\x18.parley.conv.MergeSourceR\x04left\"\xc4\x1c\n" +
-	"\x05Event\x120\n" +
-	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedH\x00R\astarted\x12-\n" +
-	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedH\x00R\x06posted\x12-\n" +
-	"\x06queued\x18\x03 \x01(\v2\x13.parley.conv.QueuedH\x00R\x06queued\x120\n" +
-	"\aoffered\x18\x04 \x01(\v2\x14.parley.conv.OfferedH\x00R\aoffered\x12:\n" +
-	"\voffer_ended\x18\x05 \x01(\v2\x17.parley.conv.OfferEndedH\x00R\n" +
-	"offerEnded\x123\n" +
-	"\bassigned\x18\x06 \x01(\v2\x15.parley.conv.AssignedH\x00R\bassigned\x120\n" +
-	"\aseeking\x18\a \x01(\v2\x14.parley.conv.SeekingH\x00R\aseeking\x127\n" +
+	"\x04left\x18\xf1\x15 \x01(\v2\x18.parley.conv.MergeSourceR\x04left\"\xbcS\n" +
+	"\x05Event\x12\xa3\x01\n" +
+	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedBq\x8a\xb5\x18m\x12\x1bThe conversation has begun.8\x01J\x14conversation.startedZ4A conversation has begun. Its first message follows.h\x01H\x00R\astarted\x12\xbc\x02\n" +
+	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedB\x8c\x02\x8a\xb5\x18\x87\x02\x12aA message, or for agents also a note. The text of a deleted one is empty, except for supervisors.\x1a\amessage8\x01B\bisNoNoteJ\x0fmessage.createdR\fpermitsHooksZ]A customer, an agent, a bot, a rule or a program has written. Notes are sent only on request.h\x02r\amessager\x04noteH\x00R\x06posted\x12~\n" +
+	"\bassigned\x18\x06 \x01(\v2\x15.parley.conv.AssignedBI\x8a\xb5\x18E\x12\x1eAn agent has the conversation.8\x01J\x15conversation.assignedh\ar\bassignedH\x00R\bassigned\x12\xba\x01\n" +
 	"\n" +
-	"seek_ended\x18\b \x01(\v2\x16.parley.conv.SeekEndedH\x00R\tseekEnded\x123\n" +
-	"\bresolved\x18\t \x01(\v2\x15.parley.conv.ResolvedH\x00R\bresolved\x123\n" +
+	"unassigned\x18\f \x01(\v2\x17.parley.conv.UnassignedB\x7f\x8a\xb5\x18{\x12(The conversation no longer has an owner.8\x01J\x17conversation.unassignedZ&Its agent has given it up or was lost.h\br\n" +
+	"unassignedH\x00R\n" +
+	"unassigned\x12\x90\x01\n" +
+	"\fbot_assigned\x18\xf2\a \x01(\v2\x18.parley.conv.BotAssignedBP\x8a\xb5\x18L\b\x04\x12\x1bA bot has the conversation.8\x01J\x19conversation.bot_assignedh\tr\fbot_assignedH\x00R\vbotAssigned\x12\xf8\x01\n" +
+	"\vhanded_over\x18\xf3\a \x01(\v2\x17.parley.conv.HandedOverB\xba\x01\x8a\xb5\x18\xb5\x01\b\x04\x12OThe bot no longer has the conversation, which goes to the queue or to an agent.8\x01J\x18conversation.handed_overZ5It has gone from its bot to the queue or to an agent.h\n" +
+	"r\vhanded_overH\x00R\n" +
+	"handedOver\x12\xb1\x01\n" +
+	"\bresolved\x18\t \x01(\v2\x15.parley.conv.ResolvedB|\x8a\xb5\x18x\x12\x1eThe conversation was resolved.\"\x0epublicResolved8\x01J\x15conversation.resolvedR\x0fisNewResolutionZ\x10It was resolved.h\x18r\bresolvedH\x00R\bresolved\x12\x8c\x01\n" +
 	"\breopened\x18\n" +
-	" \x01(\v2\x15.parley.conv.ReopenedH\x00R\breopened\x12-\n" +
-	"\x06closed\x18\v \x01(\v2\x13.parley.conv.ClosedH\x00R\x06closed\x129\n" +
+	" \x01(\v2\x15.parley.conv.ReopenedBW\x8a\xb5\x18S\x12,A resolved or parked conversation continues.8\x01J\x15conversation.reopenedh\x19r\breopenedH\x00R\breopened\x12\xd8\x01\n" +
+	"\x06closed\x18\v \x01(\v2\x13.parley.conv.ClosedB\xa8\x01\x8a\xb5\x18\xa3\x01\x12?The conversation is closed. A further message starts a new one.\"\fpublicClosed8\x01J\x13conversation.closedZ1It is closed. A further message starts a new one.h\x1ar\x06closedH\x00R\x06closed\x12\xcd\x01\n" +
+	"\x05rated\x18\x10 \x01(\v2\x12.parley.conv.RatedB\xa0\x01\x8a\xb5\x18\x9b\x01\x12(The customer has rated the conversation.\"\vpublicRated8\x01J\x12conversation.ratedZCThe customer has rated it, or a program has submitted their rating.h\x1br\x05ratedH\x00R\x05rated\x12\xaa\x02\n" +
+	"\x0erating_request\x18\xfc\x11 \x01(\v2\x1a.parley.conv.RatingRequestB\xe3\x01\x8a\xb5\x18\xde\x01\b\x06\x12bA request for a rating by e-mail or in a messaging channel is planned, made, skipped or cancelled.*\x10isDecidedRequestJ\x1bconversation.rating_requestR\x10isDecidedRequesth\x1cr\frating_askedr\rrating_failedz\x16leavesOutRatingRequestH\x00R\rratingRequest\x12\x84\x01\n" +
+	"\x06queued\x18\x03 \x01(\v2\x13.parley.conv.QueuedBU\x8a\xb5\x18Q\x12\"The conversation waits in a queue.J\x18conversation.transferredR\toverflowsr\x06queuedH\x00R\x06queued\x12`\n" +
+	"\aoffered\x18\x04 \x01(\v2\x14.parley.conv.OfferedB.\x8a\xb5\x18*\x12(The conversation is offered to an agent.H\x00R\aoffered\x12l\n" +
+	"\voffer_ended\x18\x05 \x01(\v2\x17.parley.conv.OfferEndedB0\x8a\xb5\x18,\x12*The offer has ended without an assignment.H\x00R\n" +
+	"offerEnded\x12m\n" +
+	"\aseeking\x18\a \x01(\v2\x14.parley.conv.SeekingB;\x8a\xb5\x187\x125A particular agent is asked to take the conversation.H\x00R\aseeking\x12Y\n" +
 	"\n" +
-	"unassigned\x18\f \x01(\v2\x17.parley.conv.UnassignedH\x00R\n" +
-	"unassigned\x12O\n" +
-	"\x12customer_connected\x18\r \x01(\v2\x1e.parley.conv.CustomerConnectedH\x00R\x11customerConnected\x12X\n" +
-	"\x15customer_disconnected\x18\x0e \x01(\v2!.parley.conv.CustomerDisconnectedH\x00R\x14customerDisconnected\x12@\n" +
-	"\rcustomer_left\x18\x0f \x01(\v2\x19.parley.conv.CustomerLeftH\x00R\fcustomerLeft\x12*\n" +
-	"\x05rated\x18\x10 \x01(\v2\x12.parley.conv.RatedH\x00R\x05rated\x12D\n" +
-	"\x0erating_request\x18\xfc\x11 \x01(\v2\x1a.parley.conv.RatingRequestH\x00R\rratingRequest\x121\n" +
-	"\bnot_held\x18\x11 \x01(\v2\x14.parley.conv.NotHeldH\x00R\anotHeld\x12=\n" +
-	"\freturn_waits\x18\x12 \x01(\v2\x18.parley.conv.ReturnWaitsH\x00R\vreturnWaits\x127\n" +
+	"seek_ended\x18\b \x01(\v2\x16.parley.conv.SeekEndedB \x8a\xb5\x18\x1c\x12\x1aThat agent cannot take it.H\x00R\tseekEnded\x12\x87\x01\n" +
+	"\x12customer_connected\x18\r \x01(\v2\x1e.parley.conv.CustomerConnectedB6\x8a\xb5\x182\x12%The customer has opened a connection.\"\temptyBodyH\x00R\x11customerConnected\x12\xc8\x01\n" +
+	"\x15customer_disconnected\x18\x0e \x01(\v2!.parley.conv.CustomerDisconnectedBn\x8a\xb5\x18j\x12hA connection has ended. The customer must be back by `until`, which is absent while another one is open.H\x00R\x14customerDisconnected\x12z\n" +
+	"\rcustomer_left\x18\x0f \x01(\v2\x19.parley.conv.CustomerLeftB8\x8a\xb5\x184\x12'The customer has not come back in time.\"\temptyBodyH\x00R\fcustomerLeft\x12\x92\x02\n" +
+	"\vcontact_set\x18( \x01(\v2\x17.parley.conv.SetContactB\xd5\x01\x8a\xb5\x18\xd0\x01\b\x03\x12gThe conversation belongs to another contact, because the customer has signed in or records were merged.J\x18conversation.contact_setZGIts customer has signed in, has another name or address, or was merged.h\x12H\x00R\n" +
+	"contactSet\x12\x8f\x01\n" +
+	"\freturn_waits\x18\x12 \x01(\v2\x18.parley.conv.ReturnWaitsBP\x8a\xb5\x18L\x12JThe customer has written again and waits for the owner, who is on a break.H\x00R\vreturnWaits\x12\x9e\x01\n" +
+	"\x11resolve_scheduled\x18\x14 \x01(\v2\x1d.parley.conv.ResolveScheduledBP\x8a\xb5\x18L\b\x03\x12HAn agent has resolved the conversation, and can undo that until `until`.H\x00R\x10resolveScheduled\x12{\n" +
+	"\x11resolve_cancelled\x18\x15 \x01(\v2\x1d.parley.conv.ResolveCancelledB-\x8a\xb5\x18)\b\x03\x12\x1aThe resolution was undone.\"\temptyBodyH\x00R\x10resolveCancelled\x12x\n" +
+	"\blabelled\x18\x1e \x01(\v2\x1a.parley.centre.LabelChangeB>\x8a\xb5\x18:\b\x03\x12\x1dLabels were added or removed.J\x15conversation.labelledh\x10H\x00R\blabelled\x12\x92\x01\n" +
+	"\x0eattributes_set\x18\x1f \x01(\v2\x1a.parley.centre.ValueChangeBM\x8a\xb5\x18I\b\x03\x12&Custom attributes were set or removed.J\x1bconversation.attributes_seth\x11H\x00R\rattributesSet\x12\xa7\x01\n" +
 	"\n" +
-	"owner_lost\x18\x13 \x01(\v2\x16.parley.conv.OwnerLostH\x00R\townerLost\x12L\n" +
-	"\x11resolve_scheduled\x18\x14 \x01(\v2\x1d.parley.conv.ResolveScheduledH\x00R\x10resolveScheduled\x12L\n" +
-	"\x11resolve_cancelled\x18\x15 \x01(\v2\x1d.parley.conv.ResolveCancelledH\x00R\x10resolveCancelled\x128\n" +
-	"\blabelled\x18\x1e \x01(\v2\x1a.parley.centre.LabelChangeH\x00R\blabelled\x12C\n" +
-	"\x0eattributes_set\x18\x1f \x01(\v2\x1a.parley.centre.ValueChangeH\x00R\rattributesSet\x127\n" +
+	"status_set\x18\x16 \x01(\v2\x16.parley.conv.StatusSetBn\x8a\xb5\x18j\b\x03\x12\x1bThe conversation is parked.J\x17conversation.status_setZ\"It is pending, on hold or snoozed.h\x0er\n" +
+	"status_setH\x00R\tstatusSet\x12\x98\x01\n" +
+	"\fpriority_set\x18\x17 \x01(\v2\x18.parley.conv.PrioritySetBY\x8a\xb5\x18U\b\x03\x12\x19The priority has changed.J\x19conversation.priority_setZ\x19Its priority has changed.h\x0fH\x00R\vprioritySet\x12_\n" +
 	"\n" +
-	"status_set\x18\x16 \x01(\v2\x16.parley.conv.StatusSetH\x00R\tstatusSet\x12=\n" +
-	"\fpriority_set\x18\x17 \x01(\v2\x18.parley.conv.PrioritySetH\x00R\vprioritySet\x12C\n" +
-	"\x0eaction_refused\x18\x18 \x01(\v2\x1a.parley.conv.ActionRefusedH\x00R\ractionRefused\x124\n" +
+	"skills_set\x18\x19 \x01(\v2\x13.parley.conv.SkillsB)\x8a\xb5\x18%\b\x04\x12!The required skills have changed.H\x00R\tskillsSet\x12\xe7\x01\n" +
+	"\x0eaction_refused\x18\x18 \x01(\v2\x1a.parley.conv.ActionRefusedB\xa1\x01\x8a\xb5\x18\x9c\x01\b\x04\x12/An action of a message or a rule had no effect.*\rrefusesAction2X\x12FAn SLA policy does not apply, because its patterns need too much time.\x1a\x0epolicy_skippedH\x00R\ractionRefused\x12p\n" +
 	"\n" +
-	"skills_set\x18\x19 \x01(\v2\x13.parley.conv.SkillsH\x00R\tskillsSet\x12*\n" +
-	"\x05muted\x18F \x01(\v2\x12.parley.conv.MutedH\x00R\x05muted\x123\n" +
-	"\ainvited\x18P \x01(\v2\x17.parley.conv.InvitationH\x00R\ainvited\x12I\n" +
-	"\x10invitation_ended\x18Q \x01(\v2\x1c.parley.conv.InvitationEndedH\x00R\x0finvitationEnded\x12-\n" +
-	"\x06joined\x18R \x01(\v2\x13.parley.conv.JoinedH\x00R\x06joined\x12'\n" +
-	"\x04left\x18S \x01(\v2\x11.parley.conv.LeftH\x00R\x04left\x12>\n" +
-	"\fbot_assigned\x18\xf2\a \x01(\v2\x18.parley.conv.BotAssignedH\x00R\vbotAssigned\x12;\n" +
-	"\vhanded_over\x18\xf3\a \x01(\v2\x17.parley.conv.HandedOverH\x00R\n" +
-	"handedOver\x12<\n" +
-	"\vtransferred\x18T \x01(\v2\x18.parley.conv.TransferredH\x00R\vtransferred\x12:\n" +
-	"\vcontact_set\x18( \x01(\v2\x17.parley.conv.SetContactH\x00R\n" +
-	"contactSet\x12B\n" +
-	"\x0fmessage_deleted\x18Z \x01(\v2\x17.parley.conv.MessageRefH\x00R\x0emessageDeleted\x12D\n" +
-	"\x10message_redacted\x18\xdc\v \x01(\v2\x16.parley.conv.RedactionH\x00R\x0fmessageRedacted\x12-\n" +
-	"\x06banned\x18G \x01(\v2\x13.parley.conv.BannedH\x00R\x06banned\x121\n" +
-	"\bkind_set\x18n \x01(\v2\x14.parley.conv.KindSetH\x00R\akindSet\x12=\n" +
-	"\fmail_planned\x18x \x01(\v2\x18.parley.conv.MailPlannedH\x00R\vmailPlanned\x12'\n" +
-	"\x04mail\x18y \x01(\v2\x11.parley.conv.MailH\x00R\x04mail\x124\n" +
-	"\bdelivery\x18\xb8\b \x01(\v2\x15.parley.conv.DeliveryH\x00R\bdelivery\x12=\n" +
-	"\roriginal_kept\x18\xc6\x05 \x01(\v2\x15.parley.conv.OriginalH\x00R\foriginalKept\x12+\n" +
-	"\x06linked\x18o \x01(\v2\x11.parley.conv.LinkH\x00R\x06linked\x12:\n" +
+	"rule_acted\x18\xf2\x06 \x01(\v2\x16.parley.conv.RuleActedB6\x8a\xb5\x182\b\x04\x12.A rule acts. The events of its actions follow.H\x00R\truleActed\x12\x9e\x01\n" +
+	"\x0erule_scheduled\x18\xf1\x06 \x01(\v2\x16.parley.conv.RuleTimerB\\\x8a\xb5\x18X\b\x04\x12TA rule with a delay will act if its conditions still hold, or will not act any more.H\x00R\rruleScheduled\x12\xc1\x01\n" +
+	"\x17customer_attributes_set\x18\xf0\x06 \x01(\v2\x1f.parley.conv.CustomerAttributesBe\x8a\xb5\x18a\b\x04\x12RAn attribute or a label of the customer that a rule or a policy tests has changed.\"\temptyBodyH\x00R\x15customerAttributesSet\x12\x8b\x02\n" +
+	"\vtargets_set\x18\xf3\x06 \x01(\v2\x17.parley.conv.TargetsSetB\xcd\x01\x8a\xb5\x18\xc8\x01\b\x04\x12bThe service level policy or the time for a target has changed, or a target is near, met or missed.\"\vtargetsBodyJ\x1aconversation.target_missedR\fmissesTargetZ'A target of an SLA policy was breached.h\x16H\x00R\n" +
+	"targetsSet\x12\xa6\x02\n" +
+	"\x0fmessage_deleted\x18Z \x01(\v2\x17.parley.conv.MessageRefB\xe1\x01\x8a\xb5\x18\xdc\x01\b\x03\x12gThe message with this `seq`, in the receiver's numbers, was deleted. Customers do not get it for notes.8\x01B\x14deletesPublicMessageJ\x0fmessage.deletedZ4A message was deleted. Remove your copy of its text.b\x0eDeletedMessageh\x03H\x00R\x0emessageDeleted\x12\x85\x03\n" +
+	"\x10message_redacted\x18\xdc\v \x01(\v2\x16.parley.conv.RedactionB\xbe\x02\x8a\xb5\x18\xb9\x02\b\x04\x12\xbe\x01Parts of the message with this `seq`, in the receiver's numbers, were masked. In your copy, replace their code points by ▇, except spaces and line feeds. Customers do not get it for notes.8\x01B\x14redactsPublicMessageJ\x10message.redactedZ7Parts of a message were masked. Mask them in your copy.b\x0fRedactedMessageh\x04H\x00R\x0fmessageRedacted\x12k\n" +
+	"\x05muted\x18F \x01(\v2\x12.parley.conv.MutedB?\x8a\xb5\x18;\b\x03\x127The customer's messages do not reopen the conversation.H\x00R\x05muted\x12\xcb\x01\n" +
+	"\adeleted\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteB\x98\x01\x8a\xb5\x18\x93\x01\b\x03\x12:The conversation was deleted. Only supervisors see it now.\"\temptyBodyJ\x14conversation.deletedZ0A supervisor has deleted it, and can restore it.h\x1dH\x00R\adeleted\x12\x87\x01\n" +
+	"\brestored\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreBR\x8a\xb5\x18N\b\x03\x12&The deleted conversation was restored.\"\temptyBodyJ\x15conversation.restoredh\x1eH\x00R\brestored\x12\xca\x01\n" +
+	"\x06erased\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseB\x9a\x01\x8a\xb5\x18\x95\x01\b\x03\x12@The conversation was erased for good. The push `hidden` follows.\"\temptyBodyJ\x13conversation.erasedZ-It was erased permanently. Erase your copies.h\x1fH\x00R\x06erased\x12\x8e\x01\n" +
+	"\ainvited\x18P \x01(\v2\x17.parley.conv.InvitationBY\x8a\xb5\x18U\b\x03\x12QAn agent is asked to take part, or with `transfer` to take the conversation over.H\x00R\ainvited\x12\xa5\x01\n" +
 	"\n" +
-	"unattended\x18\xb4\x01 \x01(\v2\x17.parley.conv.UnattendedH\x00R\n" +
-	"unattended\x12A\n" +
-	"\rsilence_timed\x18\xb4\x06 \x01(\v2\x19.parley.conv.SilenceTimedH\x00R\fsilenceTimed\x12D\n" +
-	"\x0eunread_checked\x18\xe8\a \x01(\v2\x1a.parley.conv.UnreadCheckedH\x00R\runreadChecked\x121\n" +
-	"\amerging\x18\xc4\x13 \x01(\v2\x14.parley.conv.MergingH\x00R\amerging\x12:\n" +
-	"\fmerge_failed\x18\xc5\x13 \x01(\v2\x14.parley.conv.MergingH\x00R\vmergeFailed\x12.\n" +
-	"\x06merged\x18\xc6\x13 \x01(\v2\x13.parley.conv.MergedH\x00R\x06merged\x122\n" +
-	"\bunmerged\x18\xc7\x13 \x01(\v2\x13.parley.conv.MergedH\x00R\bunmerged\x12B\n" +
-	"\x0esource_updated\x18\xc8\x13 \x01(\v2\x18.parley.conv.MergeSourceH\x00R\rsourceUpdated\x121\n" +
-	"\arelayed\x18\xc9\x13 \x01(\v2\x14.parley.conv.RelayedH\x00R\arelayed\x120\n" +
-	"\adeleted\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteH\x00R\adeleted\x123\n" +
-	"\brestored\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreH\x00R\brestored\x12-\n" +
-	"\x06erased\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x06erased\x12Z\n" +
-	"\x17customer_attributes_set\x18\xf0\x06 \x01(\v2\x1f.parley.conv.CustomerAttributesH\x00R\x15customerAttributesSet\x12@\n" +
-	"\x0erule_scheduled\x18\xf1\x06 \x01(\v2\x16.parley.conv.RuleTimerH\x00R\rruleScheduled\x128\n" +
+	"unattended\x18\xb4\x01 \x01(\v2\x17.parley.conv.UnattendedBi\x8a\xb5\x18e\b\x03\x12aThe time for the owner's reply is over and other agents are asked, or it was extended to `until`.H\x00R\n" +
+	"unattended\x12\xac\x01\n" +
+	"\x10invitation_ended\x18Q \x01(\v2\x1c.parley.conv.InvitationEndedBa\x8a\xb5\x18]\b\x03\x12YThe invited agent has not accepted. `withdrawn` means that the invitation was taken back.H\x00R\x0finvitationEnded\x12\x83\x01\n" +
+	"\x06joined\x18R \x01(\v2\x13.parley.conv.JoinedBT\x8a\xb5\x18P\b\x03\x12%An agent takes part beside the owner.\"\fpublicJoined8\x01J\x13conversation.joinedh\fH\x00R\x06joined\x12~\n" +
+	"\x04left\x18S \x01(\v2\x11.parley.conv.LeftBU\x8a\xb5\x18Q\b\x03\x12 That agent no longer takes part.8\x01J\x11conversation.leftZ\x14That agent has left.h\rH\x00R\x04left\x12\xfd\x01\n" +
+	"\vtransferred\x18T \x01(\v2\x18.parley.conv.TransferredB\xbe\x01\x8a\xb5\x18\xb9\x01\b\x03\x12,The conversation was moved to another queue.J\x18conversation.transferredZ^It was moved to another queue: by a transfer, or with `overflow` by the overflow of its queue.h\vr\vtransferredH\x00R\vtransferred\x12\xf8\x01\n" +
+	"\x06merged\x18\xc6\x13 \x01(\v2\x13.parley.conv.MergedB\xc7\x01\x8a\xb5\x18\xc2\x01\b\x06\x12YIn both conversations: `conv` was merged into `into`. In the first one, `closed` follows.J\x13conversation.mergedZ@It was merged into another conversation, or another one into it.b\n" +
+	"MergedHookh\x14H\x00R\x06merged\x12\x89\x02\n" +
+	"\bunmerged\x18\xc7\x13 \x01(\v2\x13.parley.conv.MergedB\xd4\x01\x8a\xb5\x18\xcf\x01\b\x06\x12KIn both conversations: the merge was undone. In `conv`, `reopened` follows.\"\n" +
+	"mergedBodyJ\x15conversation.unmergedZMThat merge was undone. A source that is resolved again gets no further event.b\n" +
+	"MergedHookh\x15H\x00R\bunmerged\x12\xbc\x01\n" +
+	"\x06banned\x18G \x01(\v2\x13.parley.conv.BannedB\x8c\x01\x8a\xb5\x18\x87\x01\b\x03\x12<The customer was banned, or with `lifted` the ban has ended.J\x13conversation.bannedZ.Its customer was banned, or the ban has ended.h\x17H\x00R\x06banned\x12\xff\x01\n" +
+	"\bkind_set\x18n \x01(\v2\x14.parley.conv.KindSetB\xcb\x01\x8a\xb5\x18\xc6\x01\b\x03\x12WThe conversation has become a ticket, which is answered by e-mail, or a live one again.\"\rpublicKindSet8\x01J\x15conversation.kind_setZ5It has become a ticket, or a live conversation again.h\x13r\bkind_setH\x00R\akindSet\x12\x92\x01\n" +
+	"\fmail_planned\x18x \x01(\v2\x18.parley.conv.MailPlannedBS\x8a\xb5\x18O\b\x03\x12KUnread replies will be sent by e-mail at `until`. Without it they will not.H\x00R\vmailPlanned\x12\xb5\x01\n" +
+	"\x04mail\x18y \x01(\v2\x11.parley.conv.MailB\x8b\x01\x8a\xb5\x18\x86\x01\b\x03\x12kAn e-mail about the conversation, or its result. Customers get it only for transcripts that they requested.8\x01B\x13requestedByCustomerH\x00R\x04mail\x12\xb4\x02\n" +
+	"\bdelivery\x18\xb8\b \x01(\v2\x15.parley.conv.DeliveryB\xfd\x01\x8a\xb5\x18\xf8\x01\b\x04\x12SA reply in a messaging channel has another state. Without this event it is pending.J\x10message.deliveryR\x0fchangesDeliveryZzA reply in a messaging channel is sent, delivered, read, failed or unknown, or pending because an agent has sent it again.h\x05H\x00R\bdelivery\x12\xa5\x01\n" +
+	"\roriginal_kept\x18\xc6\x05 \x01(\v2\x15.parley.conv.OriginalBf\x8a\xb5\x18b\b\x04\x12^The e-mail that has become these messages is stored as it arrived. `original_mail` returns it.H\x00R\foriginalKept\x12\x95\x01\n" +
+	"\x06linked\x18o \x01(\v2\x11.parley.conv.LinkBh\x8a\xb5\x18d\b\x03\x12XA ticket was created from the conversation, or a linked conversation has another status.\"\x06linkedH\x00R\x06linked\x121\n" +
+	"\bnot_held\x18\x11 \x01(\v2\x14.parley.conv.NotHeldH\x00R\anotHeld\x127\n" +
 	"\n" +
-	"rule_acted\x18\xf2\x06 \x01(\v2\x16.parley.conv.RuleActedH\x00R\truleActed\x12;\n" +
-	"\vtargets_set\x18\xf3\x06 \x01(\v2\x17.parley.conv.TargetsSetH\x00R\n" +
-	"targetsSetB\x06\n" +
+	"owner_lost\x18\x13 \x01(\v2\x16.parley.conv.OwnerLostH\x00R\townerLost\x12I\n" +
+	"\rsilence_timed\x18\xb4\x06 \x01(\v2\x19.parley.conv.SilenceTimedB\x06\x8a\xb5\x18\x02\b\x04H\x00R\fsilenceTimed\x12\x8f\x02\n" +
+	"\x0eunread_checked\x18\xe8\a \x01(\v2\x1a.parley.conv.UnreadCheckedB\xc8\x01\x8a\xb5\x18\xc3\x01\b\x04J\x13conversation.unreadR\bisUnreadZ\x96\x01The customer of a chat has not seen a reply: at once if they are not connected, otherwise after 20 s. It is recorded only while a webhook asks for it.b\x05Emptyh\x06H\x00R\runreadChecked\x129\n" +
+	"\amerging\x18\xc4\x13 \x01(\v2\x14.parley.conv.MergingB\x06\x8a\xb5\x18\x02\b\x06H\x00R\amerging\x12B\n" +
+	"\fmerge_failed\x18\xc5\x13 \x01(\v2\x14.parley.conv.MergingB\x06\x8a\xb5\x18\x02\b\x06H\x00R\vmergeFailed\x12J\n" +
+	"\x0esource_updated\x18\xc8\x13 \x01(\v2\x18.parley.conv.MergeSourceB\x06\x8a\xb5\x18\x02\b\x06H\x00R\rsourceUpdated\x12T\n" +
+	"\arelayed\x18\xc9\x13 \x01(\v2\x14.parley.conv.RelayedB!\x8a\xb5\x18\x1d\b\x06r\arelayedz\x10leavesOutRelayedH\x00R\arelayedB\x06\n" +
 	"\x04body\"\x8d\x01\n" +
 	"\vBotAssigned\x12\x10\n" +
 	"\x03bot\x18\x01 \x01(\fR\x03bot\x12\x1d\n" +
@@ -18285,66 +18303,66 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	46,  // 146: parley.conv.Reply.left:type_name -> parley.conv.MergeSource
 	132, // 147: parley.conv.Event.started:type_name -> parley.conv.Started
 	137, // 148: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	138, // 149: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	140, // 150: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	141, // 151: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	142, // 152: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	143, // 153: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	144, // 154: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	145, // 155: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	146, // 156: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	147, // 157: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	148, // 158: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	149, // 159: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	150, // 160: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	151, // 161: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	152, // 162: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	153, // 163: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
-	155, // 164: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	156, // 165: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	166, // 166: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	157, // 167: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	158, // 168: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	181, // 169: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	182, // 170: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	159, // 171: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	160, // 172: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	161, // 173: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	142, // 149: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	148, // 150: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	112, // 151: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	113, // 152: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	145, // 153: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	146, // 154: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	147, // 155: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	152, // 156: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	153, // 157: parley.conv.Event.rating_request:type_name -> parley.conv.RatingRequest
+	138, // 158: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	140, // 159: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	141, // 160: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	143, // 161: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	144, // 162: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	149, // 163: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	150, // 164: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	151, // 165: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	55,  // 166: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	156, // 167: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	157, // 168: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	158, // 169: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	181, // 170: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	182, // 171: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	159, // 172: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	160, // 173: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
 	99,  // 174: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	162, // 175: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	167, // 176: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	168, // 177: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	170, // 178: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	171, // 179: parley.conv.Event.left:type_name -> parley.conv.Left
-	112, // 180: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	113, // 181: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	172, // 182: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	55,  // 183: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	163, // 184: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	164, // 185: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	106, // 186: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	133, // 187: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	169, // 188: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	105, // 189: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	63,  // 190: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	27,  // 191: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	40,  // 192: parley.conv.Event.linked:type_name -> parley.conv.Link
-	134, // 193: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	136, // 194: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	135, // 195: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	43,  // 196: parley.conv.Event.merging:type_name -> parley.conv.Merging
-	43,  // 197: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
-	47,  // 198: parley.conv.Event.merged:type_name -> parley.conv.Merged
-	47,  // 199: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
-	46,  // 200: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
-	51,  // 201: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
-	87,  // 202: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	88,  // 203: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	89,  // 204: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	37,  // 205: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	126, // 206: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	127, // 207: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	131, // 208: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	161, // 175: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	127, // 176: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	126, // 177: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	37,  // 178: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	131, // 179: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	163, // 180: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	164, // 181: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	162, // 182: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	87,  // 183: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	88,  // 184: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	89,  // 185: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	167, // 186: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	134, // 187: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	168, // 188: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	170, // 189: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	171, // 190: parley.conv.Event.left:type_name -> parley.conv.Left
+	172, // 191: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	47,  // 192: parley.conv.Event.merged:type_name -> parley.conv.Merged
+	47,  // 193: parley.conv.Event.unmerged:type_name -> parley.conv.Merged
+	106, // 194: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	133, // 195: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	169, // 196: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	105, // 197: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	63,  // 198: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	27,  // 199: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	40,  // 200: parley.conv.Event.linked:type_name -> parley.conv.Link
+	155, // 201: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	166, // 202: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	136, // 203: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	135, // 204: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	43,  // 205: parley.conv.Event.merging:type_name -> parley.conv.Merging
+	43,  // 206: parley.conv.Event.merge_failed:type_name -> parley.conv.Merging
+	46,  // 207: parley.conv.Event.source_updated:type_name -> parley.conv.MergeSource
+	51,  // 208: parley.conv.Event.relayed:type_name -> parley.conv.Relayed
 	13,  // 209: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
 	13,  // 210: parley.conv.BotState.handover:type_name -> parley.conv.Handover
 	115, // 211: parley.conv.BotState.calls:type_name -> parley.conv.ToolExcerpt
@@ -18469,6 +18487,7 @@ func file_engine_msg_conv_conv_proto_init() {
 	if File_engine_msg_conv_conv_proto != nil {
 		return
 	}
+	file_engine_msg_conv_declaration_proto_init()
 	file_engine_msg_conv_conv_proto_msgTypes[4].OneofWrappers = []any{
 		(*Command_Start)(nil),
 		(*Command_Import)(nil),
@@ -18541,43 +18560,51 @@ func file_engine_msg_conv_conv_proto_init() {
 	file_engine_msg_conv_conv_proto_msgTypes[85].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
-		(*Event_Queued)(nil),
-		(*Event_Offered)(nil),
-		(*Event_OfferEnded)(nil),
 		(*Event_Assigned)(nil),
-		(*Event_Seeking)(nil),
-		(*Event_SeekEnded)(nil),
+		(*Event_Unassigned)(nil),
+		(*Event_BotAssigned)(nil),
+		(*Event_HandedOver)(nil),
 		(*Event_Resolved)(nil),
 		(*Event_Reopened)(nil),
 		(*Event_Closed)(nil),
-		(*Event_Unassigned)(nil),
+		(*Event_Rated)(nil),
+		(*Event_RatingRequest)(nil),
+		(*Event_Queued)(nil),
+		(*Event_Offered)(nil),
+		(*Event_OfferEnded)(nil),
+		(*Event_Seeking)(nil),
+		(*Event_SeekEnded)(nil),
 		(*Event_CustomerConnected)(nil),
 		(*Event_CustomerDisconnected)(nil),
 		(*Event_CustomerLeft)(nil),
-		(*Event_Rated)(nil),
-		(*Event_RatingRequest)(nil),
-		(*Event_NotHeld)(nil),
+		(*Event_ContactSet)(nil),
 		(*Event_ReturnWaits)(nil),
-		(*Event_OwnerLost)(nil),
 		(*Event_ResolveScheduled)(nil),
 		(*Event_ResolveCancelled)(nil),
 		(*Event_Labelled)(nil),
 		(*Event_AttributesSet)(nil),
 		(*Event_StatusSet)(nil),
 		(*Event_PrioritySet)(nil),
-		(*Event_ActionRefused)(nil),
 		(*Event_SkillsSet)(nil),
+		(*Event_ActionRefused)(nil),
+		(*Event_RuleActed)(nil),
+		(*Event_RuleScheduled)(nil),
+		(*Event_CustomerAttributesSet)(nil),
+		(*Event_TargetsSet)(nil),
+		(*Event_MessageDeleted)(nil),
+		(*Event_MessageRedacted)(nil),
 		(*Event_Muted)(nil),
+		(*Event_Deleted)(nil),
+		(*Event_Restored)(nil),
+		(*Event_Erased)(nil),
 		(*Event_Invited)(nil),
+		(*Event_Unattended)(nil),
 		(*Event_InvitationEnded)(nil),
 		(*Event_Joined)(nil),
 		(*Event_Left)(nil),
-		(*Event_BotAssigned)(nil),
-		(*Event_HandedOver)(nil),
 		(*Event_Transferred)(nil),
-		(*Event_ContactSet)(nil),
-		(*Event_MessageDeleted)(nil),
-		(*Event_MessageRedacted)(nil),
+		(*Event_Merged)(nil),
+		(*Event_Unmerged)(nil),
 		(*Event_Banned)(nil),
 		(*Event_KindSet)(nil),
 		(*Event_MailPlanned)(nil),
@@ -18585,22 +18612,14 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_Delivery)(nil),
 		(*Event_OriginalKept)(nil),
 		(*Event_Linked)(nil),
-		(*Event_Unattended)(nil),
+		(*Event_NotHeld)(nil),
+		(*Event_OwnerLost)(nil),
 		(*Event_SilenceTimed)(nil),
 		(*Event_UnreadChecked)(nil),
 		(*Event_Merging)(nil),
 		(*Event_MergeFailed)(nil),
-		(*Event_Merged)(nil),
-		(*Event_Unmerged)(nil),
 		(*Event_SourceUpdated)(nil),
 		(*Event_Relayed)(nil),
-		(*Event_Deleted)(nil),
-		(*Event_Restored)(nil),
-		(*Event_Erased)(nil),
-		(*Event_CustomerAttributesSet)(nil),
-		(*Event_RuleScheduled)(nil),
-		(*Event_RuleActed)(nil),
-		(*Event_TargetsSet)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

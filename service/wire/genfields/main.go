@@ -1,5 +1,5 @@
 // Genfields writes the code that copies the fields of a conversation between its state, its head row, its view and the row that agents get,
-// and the code that compares two rows.
+// the code that compares two rows, and the switches and tables of events (events.go).
 // Fields belong together if they have the same name. Run it in the root of the repository, after the Go code of conv.proto is generated.
 //
 // The state is not the generated message itself, because each decision copies it: identifiers are arrays there, which need no allocation.
@@ -45,7 +45,13 @@ var (
 )
 
 func main() {
-	if err := errors.Join(write("engine/conversation/fields_gen.go", state()), write("service/wire/fields_gen.go", row()), write("gateway/protocol/changes_gen.go", changes())); err != nil {
+	err := errors.Join(
+		write("engine/conversation/fields_gen.go", state()),
+		write("service/wire/fields_gen.go", row()),
+		write("gateway/protocol/changes_gen.go", changes()),
+		writeEvents(),
+	)
+	if err != nil {
 		log.Fatal(err)
 	}
 }
